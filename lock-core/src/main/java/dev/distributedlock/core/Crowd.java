@@ -26,7 +26,9 @@ final class Crowd {
 	 * @return {@code null}, or why it must not wait; then it is not counted
 	 */
 	@Nullable String enter(Waiter waiter) {
-		int most = waiter.terms.maxWaiting();
+		// Callers of free locks wait only for the store, and would all be refused after a
+		// short outage.
+		int most = (waiter.trouble != null && !waiter.denied) ? 0 : waiter.terms.maxWaiting();
 		String name = waiter.terms.request().name();
 		if (!enter(name, (most != 0) ? most : Integer.MAX_VALUE)) {
 			return most + " callers of this instance already wait for locks of this name. Next step: do less under "

@@ -120,6 +120,17 @@ class CrowdTests {
 	}
 
 	@Test
+	void callersOfFreeLocksAreNotRefusedAfterAShortOutage() {
+		this.registries.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
+		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, 2 * MOST)
+			.mapToObj((key) -> call(LockRequest.of("orders", key).waitTime(PATIENCE)))
+			.toList();
+		Awaitility.await().until(() -> this.registries.line.count(Operation.ACQUIRE) > 2 * MOST);
+		this.registries.line.heal();
+		waiting.forEach((call) -> call.join().close());
+	}
+
+	@Test
 	void callersThatHoldAConnectionTakeHalfOfItsPoolWhateverTheyWaitFor() {
 		LockLease first = this.elsewhere.acquire(LockRequest.of("orders", 1));
 		LockLease second = this.elsewhere.acquire(LockRequest.of("orders", 2));
