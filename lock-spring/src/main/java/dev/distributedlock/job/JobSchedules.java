@@ -98,8 +98,9 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Acquires the lock of a run. If the store is away, blocks the thread and tries again
-	 * for a tenth of the time until the next run, at most 10 minutes.
+	 * Acquires the lock of a run, and keeps it until shortly before the next one. If the
+	 * store is away, blocks the thread and tries again for a tenth of the time until the
+	 * next run, at most 10 minutes.
 	 * @param job the method of the job
 	 * @param attempt acquires the lock
 	 * @return the lock
@@ -110,7 +111,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 		Instant end = due.plus(shorter(timeToNext(job, due, due).orElse(Duration.ZERO).dividedBy(10), PATIENCE));
 		for (boolean first = true;; first = false) {
 			try {
-				return attempt.get();
+				return kept(job, attempt.get());
 			}
 			catch (LockBackendException ex) {
 				if (!ex.isRetryable() || this.clock.instant().plus(this.pause).isAfter(end)) {
@@ -122,6 +123,23 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 				}
 				pauseAfter(ex);
 			}
+		}
+	}
+
+	/**
+	 * If the store goes away during the run, instances that it has not answered yet ask
+	 * again later, perhaps after the lease, and must find the lock taken.
+	 */
+	private LockLeases kept(DeclarationSite job, LockLeases held) {
+		Instant now = this.clock.instant();
+		try {
+			timeToNext(job, now, now)
+				.ifPresent((time) -> held.all().forEach((lease) -> lease.holdAtLeast(shorter(time, LONGEST))));
+			return held;
+		}
+		catch (RuntimeException ex) {
+			held.rollBack(ex);
+			throw ex;
 		}
 	}
 

@@ -3,11 +3,22 @@ package dev.distributedlock.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLeases;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockTemplate;
+import dev.distributedlock.backend.DelegatingLockBackend;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.core.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +138,28 @@ class JobSchedulesTests {
 		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> jobs.acquire(JOB, store));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(store.attempts).isOne();
+	}
+
+	/** Another instance that asks after the lease would repeat the run. */
+	@Test
+	void runBeginsOnlyWhenTheStoreKeepsItsLockUntilTheNextOne() {
+		Away store = new Away(Duration.ofSeconds(1), 0);
+		AtomicInteger renewals = new AtomicInteger();
+		LockBackend silentOnce = new DelegatingLockBackend(new InMemoryLockBackend()) {
+			@Override
+			public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+				return (renewals.getAndIncrement() > 0) ? super.renew(key, owner, token, lease)
+						: CompletableFuture.failedStage(new LockBackendException("planned by test", null, true));
+			}
+		};
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(silentOnce).build()) {
+			LockTemplate template = new LockTemplate(registry);
+			LockLeases held = nightly(store).acquire(JOB,
+					() -> template.acquire("report", List.of(LockRequest.of("report").waitTime(Duration.ZERO))));
+			assertThat(renewals).hasValue(2);
+			assertThat(held.all().get(0).remaining()).isGreaterThan(Duration.ofHours(20));
+			held.rollBack(new IllegalStateException());
+		}
 	}
 
 	private static JobSchedules nightly(Away store) {

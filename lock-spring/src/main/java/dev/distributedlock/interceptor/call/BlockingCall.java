@@ -71,10 +71,6 @@ final class BlockingCall {
 			return operation.whenBusy().value();
 		}
 		Instant started = jobs.clock().instant();
-		// Already now: if the store goes away during the run, instances that it has not
-		// answered yet ask again later, and must find the lock taken.
-		jobs.keep(declaration, lease, started);
-		lease.ensureValid();
 		try {
 			return invocation.proceed();
 		}
