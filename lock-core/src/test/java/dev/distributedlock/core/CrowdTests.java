@@ -125,8 +125,10 @@ class CrowdTests {
 		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, 2 * MOST)
 			.mapToObj((key) -> call(LockRequest.of("orders", key).waitTime(PATIENCE)))
 			.toList();
-		Awaitility.await().until(() -> this.registries.line.count(Operation.ACQUIRE) > 2 * MOST);
+		this.registries.time.advance(Duration.ofSeconds(1));
+		assertThat(waiting).noneMatch(CompletableFuture::isDone);
 		this.registries.line.heal();
+		this.registries.time.advance(Duration.ofSeconds(1));
 		waiting.forEach((call) -> call.join().close());
 	}
 
