@@ -13,6 +13,11 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.backend.DelegatingLockBackend;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.job.JobSchedules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -79,6 +84,28 @@ class ScheduledLockTests {
 		});
 	}
 
+	/** As with Redlock, whose leases end within its restart delay. */
+	@Test
+	void jobRunsOnAStoreWhoseLeasesAreShorterThanItsPeriod() {
+		LockBackend store = new DelegatingLockBackend(new InMemoryLockBackend()) {
+			@Override
+			public StoreTraits traits() {
+				return StoreTraits.builder()
+					.with(StoreFeature.HOLD_AT_LEAST)
+					.leases(Duration.ofMillis(1), Duration.ofMinutes(1))
+					.build();
+			}
+		};
+		this.runner.withBean("limited", LockBackend.class, () -> store, (bean) -> bean.setPrimary(true))
+			.run((context) -> {
+				Jobs jobs = context.getBean(Jobs.class);
+				run(jobs, "report");
+				run(jobs, "report");
+				assertThat(jobs.runs()).isOne();
+				assertThat(jobs.remaining()).isBetween(Duration.ofSeconds(31), Duration.ofMinutes(1));
+			});
+	}
+
 	@Test
 	void failedRunCountsAsARun() {
 		this.runner.run((context) -> {
@@ -127,8 +154,8 @@ class ScheduledLockTests {
 		@Bean
 		@Primary
 		JobSchedules jobs(ScheduledTaskHolder tasks) {
-			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), () -> this.now.toInstant(),
-					Duration.ZERO);
+			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), () -> this.now.toInstant(), Duration.ZERO,
+					() -> Duration.ofDays(1));
 		}
 
 		@Override

@@ -18,6 +18,7 @@ import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.TypeHierarchy;
 import org.jspecify.annotations.Nullable;
@@ -42,16 +43,16 @@ import org.springframework.scheduling.support.SimpleTriggerContext;
  * @param tasks provides what Spring has scheduled
  * @param clock the clock of the schedules
  * @param pause the time between two attempts to reach the store
+ * @param longestLease provides the longest lease that the store allows
  */
-public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, InstantSource clock, Duration pause) {
+public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, InstantSource clock, Duration pause,
+		Supplier<Duration> longestLease) {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobSchedules.class);
 
 	/** What calls the method of a job, perhaps through its own {@code @Async}. */
 	private static final Set<String> CALLERS = Set.of("org.springframework.scheduling.support.ScheduledMethodRunnable",
 			"org.springframework.aop.interceptor.AsyncExecutionInterceptor");
-
-	private static final Duration LONGEST = Duration.ofHours(24);
 
 	/** The time within which all instances of a deployment start. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
@@ -133,8 +134,11 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	private LockLeases kept(DeclarationSite job, LockLeases held) {
 		Instant now = this.clock.instant();
 		try {
-			timeToNext(job, now, now)
-				.ifPresent((time) -> held.all().forEach((lease) -> lease.holdAtLeast(shorter(time, LONGEST))));
+			// A run that the store has answered too late is skipped.
+			if (!isLate(job)) {
+				timeToNext(job, now, now)
+					.ifPresent((time) -> held.all().forEach((lease) -> lease.holdAtLeast(allowed(time))));
+			}
 			return held;
 		}
 		catch (RuntimeException ex) {
@@ -160,7 +164,11 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	 * @param started when the run started
 	 */
 	public void keep(DeclarationSite job, LockLease lease, Instant started) {
-		timeToNext(job, started, this.clock.instant()).ifPresent((time) -> keep(lease, shorter(time, LONGEST)));
+		timeToNext(job, started, this.clock.instant()).ifPresent((time) -> keep(lease, allowed(time)));
+	}
+
+	private Duration allowed(Duration time) {
+		return shorter(time, shorter(this.longestLease.get(), LockOptions.MAX_LEASE));
 	}
 
 	private Optional<Duration> timeToNext(DeclarationSite job, Instant started, Instant now) {

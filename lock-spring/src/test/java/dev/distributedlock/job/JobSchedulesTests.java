@@ -170,7 +170,7 @@ class JobSchedulesTests {
 		ScheduledTaskRegistrar scheduled = new ScheduledTaskRegistrar();
 		ScheduledTask job = (task instanceof CronTask cron) ? scheduled.scheduleCronTask(cron)
 				: scheduled.scheduleFixedRateTask((FixedRateTask) task);
-		return new JobSchedules(() -> Stream.of(job), () -> store.now, Duration.ofMillis(1));
+		return new JobSchedules(() -> Stream.of(job), () -> store.now, Duration.ofMillis(1), () -> Duration.ofDays(1));
 	}
 
 	private static CronTask cron(String expression) {
