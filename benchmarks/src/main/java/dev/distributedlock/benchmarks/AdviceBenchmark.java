@@ -192,7 +192,9 @@ public class AdviceBenchmark {
 						throw new IllegalStateException("There are no scheduled jobs");
 					}, new TransactionLockAdvisor(operations, () -> {
 						throw new IllegalStateException("There are no transactions");
-					}, () -> new LockSettings(LockOptions.NONE, Map.of()), LockKeyDisplay.FINGERPRINT), 0));
+					}, () -> new LockSettings(LockOptions.NONE, Map.of()), LockKeyDisplay.FINGERPRINT,
+							System::nanoTime),
+					0));
 			this.proxy = (Service) factory.getProxy();
 		}
 

@@ -188,12 +188,13 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * The only exception polls a database in the transaction of the calling thread.
+	 * The exceptions poll on the calling thread: a database in its transaction, and a
+	 * store that is away when a job is due.
 	 */
 	ArchRule nobodySleeps() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.doNotHaveSimpleName("TransactionLocks")
+			.haveNameNotMatching(".*\\.(TransactionLocks|JobSchedules)")
 			.should()
 			.accessTargetWhere(target("sleeps",
 					(target) -> target.getName().equals("sleep") && (target.getOwner().isEquivalentTo(Thread.class)

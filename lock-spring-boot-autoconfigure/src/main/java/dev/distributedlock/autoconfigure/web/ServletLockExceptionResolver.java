@@ -1,5 +1,6 @@
 package dev.distributedlock.autoconfigure.web;
 
+import java.time.InstantSource;
 import java.util.Date;
 import java.util.Map;
 import java.util.Objects;
@@ -73,14 +74,13 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 	 * Returns the page that Spring Boot would show, but always with the message, as it
 	 * contains no secrets.
 	 */
-	@SuppressWarnings("JavaUtilDate") // Pages for errors expect it.
 	private ModelAndView page(HttpServletRequest request, HttpServletResponse response,
 			ResponseEntity<ProblemDetail> answer) {
 		answer.getHeaders().forEach((name, values) -> response.setHeader(name, values.get(0)));
 		HttpStatus status = HttpStatus.valueOf(answer.getStatusCode().value());
 		String message = Objects.requireNonNull(Objects.requireNonNull(answer.getBody()).getDetail());
-		Map<String, Object> model = Map.of("timestamp", new Date(), "status", status.value(), "error",
-				status.getReasonPhrase(), "message", message, "path", request.getRequestURI());
+		Map<String, Object> model = Map.of("timestamp", Date.from(InstantSource.system().instant()), "status",
+				status.value(), "error", status.getReasonPhrase(), "message", message, "path", request.getRequestURI());
 		ModelAndView page = this.pages.orderedStream()
 			.map((resolver) -> resolver.resolveErrorView(request, status, model))
 			.filter(Objects::nonNull)

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
@@ -105,9 +106,9 @@ final class TransactionLine {
 	 * @param requests its locks; it counts for the name of the first one
 	 * @param waitTime how long it waits for all of them together
 	 * @param maxWaiting how many calls of this JVM may wait, zero for no limit
-	 * @param startedAt the clock reading when it began to wait
+	 * @param waited returns the time since it began to wait, in nanoseconds
 	 */
-	record Call(List<LockRequest> requests, Duration waitTime, int maxWaiting, long startedAt) {
+	record Call(List<LockRequest> requests, Duration waitTime, int maxWaiting, LongSupplier waited) {
 
 		String name() {
 			return this.requests.get(0).name();
@@ -119,7 +120,7 @@ final class TransactionLine {
 
 		/** Returns the rest of its wait time, at least zero. */
 		Duration left() {
-			Duration left = this.waitTime.minusNanos(System.nanoTime() - this.startedAt);
+			Duration left = this.waitTime.minusNanos(this.waited.getAsLong());
 			return (left.isNegative()) ? Duration.ZERO : left;
 		}
 

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -48,6 +49,8 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient LockKeyDisplay keys;
 
+	private final transient LongSupplier nanos;
+
 	private final transient TransactionLine line = new TransactionLine();
 
 	/**
@@ -56,13 +59,15 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param locking acquires the locks; requested by the first call
 	 * @param settings the options of locks; requested by the first call
 	 * @param keys how keys are displayed
+	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockOperationSource operations, Supplier<TransactionLocking> locking,
-			Supplier<LockSettings> settings, LockKeyDisplay keys) {
+			Supplier<LockSettings> settings, LockKeyDisplay keys, LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
 		this.settings = settings;
 		this.keys = keys;
+		this.nanos = nanos;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
 		setAdvice((MethodInterceptor) this::invoke);
 	}
@@ -126,7 +131,9 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			.map((option) -> Objects.requireNonNullElse(option.waitTime(), Duration.ZERO))
 			.min(Comparator.naturalOrder())
 			.orElseThrow();
-		return new Call(requests, wait, Objects.requireNonNullElse(options.get(0).maxWaiting(), 0), System.nanoTime());
+		long start = this.nanos.getAsLong();
+		return new Call(requests, wait, Objects.requireNonNullElse(options.get(0).maxWaiting(), 0),
+				() -> this.nanos.getAsLong() - start);
 	}
 
 	private void lock(Call call) {
