@@ -155,9 +155,6 @@ distributed-lock:
   backend: consul
   consul:
     url: http://127.0.0.1:8500
-  locks:
-    sales-report:
-      hold-at-least: 0s
 ---
 spring:
   config:

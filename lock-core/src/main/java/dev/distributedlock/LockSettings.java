@@ -1,10 +1,14 @@
 package dev.distributedlock;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of locks by name. Options configured for a lock's name take precedence over
@@ -25,6 +29,8 @@ public final class LockSettings {
 		.maxKeys(100)
 		.build();
 
+	private final LockOptions given;
+
 	private final LockOptions defaults;
 
 	private final Map<String, LockOptions> overrides;
@@ -34,16 +40,27 @@ public final class LockSettings {
 	/**
 	 * Creates settings.
 	 * @param defaults the options of locks that specify none; values missing here default
-	 * to a wait time of 5 s, a lease time of 30 s with renewal, 50 waiting callers for
-	 * each name and 100 keys for each call
+	 * to a wait time of 5 s, the lease time of the store (usually 30 s) with renewal, 50
+	 * waiting callers for each name and 100 keys for each call
 	 * @param overrides options by lock name; names that differ only in case and
 	 * separators are the same, and the first one takes precedence
 	 */
 	public LockSettings(LockOptions defaults, Map<String, LockOptions> overrides) {
-		Objects.requireNonNull(defaults, "'defaults' must not be null");
+		this.given = Objects.requireNonNull(defaults, "'defaults' must not be null");
 		this.defaults = defaults.orElse(BUILT_IN);
-		this.overrides = Map.copyOf(overrides);
+		this.overrides = Collections.unmodifiableMap(new LinkedHashMap<>(overrides));
 		overrides.forEach((name, options) -> this.byUniformName.merge(uniform(name), options, LockOptions::orElse));
+	}
+
+	/**
+	 * Returns these settings for a store that has a default lease of its own.
+	 * @param leaseTime the lease for locks that have none in these settings or in the
+	 * code, {@code null} for the built-in one
+	 * @return the settings
+	 */
+	@Internal
+	public LockSettings withDefaultLease(@Nullable Duration leaseTime) {
+		return new LockSettings(this.given.orElse(LockOptions.builder().leaseTime(leaseTime).build()), this.overrides);
 	}
 
 	/**

@@ -48,7 +48,7 @@ public final class DelayedLockBackend extends DelegatingLockBackend {
 					+ store.name() + "' but was " + delay);
 		}
 		this.delay = delay;
-		this.traits = new StoreTraits(its.features(), its.expiry(), its.shortestLease(), longest,
+		this.traits = new StoreTraits(its.features(), its.expiry(), its.shortestLease(), longest, its.defaultLease(),
 				its.lockDelay().plus(delay), its.commandTimeout());
 	}
 

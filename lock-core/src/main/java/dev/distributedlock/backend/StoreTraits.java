@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param expiry what ends a lock whose holder has died
  * @param shortestLease the shortest lease that can be acquired
  * @param longestLease the longest lease that can be acquired or renewed
+ * @param defaultLease the lease of locks that specify none, {@code null} for that of the
+ * library
  * @param lockDelay how long a lock stays taken after the lease of a grant that was not
  * released, so that the last commands of its holder can arrive; a holder that has lost
  * its grant therefore does not release it
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * it specifies none; the application may override it
  */
 public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration shortestLease, Duration longestLease,
-		Duration lockDelay, @Nullable Duration commandTimeout) {
+		@Nullable Duration defaultLease, Duration lockDelay, @Nullable Duration commandTimeout) {
 
 	/** Longer than any other duration. */
 	public static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE, 999_999_999);
@@ -133,6 +135,8 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 
 		private Duration longestLease = UNLIMITED;
 
+		private @Nullable Duration defaultLease;
+
 		private Duration lockDelay = Duration.ZERO;
 
 		private @Nullable Duration commandTimeout;
@@ -173,6 +177,17 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		}
 
 		/**
+		 * Sets the lease of locks for which the application specifies none. The default
+		 * is 30 s.
+		 * @param defaultLease the lease
+		 * @return this
+		 */
+		public Builder defaultLease(Duration defaultLease) {
+			this.defaultLease = defaultLease;
+			return this;
+		}
+
+		/**
 		 * Sets how long a lock stays taken after the lease of a grant that was not
 		 * released. The default is zero.
 		 * @param lockDelay the time
@@ -199,8 +214,8 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		 * @return the traits
 		 */
 		public StoreTraits build() {
-			return new StoreTraits(this.features, this.expiry, this.shortestLease, this.longestLease, this.lockDelay,
-					this.commandTimeout);
+			return new StoreTraits(this.features, this.expiry, this.shortestLease, this.longestLease, this.defaultLease,
+					this.lockDelay, this.commandTimeout);
 		}
 
 	}

@@ -149,7 +149,7 @@ class ScheduledLockTests {
 	@Configuration(proxyBeanMethods = false)
 	static class SlowStore implements LockTransactions {
 
-		private ZonedDateTime now = THREE.minusSeconds(35);
+		private ZonedDateTime now = THREE.minusSeconds(145);
 
 		@Bean
 		@Primary

@@ -136,7 +136,7 @@ final class ArchitectureRules {
 	}
 
 	private String[] families() {
-		return new String[] { below("backend.record"), below("backend.entries"), below("backend.log") };
+		return new String[] { below("backend.record"), below("backend.log") };
 	}
 
 	/**

@@ -60,8 +60,11 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	/** For how long a run waits for its store at most. */
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-	/** By how much the clocks of instances may differ. */
-	private static final Duration CLOCKS = Duration.ofSeconds(10);
+	/**
+	 * How long before its next time the lock of a cron job ends, at most. Clocks differ,
+	 * and a store of records allows them a minute.
+	 */
+	private static final Duration CLOCKS = Duration.ofMinutes(2);
 
 	/** Schedulers may start a run slightly before its time. */
 	private static final Duration EARLY = Duration.ofMillis(50);
@@ -203,7 +206,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 
 	/**
 	 * Returns until when the lock of a run is kept: until a tenth of the time between two
-	 * runs before the next one, at most 10 seconds, or one second if each instance has
+	 * runs before the next one, at most two minutes, or one second if each instance has
 	 * times of its own; {@code null} if there is no next run.
 	 */
 	static @Nullable Instant keptUntil(Task task, Instant started, Instant ended) {

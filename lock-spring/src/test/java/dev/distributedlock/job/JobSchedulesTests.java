@@ -68,10 +68,10 @@ class JobSchedulesTests {
 
 	static Stream<Arguments> schedules() {
 		return Stream.of(
-				Arguments.of("until 10 s before the next time", cron("0 0 3 * * *"), "2026-12-22T03:00:00.002Z",
-						"2026-12-23T02:59:50Z"),
+				Arguments.of("until two minutes before the next time", cron("0 0 3 * * *"), "2026-12-22T03:00:00.002Z",
+						"2026-12-23T02:58:00Z"),
 				Arguments.of("too early is the same run", cron("0 0 3 * * *"), "2026-12-22T02:59:59.999Z",
-						"2026-12-23T02:59:50Z"),
+						"2026-12-23T02:58:00Z"),
 				Arguments.of("fixed rate from the start",
 						new FixedRateTask(NOTHING, Duration.ofSeconds(5), Duration.ZERO), "2026-12-22T03:00:00Z",
 						"2026-12-22T03:00:04.5Z"),

@@ -48,9 +48,6 @@ public abstract class FaultsContract {
 	/** A silent holder keeps its lock for this time. */
 	private static final Duration LEASE = Duration.ofSeconds(5);
 
-	/** An instance whose servers are away for a while keeps its locks. */
-	private static final Duration LONG = Duration.ofSeconds(40);
-
 	private static final Duration INTERVAL = Duration.ofMillis(300);
 
 	private static final Duration OUTAGE = Duration.ofSeconds(3);
@@ -74,11 +71,9 @@ public abstract class FaultsContract {
 	/**
 	 * Opens a store through a client of its own.
 	 * @param ports the ports of the servers, or of proxies
-	 * @param session after this time, a silent instance loses its locks, if the store has
-	 * sessions
 	 * @return the store
 	 */
-	protected abstract LockBackend open(List<Integer> ports, Duration session) throws Exception;
+	protected abstract LockBackend open(List<Integer> ports) throws Exception;
 
 	/**
 	 * Returns what the store has of locks that are held or waited for.
@@ -145,11 +140,11 @@ public abstract class FaultsContract {
 		}
 	}
 
-	private LockBackend openBehindProxies(Duration session) throws Exception {
+	private LockBackend openBehindProxies() throws Exception {
 		if (this.proxies.isEmpty()) {
 			ports().forEach((port) -> this.proxies.add(closing(new TcpProxy(port))));
 		}
-		return closing(open(this.proxies.stream().map(TcpProxy::port).toList(), session));
+		return closing(open(this.proxies.stream().map(TcpProxy::port).toList()));
 	}
 
 	@Test
@@ -205,7 +200,7 @@ public abstract class FaultsContract {
 	}
 
 	private void run(String name, Callable<?> faults) throws Exception {
-		ContendedRun seen = ContendedRun.of(openBehindProxies(LONG), openBehindProxies(LONG), faults);
+		ContendedRun seen = ContendedRun.of(openBehindProxies(), openBehindProxies(), faults);
 		System.out.println(getClass().getSimpleName() + ", " + name + ": " + seen);
 		assertThat(seen.overlaps()).as("overlaps in %s", seen).isZero();
 		assertThat(seen.falls()).as("tokens that fell in %s", seen).isZero();
@@ -223,7 +218,7 @@ public abstract class FaultsContract {
 
 	@Test
 	void attemptWhoseAnswerWasLostIsRepeatedAndHasOneEntry() throws Exception {
-		LockBackend store = openBehindProxies(LONG);
+		LockBackend store = openBehindProxies();
 		long before = loseTheAnswer(store);
 		Acquired acquired = retry(() -> (Acquired) await(store.acquire(command("owner"))));
 		assertThat(acquired.token()).isGreaterThan(before);
@@ -236,7 +231,7 @@ public abstract class FaultsContract {
 
 	@Test
 	void releaseOfAnAttemptWhoseAnswerWasLostLeavesNothing() throws Exception {
-		LockBackend store = openBehindProxies(LONG);
+		LockBackend store = openBehindProxies();
 		long before = loseTheAnswer(store);
 		// The answer to a release can be lost as well, and the next one finds nothing.
 		retry(() -> await(store.release(this.key, "owner")));
@@ -298,15 +293,11 @@ public abstract class FaultsContract {
 		List<String> arguments = new ArrayList<>(List.of(getClass().getName()));
 		ports().forEach((port) -> arguments.add(port.toString()));
 		try (PausedHolder holder = PausedHolder.start(FaultsContract.class, arguments.toArray(String[]::new));
-				DefaultLockRegistry others = DefaultLockRegistry.builder(closing(open(ports(), LONG))).build()) {
-			int leader = leader();
+				DefaultLockRegistry others = DefaultLockRegistry.builder(closing(open(ports()))).build()) {
 			Duration waited = fault.happens(holder, others);
 			System.out.println(getClass().getSimpleName() + ", holder " + name + ": replaced after " + waited);
-			// A new leader lets all sessions begin anew. On a busy machine, servers may
-			// elect one at any time.
-			Duration silent = (leader() == leader) ? LEASE : LEASE.multipliedBy(2);
 			// On a quiet machine, within a second.
-			assertThat(waited).isLessThan(silent.plusSeconds(10));
+			assertThat(waited).isLessThan(LEASE.plusSeconds(10));
 		}
 		awaitEntries(0);
 	}
@@ -319,7 +310,7 @@ public abstract class FaultsContract {
 		Constructor<?> test = Class.forName(arguments[0]).getDeclaredConstructor();
 		test.setAccessible(true);
 		List<Integer> ports = Stream.of(arguments).skip(1).map(Integer::valueOf).toList();
-		PausedHolder.hold(((FaultsContract) test.newInstance()).open(ports, LEASE), PausedHolder.request(LEASE));
+		PausedHolder.hold(((FaultsContract) test.newInstance()).open(ports), PausedHolder.request(LEASE));
 	}
 
 	/** Something that happens to a holder. */

@@ -92,7 +92,7 @@ class StoreProfilesTests {
 
 		@Override
 		List<String> options(List<Integer> ports) {
-			return profile("zookeeper", "connect-string=127.0.0.1:" + Buyers.freePort(), "session-timeout=" + LEASE);
+			return profile("zookeeper", "connect-string=127.0.0.1:" + Buyers.freePort());
 		}
 
 	}
@@ -103,8 +103,7 @@ class StoreProfilesTests {
 		@Override
 		List<String> options(List<Integer> ports) {
 			EtcdServer.SHARED.assumePresent();
-			return profile("etcd", "endpoints=" + EtcdServer.SHARED.url(), "session-timeout=" + LEASE,
-					"connect-timeout=60s");
+			return profile("etcd", "endpoints=" + EtcdServer.SHARED.url(), "connect-timeout=60s");
 		}
 
 	}
@@ -115,8 +114,7 @@ class StoreProfilesTests {
 		@Override
 		List<String> options(List<Integer> ports) {
 			ConsulServer.SHARED.assumePresent();
-			return profile("consul", "url=" + ConsulServer.SHARED.url(), "session-timeout=" + LEASE,
-					"connect-timeout=60s");
+			return profile("consul", "url=" + ConsulServer.SHARED.url(), "connect-timeout=60s");
 		}
 
 	}

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
+import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.Timeline;
@@ -19,6 +20,7 @@ import dev.distributedlock.backend.Timeline;
  * Finds grants where the store cannot send messages between instances, with one query at
  * a time for all locks that this instance waits for.
  */
+@Internal
 public final class GrantPoll {
 
 	/** The pause after a failure. */

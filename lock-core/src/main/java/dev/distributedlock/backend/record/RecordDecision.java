@@ -3,6 +3,7 @@ package dev.distributedlock.backend.record;
 import java.time.Duration;
 import java.util.List;
 
+import dev.distributedlock.Internal;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 
@@ -14,6 +15,7 @@ import dev.distributedlock.backend.AcquireResult.Acquired;
  * @param granted the grants to owners in the queue, in order
  * @param wanted the addresses of the holders to notify that other owners want the lock
  */
+@Internal
 public record RecordDecision(boolean released, AcquireResult result, List<Granted> granted, List<String> wanted) {
 
 	/**

@@ -1,5 +1,6 @@
 package dev.distributedlock.backend.record;
 
+import dev.distributedlock.Internal;
 import dev.distributedlock.backend.LockBackend;
 
 /**
@@ -15,6 +16,7 @@ import dev.distributedlock.backend.LockBackend;
  * @param maxHolders how many may hold the lock at the same time, including this owner
  * @param revocable whether to notify it that other owners want the lock
  */
+@Internal
 public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
 		int maxHolders, boolean revocable) {
 

@@ -1,5 +1,7 @@
 package dev.distributedlock.backend.record;
 
+import dev.distributedlock.Internal;
+
 /**
  * The time on which a decision is based.
  *
@@ -8,6 +10,7 @@ package dev.distributedlock.backend.record;
  * @param leastToken the minimum value of the next fencing token, derived from the wall
  * clock so that tokens keep rising after a record was removed
  */
+@Internal
 public record RecordTime(long now, long leastToken) {
 
 	/**

@@ -1,5 +1,7 @@
 package dev.distributedlock.backend.record;
 
+import dev.distributedlock.Internal;
+
 /**
  * An owner that waits for a lock. Times are in microseconds.
  *
@@ -14,6 +16,7 @@ package dev.distributedlock.backend.record;
  * it
  * @param seen the time of its last attempt, or of one shortly before
  */
+@Internal
 public record RecordWaiter(String owner, String instance, String address, long lease, int tokens, int maxHolders,
 		boolean revocable, long seen) {
 }

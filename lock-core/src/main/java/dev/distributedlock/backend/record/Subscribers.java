@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Consumer;
 
+import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.LockBackend.Subscription;
@@ -16,6 +17,7 @@ import dev.distributedlock.backend.Ticker;
 /**
  * The listeners of this instance, and its waiting owners. Thread-safe.
  */
+@Internal
 public final class Subscribers {
 
 	private final StoreListeners listeners;

@@ -1,13 +1,13 @@
 /**
- * Shared logic for stores that keep one record per lock and change it by compare-and-set
- * or under a mutex. {@link dev.distributedlock.backend.record.LockRecord} decides about
- * holders, the queue and tokens. A store reads the record, lets it decide, writes it back
- * if it has changed and has not been written by another instance meanwhile, and then
- * sends the messages.
+ * Locks as one record each. {@code LockRecord} decides about holders, the queue and
+ * tokens.
+ * <p>
+ * A server that can replace a small value by compare-and-set only implements
+ * {@link dev.distributedlock.backend.record.RecordStore}, and
+ * {@link dev.distributedlock.backend.record.RecordLockBackend} does the rest. Stores that
+ * decide under a mutex, in a transaction or in a log use {@code LockRecord} themselves.
  */
-@Internal
 @NullMarked
 package dev.distributedlock.backend.record;
 
-import dev.distributedlock.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -80,7 +80,7 @@ public final class LocksEndpoint {
 			LockRevocation revocation) {
 		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
 		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
-		this.settings = Objects.requireNonNull(settings, "'settings' must not be null");
+		this.settings = settings.withDefaultLease(backend.traits().defaultLease());
 		this.definitions = Objects.requireNonNull(definitions, "'definitions' must not be null");
 		this.instance = instance;
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");

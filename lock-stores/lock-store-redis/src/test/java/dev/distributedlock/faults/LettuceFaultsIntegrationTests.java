@@ -49,7 +49,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) {
+	protected LockBackend open(List<Integer> ports) {
 		return open(ports.get(0), TIMEOUT);
 	}
 
@@ -103,7 +103,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	}
 
 	private DefaultLockRegistry registry() {
-		return closing(DefaultLockRegistry.builder(closing(open(ports(), Duration.ZERO))).build());
+		return closing(DefaultLockRegistry.builder(closing(open(ports()))).build());
 	}
 
 	private long connectionsSoFar() {

@@ -16,7 +16,6 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.StoreView;
 import dev.distributedlock.testsupport.RedisServer;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of two members.
  */
 @Tag("merge")
-class HazelcastLockBackendTests extends LockBackendContract implements LeasedContract, HolderLookupContract {
+class HazelcastLockBackendTests extends LockBackendContract implements HolderLookupContract {
 
 	/** The members correct their idea of the cluster's time now and then. */
 	private static final Duration CORRECTION = Duration.ofMillis(100);

@@ -14,7 +14,6 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.StoreView;
 import dev.distributedlock.testsupport.CassandraServer;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("proof")
 class CassandraLockBackendIntegrationTests extends LockBackendContract
-		implements LeasedContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+		implements HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -5,6 +5,7 @@ import java.io.StreamTokenizer;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -13,8 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import dev.distributedlock.LockBackendException;
-import dev.distributedlock.backend.entries.EntryNote;
-import org.jspecify.annotations.Nullable;
+import dev.distributedlock.backend.record.RecordStore.Stored;
 
 /**
  * An answer of Consul.
@@ -39,7 +39,7 @@ record ConsulAnswer(int status, String body, long index) {
 		throw new LockBackendException(
 				"Consul answered " + answer.status + " (" + reason + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
-				null, /* retryable= */ !denied && answer.status >= 429 && !reason.contains("Session TTL"));
+				null, /* retryable= */ !denied && answer.status >= 429);
 	}
 
 	boolean isDone() {
@@ -48,26 +48,18 @@ record ConsulAnswer(int status, String body, long index) {
 
 	/** Returns why a transaction had no effect, empty if it had. */
 	String problem() {
-		return (this.status == 409) ? first("What") : "";
+		return (this.status == 409) ? objects().stream().findFirst().map((error) -> error.get("What")).orElse("") : "";
 	}
 
-	/** Returns a field of the first object, empty if there is none. */
-	String first(String field) {
-		return objects().stream().findFirst().map((object) -> object.getOrDefault(field, "")).orElse("");
-	}
-
-	/**
-	 * Returns the keys in the answer. If a transaction has first written a key and then
-	 * read it, this is what was read.
-	 */
-	Map<String, Pair> pairs() {
-		Map<String, Pair> pairs = new TreeMap<>();
+	/** Returns the keys in the answer, with their values if it has them. */
+	Map<String, Stored> pairs() {
+		Map<String, Stored> pairs = new TreeMap<>();
 		for (Map<String, String> object : objects()) {
 			String key = object.get("Key");
 			if (key != null) {
-				pairs.put(key, new Pair(EntryNote.parse(Base64.getDecoder().decode(object.getOrDefault("Value", ""))),
-						object.getOrDefault("Session", ""), Long.parseLong(object.getOrDefault("CreateIndex", "0")),
-						Long.parseLong(object.getOrDefault("ModifyIndex", "0"))));
+				byte[] value = Base64.getDecoder().decode(object.getOrDefault("Value", ""));
+				pairs.put(key, new Stored(Long.parseLong(object.getOrDefault("ModifyIndex", "0")),
+						new String(value, StandardCharsets.UTF_8)));
 			}
 		}
 		return pairs;
@@ -102,13 +94,6 @@ record ConsulAnswer(int status, String body, long index) {
 			throw new UncheckedIOException(ex);
 		}
 		return objects;
-	}
-
-	/**
-	 * What Consul knows about a key: its note, if it has one, the session that has locked
-	 * it, and the indexes of its creation and of its last change.
-	 */
-	record Pair(@Nullable EntryNote note, String session, long created, long modified) {
 	}
 
 }

@@ -15,9 +15,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 
 import dev.distributedlock.LockBackendException;
-import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +46,7 @@ final class ConsulCalls {
 
 	private final Duration timeout;
 
-	private final Timeline timer;
+	private final TimerThread timer = new TimerThread("distributed-lock-consul-calls");
 
 	private final HttpClient client;
 
@@ -59,7 +60,7 @@ final class ConsulCalls {
 	/** The last answer in each lane, in which one command follows another. */
 	private final AtomicReferenceArray<@Nullable CompletionStage<?>> lanes = new AtomicReferenceArray<>(COMMANDS);
 
-	ConsulCalls(URI agent, String aclToken, HttpClient.Builder http, Duration timeout, Timeline timer) {
+	ConsulCalls(URI agent, String aclToken, HttpClient.Builder http, Duration timeout) {
 		// Neither is shown, because an address may contain a password.
 		if (!agent.toString().matches("https?://[^/?#@]+/?")) {
 			throw new IllegalArgumentException(
@@ -71,24 +72,16 @@ final class ConsulCalls {
 		this.agent = agent;
 		this.aclToken = aclToken;
 		this.timeout = timeout;
-		this.timer = timer;
 		this.client = http.connectTimeout(timeout).build();
 		this.watcher = http.build();
 	}
 
 	/**
-	 * Sends a request immediately, for the few that keep the session.
+	 * Sends a request when there are few others, within the same time limit.
 	 * @param path the path with its query
 	 * @param body the body of a PUT, {@code null} for a GET
 	 */
 	CompletionStage<ConsulAnswer> send(String path, @Nullable String body) {
-		CompletableFuture<ConsulAnswer> answer = limited(this.timeout);
-		start(this.client, path, body, answer);
-		return answer;
-	}
-
-	/** Sends a request when there are few others, within the same time limit. */
-	CompletionStage<ConsulAnswer> sendInTurn(String path, @Nullable String body) {
 		CompletableFuture<ConsulAnswer> answer = limited(this.timeout);
 		int lane = Math.floorMod(this.count.getAndIncrement(), COMMANDS);
 		CompletionStage<?> before = this.lanes.getAndSet(lane, answer);
@@ -101,21 +94,27 @@ final class ConsulCalls {
 	 * Watches for a change after an index. Also calls back after 20 seconds without a
 	 * change. If there are too many watches, that is all.
 	 * @param path the path with the beginning of its query
+	 * @param callback receives the answer, {@code null} if there is none
 	 * @return an action that ends the watch
 	 */
-	Runnable watch(String path, long index, Runnable callback) {
+	Runnable watch(String path, long index, Consumer<@Nullable ConsulAnswer> callback) {
 		if (!this.watches.tryAcquire()) {
-			return this.timer.after(WATCH.toNanos(), callback);
+			return this.timer.after(WATCH.toNanos(), () -> callback.accept(null));
 		}
 		CompletableFuture<ConsulAnswer> answer = limited(WATCH.plus(WATCH));
 		CompletionStage<?> ignored = answer.whenComplete((changed, failure) -> {
 			this.watches.release();
 			if (!(failure instanceof CancellationException)) {
-				this.timer.after((failure != null) ? PAUSE.toNanos() : 0, callback);
+				this.timer.after((failure != null) ? PAUSE.toNanos() : 0, () -> callback.accept(changed));
 			}
 		});
 		start(this.watcher, path + "index=" + index + "&wait=" + WATCH.toSeconds() + 's', null, answer);
 		return () -> answer.cancel(false);
+	}
+
+	/** Ends the thread when the requests that are under way have ended. */
+	void close() {
+		this.timer.retire();
 	}
 
 	/** Returns an answer that fails when the time is over. */

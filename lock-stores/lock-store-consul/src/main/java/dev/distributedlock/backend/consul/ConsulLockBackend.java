@@ -3,7 +3,9 @@ package dev.distributedlock.backend.consul;
 import java.net.URI;
 import java.net.http.HttpClient;
 
-import dev.distributedlock.backend.entries.EntriesLockBackend;
+import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.record.RecordLockBackend;
 
 /**
  * The store on Consul. The package description says what it writes, what it guarantees
@@ -12,7 +14,7 @@ import dev.distributedlock.backend.entries.EntriesLockBackend;
  * {@linkplain #close() Closing} ends the session and with it all locks of this instance.
  * Thread-safe.
  */
-public final class ConsulLockBackend extends EntriesLockBackend {
+public final class ConsulLockBackend extends RecordLockBackend {
 
 	/**
 	 * Creates a store. Does not connect.
@@ -23,8 +25,11 @@ public final class ConsulLockBackend extends EntriesLockBackend {
 	 */
 	public ConsulLockBackend(URI agent, String aclToken, HttpClient.Builder http, ConsulLockBackendOptions options) {
 		super("consul",
-				(timer) -> new ConsulEntries(new ConsulCalls(agent, aclToken, http, options.commandTimeout(), timer),
-						options, timer),
+				new ConsulRecords(new ConsulCalls(agent, aclToken, http, options.commandTimeout()), options.prefix()),
+				StoreTraits.builder()
+					.with(StoreFeature.KEY_PREFIX)
+					.defaultLease(DEFAULT_LEASE)
+					.commandTimeout(options.commandTimeout()),
 				options.tokenOffset());
 	}
 

@@ -3,20 +3,17 @@ package dev.distributedlock.backend.consul;
 import java.time.Duration;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.backend.entries.EntryNames;
+import dev.distributedlock.backend.record.StoredNames;
 
 /**
  * Options of a {@link ConsulLockBackend}.
  *
  * @param prefix the prefix of all keys, without {@code '/'} at its ends
- * @param sessionTimeout the time of the session, in whole seconds; Consul keeps the locks
- * of an unresponsive instance for up to twice as long
  * @param commandTimeout how long to wait for an answer
  * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
  * after a migration from another store or a restore from a snapshot
  */
-public record ConsulLockBackendOptions(String prefix, Duration sessionTimeout, Duration commandTimeout,
-		long tokenOffset) {
+public record ConsulLockBackendOptions(String prefix, Duration commandTimeout, long tokenOffset) {
 
 	/** Needs no escaping in addresses and in JSON. */
 	private static final Pattern PREFIX = Pattern.compile("[\\w,=-][\\w.,=-]*(/[\\w,=-][\\w.,=-]*)*");
@@ -27,10 +24,6 @@ public record ConsulLockBackendOptions(String prefix, Duration sessionTimeout, D
 					"'prefix' must consist of ASCII letters, digits and '_ . , = -', with '/' "
 							+ "between its parts, but was '" + prefix + "'");
 		}
-		if (sessionTimeout.toSeconds() < 1 || sessionTimeout.toNanosPart() != 0) {
-			throw new IllegalArgumentException(
-					"'sessionTimeout' must be at least 1s, in whole seconds, but was " + sessionTimeout);
-		}
 	}
 
 	/**
@@ -40,16 +33,16 @@ public record ConsulLockBackendOptions(String prefix, Duration sessionTimeout, D
 	 * @return a part of a key, which is unique for the text
 	 */
 	public static String escaped(String text) {
-		return EntryNames.escape(text).replace(':', ',').replace('%', '=');
+		return StoredNames.escape(text).replace(':', ',').replace('%', '=');
 	}
 
 	/**
-	 * Returns the default options: the prefix {@code distributed-lock}, a session of 10 s
-	 * and 2 s for an answer.
+	 * Returns the default options: the prefix {@code distributed-lock} and 2 s for an
+	 * answer.
 	 * @return the options
 	 */
 	public static ConsulLockBackendOptions defaults() {
-		return new ConsulLockBackendOptions("distributed-lock", Duration.ofSeconds(10), Duration.ofSeconds(2), 0);
+		return new ConsulLockBackendOptions("distributed-lock", Duration.ofSeconds(2), 0);
 	}
 
 }

@@ -1,5 +1,9 @@
 package dev.distributedlock.backend.consul;
 
+import java.util.UUID;
+
+import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.ConsulServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -9,13 +13,11 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of three, with a store on each of two servers.
  */
 @Tag("proof")
-class ConsulClusterIntegrationTests extends ConsulLockBackendContract {
+class ConsulClusterIntegrationTests extends RecordStoreContract {
 
 	private static ConsulServer.Cluster cluster;
 
-	ConsulClusterIntegrationTests() {
-		super(cluster.urls().get(0), cluster.urls().get(1));
-	}
+	private final String prefix = "t-" + UUID.randomUUID();
 
 	@BeforeAll
 	static void start() {
@@ -28,6 +30,16 @@ class ConsulClusterIntegrationTests extends ConsulLockBackendContract {
 		if (cluster != null) {
 			cluster.close();
 		}
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return ConsulLockBackendIntegrationTests.open(cluster.urls().get(instance), this.prefix);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return ConsulLockBackendIntegrationTests.open("http://127.0.0.1:1", this.prefix);
 	}
 
 }

@@ -2,7 +2,6 @@ package dev.distributedlock.backend.consul;
 
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -31,11 +30,9 @@ class ConsulFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) {
+	protected LockBackend open(List<Integer> ports) {
 		URI agent = URI.create("http://127.0.0.1:" + ports.get(this.opened++ % ports.size()));
-		// Consul keeps the locks of a silent instance for twice the time.
-		return new ConsulLockBackend(agent, "", HttpClient.newBuilder(),
-				new ConsulLockBackendOptions("distributed-lock", session, Duration.ofSeconds(2), 0));
+		return new ConsulLockBackend(agent, "", HttpClient.newBuilder(), ConsulLockBackendOptions.defaults());
 	}
 
 	@Override

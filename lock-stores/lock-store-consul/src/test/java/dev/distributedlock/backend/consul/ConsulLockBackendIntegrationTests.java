@@ -1,61 +1,59 @@
 package dev.distributedlock.backend.consul;
 
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.UUID;
 
-import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.ConsulServer;
-import dev.distributedlock.testsupport.TcpProxy;
-import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * The contract on a single server.
  */
-class ConsulLockBackendIntegrationTests extends ConsulLockBackendContract {
+class ConsulLockBackendIntegrationTests extends RecordStoreContract {
 
-	private static TcpProxy proxy;
-
-	ConsulLockBackendIntegrationTests() {
-		super("http://127.0.0.1:" + proxy.port(), ConsulServer.SHARED.url());
-	}
+	private final String prefix = "t-" + UUID.randomUUID();
 
 	@BeforeAll
-	static void start() {
+	static void assumePresent() {
 		ConsulServer.SHARED.assumePresent();
-		proxy = new TcpProxy(URI.create(ConsulServer.SHARED.url()).getPort());
 	}
 
-	@AfterAll
-	static void stop() {
-		if (proxy != null) {
-			proxy.close();
-		}
+	static RecordStore open(String url, String prefix) {
+		return new ConsulRecords(new ConsulCalls(URI.create(url), "", HttpClient.newBuilder(), Duration.ofSeconds(30)),
+				prefix);
 	}
 
-	/** {@inheritDoc} That takes two sessions of twelve seconds. */
+	@Override
+	protected RecordStore open(int instance) {
+		return open(ConsulServer.SHARED.url(), this.prefix);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return open("http://127.0.0.1:1", this.prefix);
+	}
+
 	@Test
-	@Tag("proof")
-	@Override
-	public void sessionThatIsHeardOfLasts() {
-		super.sessionThatIsHeardOfLasts();
-	}
-
-	@Override
-	public void silence(LockBackend instance) {
-		proxy.refusing(true);
-		proxy.cut();
-	}
-
-	@Override
-	public void resume(LockBackend instance) {
-		proxy.refusing(false);
-		Awaitility.await("the connection is back").atMost(patience()).ignoreExceptions().until(() -> {
-			await(instance.probe());
-			return true;
-		});
+	void keyOfAStrangerKeepsOthersOutAndIsNotListed() {
+		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
+		LockKey key = LockKey.of("orders", 42);
+		keys.call("PUT", "/v1/kv/" + this.prefix + "/locks/orders,42", "{\"Key\":\"");
+		keys.call("PUT", "/v1/kv/" + this.prefix + "/locks/%7b%22/x", "");
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> attempt(key, newOwner(), LONG));
+		assertThat(await(backend().list(null, 10))).isEmpty();
+		keys.delete(this.prefix + "/locks/orders,42");
+		acquire(key, newOwner(), LONG);
+		assertThat(await(backend().list(null, 10))).hasSize(1);
 	}
 
 }

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 import dev.distributedlock.LockBackendException;
-import io.etcd.jetcd.common.exception.ErrorCode;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;
@@ -41,18 +40,6 @@ final class EtcdFailure {
 		}
 		return new LockBackendException("etcd answered " + answered.getErrorCode() + hint(answered), cause,
 				isRetryable(answered));
-	}
-
-	/** Returns whether the servers no longer know the lease of the session. */
-	static boolean isLeaseGone(Throwable failure) {
-		EtcdException answered = find(failure);
-		return answered != null && (answered.getErrorCode() == ErrorCode.NOT_FOUND
-				|| text(answered).contains("requested lease not found"));
-	}
-
-	static LockBackendException silence() {
-		return new LockBackendException("etcd did not answer in time", null,
-				/* retryable= */ true);
 	}
 
 	/**

@@ -1,6 +1,8 @@
 package dev.distributedlock.backend.etcd;
 
-import dev.distributedlock.backend.entries.EntriesLockBackend;
+import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.record.RecordLockBackend;
 import io.etcd.jetcd.Client;
 
 /**
@@ -11,7 +13,7 @@ import io.etcd.jetcd.Client;
  * {@linkplain #close() Closing} ends the session and with it all locks of this instance;
  * the client stays open. Thread-safe.
  */
-public final class EtcdLockBackend extends EntriesLockBackend {
+public final class EtcdLockBackend extends RecordLockBackend {
 
 	/** The name of this kind of store. */
 	public static final String NAME = "etcd";
@@ -30,7 +32,12 @@ public final class EtcdLockBackend extends EntriesLockBackend {
 	 * @param options the options
 	 */
 	public EtcdLockBackend(Client client, EtcdLockBackendOptions options) {
-		super(NAME, (timer) -> new EtcdEntries(client, options, timer), options.tokenOffset());
+		super(NAME, new EtcdRecords(client, options.prefix()),
+				StoreTraits.builder()
+					.with(StoreFeature.KEY_PREFIX)
+					.defaultLease(DEFAULT_LEASE)
+					.commandTimeout(options.commandTimeout()),
+				options.tokenOffset());
 	}
 
 }

@@ -7,14 +7,11 @@ import java.util.Objects;
  * Options of an {@link EtcdLockBackend}.
  *
  * @param prefix the prefix of all keys, in the namespace of the client
- * @param sessionTimeout how long etcd keeps the locks of an unresponsive instance; whole
- * seconds, and the server may choose a longer time
  * @param commandTimeout how long to wait for an answer
  * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
  * after a migration from another store or a restore of the cluster from a snapshot
  */
-public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Duration commandTimeout,
-		long tokenOffset) {
+public record EtcdLockBackendOptions(String prefix, Duration commandTimeout, long tokenOffset) {
 
 	/** The default prefix. */
 	public static final String DEFAULT_PREFIX = "/distributed-lock";
@@ -25,10 +22,6 @@ public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Dur
 		if (prefix.isEmpty() || prefix.endsWith("/")) {
 			throw new IllegalArgumentException(
 					"'prefix' must not be empty and must not end with '/' but was '" + prefix + "'");
-		}
-		if (sessionTimeout.toSeconds() < 1 || sessionTimeout.toNanosPart() != 0) {
-			throw new IllegalArgumentException(
-					"'sessionTimeout' must be at least 1s, in whole seconds, but was " + sessionTimeout);
 		}
 		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
@@ -43,7 +36,7 @@ public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Dur
 	 * @return the options
 	 */
 	public static EtcdLockBackendOptions defaults() {
-		return new EtcdLockBackendOptions(DEFAULT_PREFIX, Duration.ofSeconds(10), Duration.ofSeconds(2), 0);
+		return new EtcdLockBackendOptions(DEFAULT_PREFIX, Duration.ofSeconds(2), 0);
 	}
 
 	/**
@@ -52,16 +45,7 @@ public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Dur
 	 * @return the options
 	 */
 	public EtcdLockBackendOptions withPrefix(String prefix) {
-		return new EtcdLockBackendOptions(prefix, this.sessionTimeout, this.commandTimeout, this.tokenOffset);
-	}
-
-	/**
-	 * Returns options with another session timeout.
-	 * @param sessionTimeout how long etcd keeps the locks of an unresponsive instance
-	 * @return the options
-	 */
-	public EtcdLockBackendOptions withSessionTimeout(Duration sessionTimeout) {
-		return new EtcdLockBackendOptions(this.prefix, sessionTimeout, this.commandTimeout, this.tokenOffset);
+		return new EtcdLockBackendOptions(prefix, this.commandTimeout, this.tokenOffset);
 	}
 
 	/**
@@ -70,7 +54,7 @@ public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Dur
 	 * @return the options
 	 */
 	public EtcdLockBackendOptions withCommandTimeout(Duration commandTimeout) {
-		return new EtcdLockBackendOptions(this.prefix, this.sessionTimeout, commandTimeout, this.tokenOffset);
+		return new EtcdLockBackendOptions(this.prefix, commandTimeout, this.tokenOffset);
 	}
 
 	/**
@@ -79,7 +63,7 @@ public record EtcdLockBackendOptions(String prefix, Duration sessionTimeout, Dur
 	 * @return the options
 	 */
 	public EtcdLockBackendOptions withTokenOffset(long tokenOffset) {
-		return new EtcdLockBackendOptions(this.prefix, this.sessionTimeout, this.commandTimeout, tokenOffset);
+		return new EtcdLockBackendOptions(this.prefix, this.commandTimeout, tokenOffset);
 	}
 
 }

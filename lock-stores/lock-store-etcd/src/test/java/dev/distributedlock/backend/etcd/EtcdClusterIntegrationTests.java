@@ -1,5 +1,9 @@
 package dev.distributedlock.backend.etcd;
 
+import java.util.UUID;
+
+import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.EtcdServer;
 import io.etcd.jetcd.Client;
 import org.junit.jupiter.api.AfterAll;
@@ -10,7 +14,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of three, with a client on each of two servers.
  */
 @Tag("proof")
-class EtcdClusterIntegrationTests extends EtcdLockBackendContract {
+class EtcdClusterIntegrationTests extends RecordStoreContract {
 
 	private static EtcdServer.Cluster cluster;
 
@@ -20,9 +24,7 @@ class EtcdClusterIntegrationTests extends EtcdLockBackendContract {
 
 	private static Client orphan;
 
-	EtcdClusterIntegrationTests() {
-		super(one, two, orphan);
-	}
+	private final String prefix = "t-" + UUID.randomUUID();
 
 	@BeforeAll
 	static void start() {
@@ -41,6 +43,16 @@ class EtcdClusterIntegrationTests extends EtcdLockBackendContract {
 			orphan.close();
 			cluster.close();
 		}
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new EtcdRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new EtcdRecords(orphan, this.prefix);
 	}
 
 }

@@ -46,14 +46,6 @@ class EtcdFailureTests {
 	}
 
 	@Test
-	void leaseThatHasGoneIsRecognised() {
-		LockBackendException failure = EtcdFailure
-			.of(Status.NOT_FOUND.withDescription("etcdserver: requested lease not found").asRuntimeException());
-		assertThat(EtcdFailure.isLeaseGone(failure)).isTrue();
-		assertThat(EtcdFailure.isLeaseGone(EtcdFailure.silence())).isFalse();
-	}
-
-	@Test
 	void whatIsNoAnswerCanBeRepeated() {
 		assertThat(EtcdFailure.of(new IllegalStateException()).isRetryable()).isTrue();
 	}

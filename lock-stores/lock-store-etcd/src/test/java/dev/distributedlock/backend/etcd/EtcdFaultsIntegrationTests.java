@@ -1,7 +1,6 @@
 package dev.distributedlock.backend.etcd;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,14 +40,17 @@ class EtcdFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) {
-		return new EtcdLockBackend(closing(client(ports)),
-				EtcdLockBackendOptions.defaults().withSessionTimeout(session));
+	protected LockBackend open(List<Integer> ports) {
+		return new EtcdLockBackend(closing(client(ports)));
 	}
 
 	@Override
 	protected Collection<String> entries() {
-		return EtcdLockBackendContract.keys(this.looker, EtcdLockBackendOptions.DEFAULT_PREFIX + "/locks");
+		return new EtcdRecords(this.looker, EtcdLockBackendOptions.DEFAULT_PREFIX).list("", 100)
+			.toCompletableFuture()
+			.orTimeout(10, TimeUnit.SECONDS)
+			.join()
+			.keySet();
 	}
 
 	@Override

@@ -5,7 +5,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -59,7 +58,7 @@ abstract class JdbcFaultsContract extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) {
+	protected LockBackend open(List<Integer> ports) {
 		return store(closing(this.database.pool(30, (config) -> config.setJdbcUrl(this.database.url(ports.get(0))))));
 	}
 

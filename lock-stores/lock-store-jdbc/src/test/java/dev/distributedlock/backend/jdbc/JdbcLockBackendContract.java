@@ -9,7 +9,6 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
 import dev.distributedlock.backend.tck.SilentWaitersContract;
@@ -22,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real database.
  */
-abstract class JdbcLockBackendContract extends LockBackendContract implements LeasedContract, SharedQueueContract,
+abstract class JdbcLockBackendContract extends LockBackendContract implements SharedQueueContract,
 		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final String table = Database.newTable();

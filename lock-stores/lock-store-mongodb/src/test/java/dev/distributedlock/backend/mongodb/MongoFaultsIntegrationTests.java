@@ -3,7 +3,7 @@ package dev.distributedlock.backend.mongodb;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -16,12 +16,15 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.ReadPreference;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.model.Filters;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.testsupport.FaultsContract;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.TcpProxy;
+import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
@@ -32,11 +35,11 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	/** Where the proxies listen, each on the port of its server. */
 	private static final String OTHER_LOOPBACK = "127.0.0.2";
 
-	private static final Set<String> WRITES = Set.of("insert", "update");
+	private static final Set<String> WRITES = Set.of("findAndModify", "update");
 
 	private MongoServer.Cluster cluster;
 
-	private MongoLockBackendIntegrationTests.Documents documents;
+	private MongoCollection<Document> documents;
 
 	private boolean proxied;
 
@@ -46,9 +49,9 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	void start() {
 		this.cluster = closing(new MongoServer.Cluster(3));
 		MongoClient looker = closing(MongoClients.create(this.cluster.url()));
-		this.documents = new MongoLockBackendIntegrationTests.Documents(looker.getDatabase("faults")
+		this.documents = looker.getDatabase("faults")
 			.withReadPreference(ReadPreference.primary())
-			.getCollection(MongoLockBackend.DEFAULT_COLLECTION));
+			.getCollection(MongoLockBackend.DEFAULT_COLLECTION);
 	}
 
 	@Override
@@ -61,7 +64,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	 * was given. Proxies therefore have the same ports, on another address.
 	 */
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) throws IOException {
+	protected LockBackend open(List<Integer> ports) throws IOException {
 		MongoClientSettings.Builder settings = MongoClientSettings.builder();
 		List<Integer> servers = ports;
 		if (this.cluster != null && !ports.equals(ports())) {
@@ -98,7 +101,9 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 
 	@Override
 	protected Collection<String> entries() {
-		return this.documents.entries();
+		return this.documents.find(Filters.exists("value"))
+			.map((lock) -> lock.getString("_id"))
+			.into(new ArrayList<>());
 	}
 
 	@Override

@@ -15,7 +15,6 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.RevocationContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
@@ -29,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real Redis.
  */
-abstract class RedissonLockBackendContract extends LockBackendContract implements LeasedContract, SharedQueueContract,
+abstract class RedissonLockBackendContract extends LockBackendContract implements SharedQueueContract,
 		RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final RedisStand stand;

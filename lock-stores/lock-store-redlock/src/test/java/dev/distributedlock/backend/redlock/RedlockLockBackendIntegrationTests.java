@@ -22,7 +22,6 @@ import dev.distributedlock.backend.redis.RedissonLockBackend;
 import dev.distributedlock.backend.redlock.RedlockLockBackend.Member;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedGrantsContract;
 import dev.distributedlock.backend.tck.StoreView;
@@ -39,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * The contract on five Redis servers, two of which are down.
  */
 class RedlockLockBackendIntegrationTests extends LockBackendContract
-		implements LeasedContract, SharedGrantsContract, HolderLookupContract, BackendProbeContract {
+		implements SharedGrantsContract, HolderLookupContract, BackendProbeContract {
 
 	private static final List<Integer> RUNNING = List.of(0, 2, 3);
 

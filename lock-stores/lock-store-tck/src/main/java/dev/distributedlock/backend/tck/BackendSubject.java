@@ -12,7 +12,6 @@ import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.LockBackend.Subscription;
-import dev.distributedlock.backend.StoreTraits;
 import dev.distributedlock.backend.Ticker;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -65,37 +64,23 @@ public interface BackendSubject {
 	}
 
 	/**
-	 * Checks that the store keeps a lock for more than a given time. For a store with
-	 * sessions, only checks that it has the lock.
+	 * Checks that the store keeps a lock for more than a given time.
 	 * @param key the lock
 	 * @param least the time
 	 */
 	default void isKeptForMoreThan(LockKey key, Duration least) {
 		assertThat(store().holds(key)).as(key.value()).isTrue();
-		if (isLeased()) {
-			assertThat(store().remaining(key).orElseThrow()).as(key.value()).isGreaterThan(least);
-		}
+		assertThat(store().remaining(key).orElseThrow()).as(key.value()).isGreaterThan(least);
 	}
 
 	/**
-	 * Checks that the store keeps a lock for at most a given time. For a store with
-	 * sessions, only checks that it has the lock.
+	 * Checks that the store keeps a lock for at most a given time.
 	 * @param key the lock
 	 * @param most the time
 	 */
 	default void isKeptForAtMost(LockKey key, Duration most) {
 		assertThat(store().holds(key)).as(key.value()).isTrue();
-		if (isLeased()) {
-			assertThat(store().remaining(key).orElseThrow()).as(key.value()).isLessThanOrEqualTo(most);
-		}
-	}
-
-	/**
-	 * Returns whether each lock has a lease in the store.
-	 * @return whether it has
-	 */
-	default boolean isLeased() {
-		return backend().traits().expiry() == StoreTraits.Expiry.PER_LOCK;
+		assertThat(store().remaining(key).orElseThrow()).as(key.value()).isLessThanOrEqualTo(most);
 	}
 
 	/**

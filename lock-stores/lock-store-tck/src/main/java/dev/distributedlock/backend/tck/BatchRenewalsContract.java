@@ -63,7 +63,7 @@ public interface BatchRenewalsContract extends BackendSubject {
 			expected.add(!free && !foreign && !lost);
 		}
 		assertThat(renewed(batch)).isEqualTo(expected);
-		for (int i = 0; isLeased() && i < batch.size(); i++) {
+		for (int i = 0; i < batch.size(); i++) {
 			Duration remaining = store().remaining(batch.get(i).key()).orElse(Duration.ZERO);
 			assertThat(remaining.compareTo(LONG) > 0).as("lock " + i).isEqualTo(expected.get(i));
 		}

@@ -46,8 +46,6 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 
 	@Test
 	void testsAllCapabilitiesThatTheBackendDeclaresAndNoOther() {
-		assertThat(this instanceof LeasedContract).as("leases are tested").isEqualTo(isLeased());
-		assertThat(this instanceof SessionContract).as("sessions are tested").isEqualTo(!isLeased());
 		CONTRACTS.forEach((feature, contract) -> assertThat(contract.isInstance(this)).as("%s is tested", feature)
 			.isEqualTo(backend().traits().has(feature)));
 		assertThat(this instanceof SharedQueueContract).as("the queue of a shared lock is tested")
@@ -172,6 +170,29 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 		assertThat(await(backend().renew(key, newOwner(), LockBackend.ANY_GRANT, LONG))).isFalse();
 		assertThat(await(backend().release(key, newOwner()))).isFalse();
 		assertThat(store().holds(key)).isFalse();
+	}
+
+	@Test
+	void storeKeepsALockForTheLeaseThatWasAskedFor() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		acquire(key, owner, Duration.ofSeconds(30));
+		assertThat(store().remaining(key).orElseThrow()).isBetween(Duration.ofSeconds(5), Duration.ofSeconds(30));
+		assertThat(await(backend().renew(key, owner, LockBackend.ANY_GRANT, LONG))).isTrue();
+		assertThat(store().remaining(key).orElseThrow()).isBetween(Duration.ofSeconds(31), LONG);
+		await(backend().release(key, owner));
+	}
+
+	@Test
+	void leaseLastsAlthoughItsInstanceHasGone() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		acquire(key, owner, LONG);
+		backend().close();
+		AcquireCommand other = new AcquireCommand(key, newOwner(), "instance-2", LONG, false);
+		assertThat(await(otherInstance().acquire(other))).isInstanceOf(Denied.class);
+		assertThat(store().remaining(key).orElseThrow()).isGreaterThan(LONG.dividedBy(2));
+		await(otherInstance().release(key, owner));
 	}
 
 	@Test

@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Internal
 public abstract class LogLockBackendContract extends LockBackendContract
-		implements LeasedContract, SharedQueueContract, SilentWaitersContract, RevocationContract, LossContract,
-		HolderLookupContract, AdministrationContract, BackendProbeContract {
+		implements SharedQueueContract, SilentWaitersContract, RevocationContract, LossContract, HolderLookupContract,
+		AdministrationContract, BackendProbeContract {
 
 	private final List<LockKey> keys = new ArrayList<>();
 

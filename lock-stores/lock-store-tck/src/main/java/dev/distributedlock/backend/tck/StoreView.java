@@ -21,7 +21,7 @@ public interface StoreView {
 	}
 
 	/**
-	 * Returns how long the store keeps a lock, if each lock has a lease there.
+	 * Returns how long the store keeps a lock.
 	 * @param key the lock
 	 * @return the time, empty if the store has no such lock
 	 */

@@ -83,7 +83,6 @@ public interface WaitQueueContract extends BackendSubject {
 
 	@Test
 	default void granteeThatHasDiedDoesNotHoldUpTheOthersForItsLease() {
-		Assumptions.assumeTrue(isLeased(), "a session ends it");
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder recorder = new Recorder();

@@ -15,7 +15,6 @@ import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LeasedContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.RevocationContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
@@ -26,8 +25,8 @@ import dev.distributedlock.backend.tck.StoreView;
  * The contract on the store in memory, which both instances share as registries of one
  * JVM do.
  */
-class InMemoryLockBackendTests extends LockBackendContract implements LeasedContract, SharedQueueContract,
-		SilentWaitersContract, RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+class InMemoryLockBackendTests extends LockBackendContract implements SharedQueueContract, SilentWaitersContract,
+		RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final InMemoryLockBackend backend = new InMemoryLockBackend();
 

@@ -214,11 +214,6 @@ final class BuggyBackend implements LockBackend {
 	}
 
 	@Override
-	public Duration promise() {
-		return (this.bug == Bug.PROMISES_LITTLE) ? Duration.ofSeconds(10) : StoreTraits.UNLIMITED;
-	}
-
-	@Override
 	public void close() {
 		if (this.bug == Bug.CLOSING_FREES) {
 			synchronized (this.store) {
@@ -506,9 +501,6 @@ final class BuggyBackend implements LockBackend {
 
 		/** The answers of a batch are not in the order of its commands. */
 		BATCH_ANSWERS_OUT_OF_ORDER("eachRenewalOfABatchHasItsOwnAnswer"),
-
-		/** An answer is worth less than the lease. */
-		PROMISES_LITTLE("promiseCoversTheLeaseThatWasAskedFor"),
 
 		/** Leases are cut to some seconds. */
 		LEASES_ARE_CUT("storeKeepsALockForTheLeaseThatWasAskedFor"),

@@ -43,7 +43,7 @@ class ContractFindsBugsTests {
 
 	@Test
 	void capabilityWithoutItsContractIsFound() {
-		final class Partial extends LockBackendContract implements LeasedContract {
+		final class Partial extends LockBackendContract {
 
 			private final BuggyBackend backend = new BuggyBackend(new BuggyBackend.Store(), Bug.NONE);
 
@@ -120,8 +120,8 @@ class ContractFindsBugsTests {
 	}
 
 	/** The contract on a backend with a bug. */
-	static final class Subject extends LockBackendContract implements LeasedContract, WaitQueueContract,
-			RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+	static final class Subject extends LockBackendContract implements WaitQueueContract, RevocationContract,
+			HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 		private final BuggyBackend.Store memory = new BuggyBackend.Store();
 

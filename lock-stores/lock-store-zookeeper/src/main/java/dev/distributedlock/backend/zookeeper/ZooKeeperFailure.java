@@ -22,14 +22,16 @@ final class ZooKeeperFailure {
 		return new LockBackendException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));
 	}
 
-	static LockBackendException notConnected() {
-		return new LockBackendException("ZooKeeper is not connected", KeeperException.create(Code.CONNECTIONLOSS),
+	static LockBackendException notConnected(Exception cause) {
+		return new LockBackendException("ZooKeeper is not connected (" + cause.getMessage() + ')', cause,
 				/* retryable= */ true);
 	}
 
-	static LockBackendException silence() {
-		return new LockBackendException("ZooKeeper did not answer in time", null,
-				/* retryable= */ true);
+	static LockBackendException tooManyToList(int locks) {
+		return new LockBackendException(
+				"ZooKeeper has " + locks + " nodes of locks, too many to list. "
+						+ "Raise the system property jute.maxbuffer of this application",
+				null, /* retryable= */ false);
 	}
 
 	private static boolean isRetryable(@Nullable Code code) {
@@ -53,7 +55,6 @@ final class ZooKeeperFailure {
 			case AUTHFAILED -> ": the credentials of the client are wrong";
 			case INVALIDACL -> ": the ACL of the root of the locks cannot be used for other nodes";
 			case MARSHALLINGERROR -> ": the answer may be larger than jute.maxbuffer";
-			case UNIMPLEMENTED -> ": locks need container nodes, which servers have from 3.5.3 on";
 			case QUOTAEXCEEDED -> ": there is a quota on the nodes of the locks";
 			default -> "";
 		};

@@ -1,6 +1,8 @@
 package dev.distributedlock.backend.zookeeper;
 
-import dev.distributedlock.backend.entries.EntriesLockBackend;
+import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.record.RecordLockBackend;
 import org.apache.curator.framework.CuratorFramework;
 
 /**
@@ -11,7 +13,7 @@ import org.apache.curator.framework.CuratorFramework;
  * it is up to the caller. {@linkplain #close() Closing} removes the entries of this
  * instance; the client stays open. Thread-safe.
  */
-public final class ZooKeeperLockBackend extends EntriesLockBackend {
+public final class ZooKeeperLockBackend extends RecordLockBackend {
 
 	/** The name of this kind of store. */
 	public static final String NAME = "zookeeper";
@@ -30,7 +32,12 @@ public final class ZooKeeperLockBackend extends EntriesLockBackend {
 	 * @param options the options
 	 */
 	public ZooKeeperLockBackend(CuratorFramework client, ZooKeeperLockBackendOptions options) {
-		super(NAME, (timer) -> new ZooKeeperEntries(client, options, timer), options.tokenOffset());
+		super(NAME, new ZooKeeperRecords(client, options.root()),
+				StoreTraits.builder()
+					.with(StoreFeature.KEY_PREFIX)
+					.defaultLease(DEFAULT_LEASE)
+					.commandTimeout(options.commandTimeout()),
+				options.tokenOffset());
 	}
 
 }

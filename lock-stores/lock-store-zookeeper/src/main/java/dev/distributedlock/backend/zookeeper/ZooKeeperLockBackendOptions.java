@@ -9,16 +9,16 @@ import java.util.Objects;
  * @param root the parent of all nodes, in the namespace of the client
  * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
  * after a migration from another store or a restore of the ensemble from a snapshot
- * @param connectTimeout how long a command waits for a connection
+ * @param commandTimeout how long to wait for an answer
  */
-public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duration connectTimeout) {
+public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duration commandTimeout) {
 
 	/** The default root. */
 	public static final String DEFAULT_ROOT = "/distributed-lock";
 
 	public ZooKeeperLockBackendOptions {
 		Objects.requireNonNull(root, "'root' must not be null");
-		Objects.requireNonNull(connectTimeout, "'connectTimeout' must not be null");
+		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
 		if (!root.matches("(/[\\w.:%-]+)+") || root.matches(".*/\\.{1,2}(/.*)?")) {
 			throw new IllegalArgumentException(
 					"'root' must be a path of names of letters, digits and . : _ % -, such as '" + DEFAULT_ROOT
@@ -27,8 +27,8 @@ public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duratio
 		if (tokenOffset < 0) {
 			throw new IllegalArgumentException("'tokenOffset' must not be negative but was " + tokenOffset);
 		}
-		if (connectTimeout.isNegative() || connectTimeout.isZero()) {
-			throw new IllegalArgumentException("'connectTimeout' must be positive but was " + connectTimeout);
+		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
+			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
 		}
 	}
 
@@ -37,7 +37,7 @@ public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duratio
 	 * @return the options
 	 */
 	public static ZooKeeperLockBackendOptions defaults() {
-		return new ZooKeeperLockBackendOptions(DEFAULT_ROOT, 0, Duration.ofSeconds(1));
+		return new ZooKeeperLockBackendOptions(DEFAULT_ROOT, 0, Duration.ofSeconds(2));
 	}
 
 	/**
@@ -46,7 +46,7 @@ public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duratio
 	 * @return the options
 	 */
 	public ZooKeeperLockBackendOptions withRoot(String root) {
-		return new ZooKeeperLockBackendOptions(root, this.tokenOffset, this.connectTimeout);
+		return new ZooKeeperLockBackendOptions(root, this.tokenOffset, this.commandTimeout);
 	}
 
 	/**
@@ -55,16 +55,16 @@ public record ZooKeeperLockBackendOptions(String root, long tokenOffset, Duratio
 	 * @return the options
 	 */
 	public ZooKeeperLockBackendOptions withTokenOffset(long tokenOffset) {
-		return new ZooKeeperLockBackendOptions(this.root, tokenOffset, this.connectTimeout);
+		return new ZooKeeperLockBackendOptions(this.root, tokenOffset, this.commandTimeout);
 	}
 
 	/**
-	 * Returns options with another time to wait for a connection.
-	 * @param connectTimeout how long a command waits for a connection
+	 * Returns options with another time limit for answers.
+	 * @param commandTimeout how long to wait for an answer
 	 * @return the options
 	 */
-	public ZooKeeperLockBackendOptions withConnectTimeout(Duration connectTimeout) {
-		return new ZooKeeperLockBackendOptions(this.root, this.tokenOffset, connectTimeout);
+	public ZooKeeperLockBackendOptions withCommandTimeout(Duration commandTimeout) {
+		return new ZooKeeperLockBackendOptions(this.root, this.tokenOffset, commandTimeout);
 	}
 
 }

@@ -1,5 +1,9 @@
 package dev.distributedlock.backend.zookeeper;
 
+import java.util.UUID;
+
+import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.RecordStoreContract;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -12,7 +16,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on an ensemble of three, with a client on each of two servers.
  */
 @Tag("proof")
-class ZooKeeperEnsembleIntegrationTests extends ZooKeeperLockBackendContract {
+class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract {
 
 	private static TestingCluster cluster;
 
@@ -22,9 +26,7 @@ class ZooKeeperEnsembleIntegrationTests extends ZooKeeperLockBackendContract {
 
 	private static CuratorFramework orphan;
 
-	ZooKeeperEnsembleIntegrationTests() {
-		super(one, two, orphan);
-	}
+	private final String prefix = "/t-" + UUID.randomUUID();
 
 	@BeforeAll
 	static void start() throws Exception {
@@ -44,6 +46,16 @@ class ZooKeeperEnsembleIntegrationTests extends ZooKeeperLockBackendContract {
 		two.close();
 		orphan.close();
 		cluster.close();
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new ZooKeeperRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new ZooKeeperRecords(orphan, this.prefix);
 	}
 
 }

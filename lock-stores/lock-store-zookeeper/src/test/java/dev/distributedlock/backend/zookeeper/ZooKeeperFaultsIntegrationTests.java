@@ -2,7 +2,6 @@ package dev.distributedlock.backend.zookeeper;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,13 +27,12 @@ class ZooKeeperFaultsIntegrationTests extends FaultsContract {
 	@BeforeEach
 	void start() throws IOException {
 		this.ensemble = closing(new ZooKeeperEnsemble(this.directory));
-		this.looker = closing(client(ports(), Duration.ofSeconds(20)));
+		this.looker = closing(client(ports()));
 	}
 
-	private static CuratorFramework client(List<Integer> ports, Duration session) {
-		return ZooKeeperServers.client(
-				ports.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(",")),
-				(int) session.toMillis());
+	private static CuratorFramework client(List<Integer> ports) {
+		return ZooKeeperServers
+			.client(ports.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(",")), 6_000);
 	}
 
 	@Override
@@ -43,13 +41,13 @@ class ZooKeeperFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports, Duration session) {
-		return new ZooKeeperLockBackend(closing(client(ports, session)));
+	protected LockBackend open(List<Integer> ports) {
+		return new ZooKeeperLockBackend(closing(client(ports)));
 	}
 
 	@Override
 	protected Collection<String> entries() {
-		return ZooKeeperServers.entries(this.looker, ZooKeeperLockBackendOptions.DEFAULT_ROOT);
+		return ZooKeeperServers.children(this.looker, ZooKeeperLockBackendOptions.DEFAULT_ROOT + "/locks");
 	}
 
 	@Override

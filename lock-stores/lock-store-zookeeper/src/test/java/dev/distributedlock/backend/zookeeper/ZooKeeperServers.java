@@ -3,8 +3,6 @@ package dev.distributedlock.backend.zookeeper;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.testsupport.RedisServer;
@@ -49,15 +47,6 @@ final class ZooKeeperServers {
 			Thread.currentThread().interrupt();
 		}
 		return client;
-	}
-
-	/** Returns the nodes of all owners below a root. */
-	static Set<String> entries(CuratorFramework client, String root) {
-		Set<String> all = new TreeSet<>();
-		for (String lock : children(client, root + "/locks")) {
-			children(client, root + "/locks/" + lock).forEach((node) -> all.add(lock + '/' + node));
-		}
-		return all;
 	}
 
 	/** Returns the names of the children of a node, none if it is not there. */

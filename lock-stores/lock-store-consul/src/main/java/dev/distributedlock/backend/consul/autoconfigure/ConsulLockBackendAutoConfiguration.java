@@ -46,7 +46,7 @@ public final class ConsulLockBackendAutoConfiguration {
 		String prefix = prefix(properties, consul);
 		ConsulLockBackend backend = ConfiguredValues.use("distributed-lock.consul", prefix,
 				() -> new ConsulLockBackend(consul.url(), consul.aclToken(), http,
-						new ConsulLockBackendOptions(prefix, consul.sessionTimeout(), timeout, consul.tokenOffset())));
+						new ConsulLockBackendOptions(prefix, timeout, consul.tokenOffset())));
 		long attempts = 1 + consul.connectTimeout().dividedBy(timeout);
 		StoreProbe.check(backend, consul.url().toString(), consul.failFast(), consul.connectTimeout(), attempts,
 				ConsulLockBackendAutoConfiguration::unavailable);
@@ -71,14 +71,11 @@ public final class ConsulLockBackendAutoConfiguration {
 				+ "bundle in 'distributed-lock.consul.ssl-bundle' that trusts the agent's certificate.";
 		if (StoreProbe.mentions(failure, "ACL")) {
 			check = "Check 'distributed-lock.consul.acl-token'. Its policy needs 'write' for the key_prefix in "
-					+ "'distributed-lock.consul.prefix', and for the node and the session \"distributed-lock\".";
-		}
-		else if (StoreProbe.mentions(failure, "Session TTL")) {
-			check = "Set 'distributed-lock.consul.session-timeout' to a time that the servers accept.";
+					+ "'distributed-lock.consul.prefix'.";
 		}
 		return new StoreStartupException(
 				"Cannot use Consul at " + url + " as the store for distributed locks." + System.lineSeparator()
-						+ "Tried to create a session and to write: " + failure.getMessage() + '.',
+						+ "Tried to write: " + failure.getMessage() + '.',
 				check + StoreStartupException.wayOut("Consul", "consul"), failure);
 	}
 

@@ -16,8 +16,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param aclToken ACL token with which the application logs in
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the agent
  * requires one, the client certificate
- * @param sessionTimeout how long an instance may be silent without losing its locks, in
- * whole seconds, by default of the servers at least 10. Consul keeps them twice as long.
  * @param connectTimeout how long the start of the application waits for an answer
  * @param tokenOffset offset that is added to each fencing token, so that tokens keep
  * rising after a migration from another store or a restore from a snapshot
@@ -27,8 +25,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("distributed-lock.consul")
 record ConsulLockBackendProperties(@DefaultValue("http://localhost:8500") URI url,
 		@DefaultValue("distributed-lock") String prefix, @DefaultValue("") String aclToken, @Nullable String sslBundle,
-		@DefaultValue("10s") Duration sessionTimeout, @DefaultValue("5s") Duration connectTimeout, long tokenOffset,
-		@DefaultValue("true") boolean failFast) {
+		@DefaultValue("5s") Duration connectTimeout, long tokenOffset, @DefaultValue("true") boolean failFast) {
 
 	/** Leaves out the values, as one of them is a secret. */
 	@Override

@@ -52,8 +52,7 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, ConsulLockBackendAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class))
 		.withPropertyValues("distributed-lock.backend=consul", "distributed-lock.key-prefix=" + this.prefix,
-				"distributed-lock.consul.url=" + ConsulServer.SHARED.url(),
-				"distributed-lock.consul.session-timeout=20s");
+				"distributed-lock.consul.url=" + ConsulServer.SHARED.url());
 
 	@BeforeAll
 	static void assumePresent() {
@@ -67,7 +66,7 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 			assertThat(context).hasSingleBean(ConsulLockBackend.class);
 			StoreMatrix.assertDescribes(context.getBean(LockBackend.class));
 			try (LockLease lease = acquire(context)) {
-				assertThat(lease.remaining()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(18));
+				assertThat(lease.remaining()).isGreaterThan(Duration.ofSeconds(10));
 				assertThat(keys.of("distributed-lock/" + this.prefix)).hasSize(1);
 			}
 			assertThat(keys.of("distributed-lock/" + this.prefix)).isEmpty();
@@ -133,12 +132,12 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void sessionThatTheServersDoNotAcceptIsTold() {
-		this.contexts.withPropertyValues("distributed-lock.consul.session-timeout=25h")
-			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
-				.contains("distributed-lock.consul.session-timeout"));
-		this.contexts.withPropertyValues("distributed-lock.consul.session-timeout=1500ms")
-			.run((context) -> assertThat(StartupFailure.analysis(context).getDescription()).contains("whole seconds"));
+	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+		this.contexts.run((context) -> {
+			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
+				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));
+			}
+		});
 	}
 
 	@Test
@@ -171,16 +170,15 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 		try (ConsulServer.Cluster server = new ConsulServer.Cluster(1, acl)) {
 			ApplicationContextRunner guarded = this.contexts
 				.withPropertyValues("distributed-lock.consul.url=" + server.urls().get(0));
-			String right = token(server, "mine", "distributed-lock");
-			String foreign = token(server, "others", "distributed-lock");
-			String noSession = token(server, "mine", "others");
+			String right = token(server, "mine");
+			String foreign = token(server, "others");
 			guarded
 				.withPropertyValues("distributed-lock.consul.prefix=mine", "distributed-lock.consul.acl-token=" + right)
 				.run((context) -> {
 					acquire(context).close();
 					assertThat(context.getBean(ConsulLockBackendProperties.class).toString()).doesNotContain(right);
 				});
-			for (String wrong : new String[] { UUID.randomUUID().toString(), "", foreign, noSession, "line\nbreak" }) {
+			for (String wrong : new String[] { UUID.randomUUID().toString(), "", foreign, "line\nbreak" }) {
 				guarded.withPropertyValues("distributed-lock.consul.prefix=mine")
 					.withSystemProperties("distributed-lock.consul.acl-token=" + wrong)
 					.run((context) -> {
@@ -197,14 +195,13 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 		}
 	}
 
-	/** Creates a token for keys with a prefix, and for the sessions of a node. */
-	private static String token(ConsulServer.Cluster server, String prefix, String node) {
+	/** Creates a token for keys with a prefix. */
+	private static String token(ConsulServer.Cluster server, String prefix) {
 		ConsulKeys keys = new ConsulKeys(server.urls().get(0));
-		String rules = "key_prefix \"%s/\" { policy = \"write\" } node \"%s\" { policy = \"write\" } "
-				+ "session \"%s\" { policy = \"write\" }";
+		String rules = "key_prefix \"%s/\" { policy = \"write\" }";
 		String name = "p-" + UUID.randomUUID();
 		String policy = "{\"Name\":\"%s\",\"Rules\":\"%s\"}".formatted(name,
-				rules.formatted(prefix, node, node).replace("\"", "\\\""));
+				rules.formatted(prefix).replace("\"", "\\\""));
 		// A new leader creates the administrator's token after its election.
 		return Awaitility.await("a token").atMost(Duration.ofMinutes(1)).until(() -> {
 			keys.call("PUT", "/v1/acl/policy?token=" + ADMIN, policy);

@@ -52,8 +52,7 @@ class EtcdLockBackendAutoConfigurationIntegrationTests {
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, EtcdLockBackendAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class))
 		.withPropertyValues("distributed-lock.backend=etcd", "distributed-lock.key-prefix=" + this.prefix,
-				"distributed-lock.etcd.endpoints=" + EtcdServer.SHARED.url(),
-				"distributed-lock.etcd.session-timeout=20s");
+				"distributed-lock.etcd.endpoints=" + EtcdServer.SHARED.url());
 
 	@BeforeAll
 	static void assumePresent() {
@@ -67,7 +66,7 @@ class EtcdLockBackendAutoConfigurationIntegrationTests {
 				assertThat(context).hasSingleBean(EtcdLockBackend.class).doesNotHaveBean(Client.class);
 				StoreMatrix.assertDescribes(context.getBean(LockBackend.class));
 				try (LockLease lease = acquire(context)) {
-					assertThat(lease.remaining()).isBetween(Duration.ofSeconds(10), Duration.ofSeconds(18));
+					assertThat(lease.remaining()).isGreaterThan(Duration.ofSeconds(10));
 					assertThat(count(looker)).isEqualTo(1);
 				}
 				assertThat(count(looker)).isZero();
@@ -249,9 +248,12 @@ class EtcdLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void sessionThatIsNoWholeSecondsIsRefused() {
-		this.contexts.withPropertyValues("distributed-lock.etcd.session-timeout=1500ms")
-			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("whole seconds"));
+	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+		this.contexts.run((context) -> {
+			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
+				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));
+			}
+		});
 	}
 
 	@Test

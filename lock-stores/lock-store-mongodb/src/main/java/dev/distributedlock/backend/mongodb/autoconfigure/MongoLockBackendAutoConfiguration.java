@@ -9,12 +9,11 @@ import com.mongodb.connection.ServerDescription;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockBackend;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.backend.mongodb.MongoLockBackend;
 
-import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,10 +24,11 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * Auto-configuration of the store on MongoDB, for
- * {@code distributed-lock.backend=mongodb}. Uses the application's {@link MongoClient},
- * which Spring Boot creates from {@code spring.mongodb.*}.
+ * {@code distributed-lock.backend=mongodb}. Uses a client of its own, with the settings
+ * of the application's {@link MongoClient}, which Spring Boot creates from
+ * {@code spring.mongodb.*}.
  * <p>
- * The store is created when the registry requests it at start-up.
+ * Client and store are created when the registry requests them at start-up.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
@@ -38,36 +38,33 @@ import org.springframework.context.annotation.Lazy;
 @EnableConfigurationProperties({ DistributedLockProperties.class, MongoLockBackendProperties.class })
 public final class MongoLockBackendAutoConfiguration {
 
+	@Bean("dev.distributedlock.mongoClient")
+	@Lazy
+	LockClient<MongoClient> distributedLockMongoClient(ObjectProvider<MongoClient> clients) {
+		LockClient<MongoClient> application = LockClient.ofTheApplication(clients, "the application's MongoDB");
+		if (application == null) {
+			throw MongoDiagnosis.unconfigured();
+		}
+		return MongoClientForLocks.like(application);
+	}
+
 	@Bean("dev.distributedlock.backend")
 	@Lazy
-	MongoLockBackend distributedLockBackend(ObjectProvider<MongoClient> clients, StoreAddress address,
+	MongoLockBackend distributedLockBackend(LockClient<MongoClient> client, StoreAddress address,
 			ObjectProvider<MongoConnectionDetails> connections, DistributedLockProperties properties,
 			MongoLockBackendProperties mongoProperties) {
-		MongoClient client = client(clients);
 		String database = database(connections, mongoProperties);
 		Duration commandTimeout = Objects.requireNonNullElse(properties.commandTimeout(),
 				MongoLockBackend.DEFAULT_COMMAND_TIMEOUT);
 		MongoLockBackend backend = ConfiguredValues.use("distributed-lock.mongodb",
 				"database=" + database + ", collection=" + mongoProperties.collection(),
-				() -> new MongoLockBackend(client.getDatabase(database), mongoProperties.collection(), commandTimeout));
+				() -> new MongoLockBackend(client.client().getDatabase(database), mongoProperties.collection(),
+						commandTimeout));
 		boolean failFast = mongoProperties.failFast();
 		StoreProbe.prepare(backend, backend::createIndex, address.describe(), failFast, MongoDiagnosis::unavailable);
 		StoreProbe.check(backend, address.describe(), failFast, commandTimeout.multipliedBy(2),
 				MongoDiagnosis::unavailable);
 		return backend;
-	}
-
-	private static MongoClient client(ObjectProvider<MongoClient> clients) {
-		try {
-			MongoClient client = clients.getIfAvailable();
-			if (client == null) {
-				throw MongoDiagnosis.unconfigured();
-			}
-			return client;
-		}
-		catch (NoUniqueBeanDefinitionException ex) {
-			throw StoreStartupException.ambiguous(ex);
-		}
 	}
 
 	/** The same database as that of Spring Data, unless another one is configured. */
@@ -83,9 +80,10 @@ public final class MongoLockBackendAutoConfiguration {
 
 	@Bean("dev.distributedlock.storeAddress")
 	@Lazy
-	StoreAddress distributedLockStoreAddress(ObjectProvider<MongoClient> clients,
+	StoreAddress distributedLockStoreAddress(LockClient<MongoClient> client,
 			ObjectProvider<MongoConnectionDetails> connections, MongoLockBackendProperties mongoProperties) {
-		return () -> client(clients).getClusterDescription()
+		return () -> client.client()
+			.getClusterDescription()
 			.getServerDescriptions()
 			.stream()
 			.map(ServerDescription::getAddress)

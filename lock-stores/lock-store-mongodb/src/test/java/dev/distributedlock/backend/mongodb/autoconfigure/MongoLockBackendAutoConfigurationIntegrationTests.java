@@ -1,9 +1,16 @@
 package dev.distributedlock.backend.mongodb.autoconfigure;
 
 import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
+import com.mongodb.MongoTimeoutException;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCursor;
 import com.mongodb.client.model.Filters;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
@@ -14,6 +21,8 @@ import dev.distributedlock.backend.mongodb.MongoLockBackend;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
+import org.awaitility.Awaitility;
+import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +32,7 @@ import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link MongoLockBackendAutoConfiguration} with a real MongoDB.
@@ -49,7 +59,7 @@ class MongoLockBackendAutoConfigurationIntegrationTests {
 						.getCollection("distributed_lock")
 						.find(Filters.eq("order:1"))
 						.first()
-						.getLong("lastToken")).isGreaterThanOrEqualTo(lease.token());
+						.getLong("version") * 1024).isEqualTo(lease.token());
 				}
 				assertThat(context.getBean(StoreAddress.class).describe())
 					.contains("collection 'shop.distributed_lock'");
@@ -57,7 +67,7 @@ class MongoLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientOfTheApplicationIsUsedAndStaysOpen() {
+	void clientOfTheApplicationSaysWhereLocksAreAndStaysOpen() {
 		try (MongoClient own = MongoClients.create(MongoServer.SHARED.url())) {
 			this.contexts
 				.withBean("own", MongoClient.class, () -> own, (definition) -> definition.setDestroyMethodName(""))
@@ -66,6 +76,39 @@ class MongoLockBackendAutoConfigurationIntegrationTests {
 				.run((context) -> context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1)).close());
 			assertThat(own.getDatabase("own").getCollection("locks").countDocuments()).isOne();
 		}
+	}
+
+	@Test
+	void busyPoolOfTheApplicationDoesNotDelayLocks() {
+		this.contexts.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1")
+			.run((context) -> {
+				MongoClient client = context.getBean(MongoClient.class);
+				ExecutorService thread = Executors.newSingleThreadExecutor();
+				try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("pool"));
+						MongoCursor<?> changes = client.getDatabase("idle")
+							.watch()
+							.maxAwaitTime(1, TimeUnit.MINUTES)
+							.cursor()) {
+					Future<?> slowQuery = thread.submit(() -> changes.tryNext());
+					Awaitility.await("no connection is left")
+						.atMost(1, TimeUnit.MINUTES)
+						.untilAsserted(() -> assertThatExceptionOfType(MongoTimeoutException.class)
+							.isThrownBy(() -> client.getDatabase("idle")
+								.withTimeout(200, TimeUnit.MILLISECONDS)
+								.listCollectionNames()
+								.first()));
+					lease.extend(Duration.ofMinutes(5));
+					assertThat(lease.remaining()).isGreaterThan(Duration.ofMinutes(4));
+					assertThat(slowQuery).isNotDone();
+					try (MongoClient other = MongoClients.create(MongoServer.SHARED.url())) {
+						other.getDatabase("idle").getCollection("changes").insertOne(new Document());
+					}
+					slowQuery.get(1, TimeUnit.MINUTES);
+				}
+				finally {
+					thread.shutdown();
+				}
+			});
 	}
 
 	@Test

@@ -75,8 +75,7 @@ class ZooKeeperLockBackendAutoConfigurationIntegrationTests {
 					assertThat(looker.getChildren().forPath("/distributed-lock/" + this.prefix + "/locks"))
 						.containsExactly("order:1");
 				}
-				assertThat(looker.getChildren().forPath("/distributed-lock/" + this.prefix + "/locks/order:1"))
-					.isEmpty();
+				assertThat(looker.getChildren().forPath("/distributed-lock/" + this.prefix + "/locks")).isEmpty();
 				assertThat(context.getBean(StoreAddress.class).describe())
 					.isEqualTo(server.getConnectString() + ", root '/distributed-lock/" + this.prefix + "'");
 			});
@@ -191,17 +190,20 @@ class ZooKeeperLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void sessionThatIsTooShortIsRefused() {
-		this.contexts.withPropertyValues("distributed-lock.zookeeper.session-timeout=5ms")
-			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("2 ticks"));
-	}
-
-	@Test
 	void rootThatIsNoPathIsRefused() {
 		this.contexts.withPropertyValues("distributed-lock.zookeeper.root=locks/")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.hasMessageContaining("distributed-lock.zookeeper.root"));
+	}
+
+	@Test
+	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+		this.contexts.run((context) -> {
+			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
+				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));
+			}
+		});
 	}
 
 	@Test

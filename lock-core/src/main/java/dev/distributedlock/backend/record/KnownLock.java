@@ -1,0 +1,118 @@
+package dev.distributedlock.backend.record;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.AcquireResult.Denied;
+import dev.distributedlock.backend.LockBackend.Subscription;
+import dev.distributedlock.backend.StoreListener.Grant;
+import dev.distributedlock.backend.StoreListeners;
+import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.record.RecordCommand.Decided;
+import dev.distributedlock.backend.record.RecordWriter.Round;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lock that this instance has recently used or seen. Watches its record while owners of
+ * this instance are in its queue, and reports their grants. Confined to the thread of its
+ * {@link RecordCalls}.
+ */
+final class KnownLock {
+
+	/**
+	 * The next caller may wait soon, and beginning a watch costs more than keeping it.
+	 */
+	private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	final RecordWriter writer;
+
+	private final LockKey key;
+
+	private final RecordCalls calls;
+
+	private final StoreListeners listeners;
+
+	private final Set<String> waiting = new HashSet<>();
+
+	private @Nullable Subscription watch;
+
+	private Runnable endOfLinger = Timeline.NO_TASK;
+
+	/** Whether it was used or seen since the last sweep. */
+	boolean recent;
+
+	KnownLock(LockKey key, RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
+		this.key = key;
+		this.calls = calls;
+		this.listeners = listeners;
+		this.writer = new RecordWriter(key, calls, tokens, this::reportGrants);
+	}
+
+	boolean isIdle() {
+		return !this.writer.isBusy() && this.watch == null;
+	}
+
+	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command) {
+		Round round = this.writer.add(command);
+		if (round != null) {
+			round.send();
+		}
+		return command.answer();
+	}
+
+	/** Returns the answer to an attempt, and watches for the grant after a denial. */
+	AcquireResult answer(AcquireCommand attempt, Decided<RecordDecision> decided) {
+		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.version());
+		if (result instanceof Denied && attempt.waiting()) {
+			this.waiting.add(attempt.owner());
+		}
+		else if (this.waiting.remove(attempt.owner())) {
+			// The watch has not reported the grant, and may be broken.
+			endWatch();
+		}
+		if (!this.waiting.isEmpty()) {
+			this.endOfLinger.run();
+			this.watch = (this.watch != null) ? this.watch : this.calls.watch(this.key, this.writer::observe);
+		}
+		return result;
+	}
+
+	/** Ends the wait of an owner. */
+	void leave(String owner) {
+		if (this.waiting.remove(owner) && this.waiting.isEmpty()) {
+			this.endOfLinger = this.calls.timeline().after(LINGER_NANOS, this::endWatch);
+		}
+	}
+
+	void endWatch() {
+		this.endOfLinger.run();
+		Subscription ending = this.watch;
+		this.watch = null;
+		if (ending != null) {
+			ending.close();
+		}
+	}
+
+	private void reportGrants(LockRecord lock) {
+		for (RecordHolder holder : lock.holders()) {
+			long left = holder.until() - this.calls.now().micros();
+			if (left > 0 && this.waiting.contains(holder.owner())) {
+				leave(holder.owner());
+				// Without a time: it counts from the last denial, as the grant is later.
+				Grant grant = new Grant(this.key, holder.owner(),
+						new Acquired(holder.first(), holder.last(), lock.waiting() > 0),
+						Duration.of(left, ChronoUnit.MICROS));
+				this.listeners.tell((listener) -> listener.granted(grant));
+			}
+		}
+	}
+
+}

@@ -1,0 +1,63 @@
+package dev.distributedlock.backend.record;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.LockBackend.Subscription;
+import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.record.RecordStore.Stored;
+import dev.distributedlock.backend.record.SeenRecord.Now;
+
+/**
+ * Calls a store with a time limit, and delivers its answers on the thread of a timeline.
+ * Everything that an instance knows about records is confined to that thread.
+ *
+ * @param store the store
+ * @param timeout how long to wait for an answer
+ * @param timeline the clock and the thread
+ * @param wall the wall clock
+ */
+record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall) implements Executor {
+
+	@Override
+	public void execute(Runnable task) {
+		this.timeline.after(0, task);
+	}
+
+	Now now() {
+		return new Now(TimeUnit.NANOSECONDS.toMicros(this.timeline.nanos()),
+				ChronoUnit.MICROS.between(Instant.EPOCH, this.wall.instant()));
+	}
+
+	<T> CompletionStage<T> send(Function<RecordStore, CompletionStage<T>> request) {
+		CompletableFuture<T> answer = new CompletableFuture<>();
+		Runnable endOfLimit = this.timeline
+			.after(this.timeout.toNanos(),
+					() -> answer.completeExceptionally(new LockBackendException(
+							"The store did not answer within " + this.timeout.toMillis() + "ms", new TimeoutException(),
+							/* retryable= */ true)));
+		CompletionStage<?> ignored = CompletableFuture.completedStage(this.store)
+			.thenCompose(request)
+			.handleAsync((value, failure) -> {
+				endOfLimit.run();
+				return (failure != null) ? answer.completeExceptionally(failure) : answer.complete(value);
+			}, this);
+		return answer;
+	}
+
+	Subscription watch(LockKey key, Consumer<Stored> changed) {
+		return this.store.watch(key, (stored) -> execute(() -> changed.accept(stored)));
+	}
+
+}

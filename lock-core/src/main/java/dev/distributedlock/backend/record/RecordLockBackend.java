@@ -1,0 +1,193 @@
+package dev.distributedlock.backend.record;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.RenewCommand;
+import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.backend.StoreListener;
+import dev.distributedlock.backend.StoreListeners;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.TimerThread;
+import dev.distributedlock.backend.record.RecordCommand.Decided;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps locks in a {@link RecordStore}, with a queue, readers, permits and
+ * administration. A free lock has no record, so it is acquired with one write and
+ * released with another.
+ * <p>
+ * Leases of up to a minute do not depend on wall clocks: an instance counts them from
+ * when it first saw them. Longer leases need wall clocks that differ by less than a
+ * minute. A holder learns of a revocation at its next renewal. Once a minute, the
+ * instance removes records that dead instances have left.
+ * <p>
+ * Thread-safe.
+ */
+public class RecordLockBackend implements LockBackend {
+
+	/**
+	 * A short default lease, which limits how long a crash blocks a lock. Renewals share
+	 * requests, so it costs little.
+	 */
+	public static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
+
+	private static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofSeconds(2);
+
+	private final String name;
+
+	private final StoreTraits traits;
+
+	private final RecordCalls calls;
+
+	private final StoreListeners listeners;
+
+	private final KnownLocks locks;
+
+	/** Identifies this instance in the queue of a lock. */
+	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+	/**
+	 * Creates a backend with a default lease of 10 s, and 2 s for an answer. Does not
+	 * call the store.
+	 * @param name the name of the kind of store, in lower case
+	 * @param store the store, which is closed with this backend
+	 */
+	public RecordLockBackend(String name, RecordStore store) {
+		this(name, store, StoreTraits.builder().defaultLease(DEFAULT_LEASE), 0);
+	}
+
+	/**
+	 * Creates a backend. Does not call the store.
+	 * @param name the name of the kind of store, in lower case
+	 * @param store the store, which is closed with this backend
+	 * @param traits the limits of the store, to which the features of records are added
+	 * @param tokenOffset the number to add to each fencing token, so that tokens keep
+	 * rising after a move from another store
+	 */
+	public RecordLockBackend(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
+		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),
+				InstantSource.system());
+	}
+
+	RecordLockBackend(String name, RecordStore store, StoreTraits.Builder traits, RecordTokens tokens,
+			Timeline timeline, InstantSource wall) {
+		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
+		this.name = name;
+		this.traits = traits
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLD_AT_LEAST,
+					StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
+			.commandTimeout(timeout)
+			.build();
+		this.calls = new RecordCalls(store, timeout, timeline, wall);
+		this.listeners = new StoreListeners(timeline);
+		this.locks = new KnownLocks(this.calls, tokens, this.listeners);
+	}
+
+	@Override
+	public final String name() {
+		return this.name;
+	}
+
+	@Override
+	public final StoreTraits traits() {
+		return this.traits;
+	}
+
+	@Override
+	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
+		RecordCommand<RecordDecision> command = new RecordCommand<>(attempt.owner(),
+				/* patient= */ true, (lock, time) -> lock.acquire(attempt, this.address, time));
+		return this.locks.use(attempt.key(),
+				(lock) -> lock.send(command).thenApply((decided) -> lock.answer(attempt, decided)));
+	}
+
+	@Override
+	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		RecordCommand<RecordDecision> command = new RecordCommand<>(next.owner(),
+				/* patient= */ false, (lock, time) -> lock.exchange(previous, token, next, this.address, time));
+		return this.locks.use(next.key(), (lock) -> lock.send(command)
+			.thenApply((decided) -> new Exchange(decided.result().released(), lock.answer(next, decided))));
+	}
+
+	@Override
+	public final CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return renewAll(List.of(new RenewCommand(key, owner, token, lease))).get(0);
+	}
+
+	@Override
+	public final List<CompletionStage<Boolean>> renewAll(List<RenewCommand> renewals) {
+		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
+		List<CompletionStage<Boolean>> answers = new ArrayList<>(renewals.size());
+		for (RenewCommand renewal : renewals) {
+			RecordCommand<Boolean> command = new RecordCommand<>(renewal.owner(),
+					/* patient= */ false,
+					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
+			commands.add(Map.entry(renewal.key(), command));
+			answers.add(command.answer().thenApply(Decided::result));
+		}
+		this.locks.sendTogether(commands);
+		return answers;
+	}
+
+	@Override
+	public final CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		RecordCommand<Boolean> command = new RecordCommand<>(null, /* patient= */ false,
+				(lock, time) -> lock.release(owner, token, time).released());
+		return this.locks.use(key,
+				(lock) -> lock.send(command)
+					.thenApply(Decided::result)
+					.whenComplete((released, failure) -> lock.leave(owner)));
+	}
+
+	@Override
+	public final CompletionStage<Boolean> revoke(LockKey key, long token) {
+		RecordCommand<Boolean> command = new RecordCommand<>(null, /* patient= */ false,
+				(lock, time) -> lock.revoke(token, time).released());
+		return this.locks.use(key, (lock) -> lock.send(command).thenApply(Decided::result));
+	}
+
+	@Override
+	public final CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.locks.read(key).thenApply((lock) -> Optional.ofNullable(lock.holder(this.calls.now().micros())));
+	}
+
+	@Override
+	public final CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return this.locks.list(within, limit);
+	}
+
+	@Override
+	public final CompletionStage<Map<String, Object>> probe() {
+		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe));
+	}
+
+	@Override
+	public final Subscription subscribe(StoreListener listener, Ticker ticker) {
+		Subscription subscription = this.listeners.add(listener, ticker);
+		StoreListeners.tell(listener, StoreListener::resumed);
+		return subscription;
+	}
+
+	@Override
+	public final void close() {
+		this.listeners.clear();
+		this.locks.close();
+	}
+
+}

@@ -1,0 +1,63 @@
+package dev.distributedlock.backend.record;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.AcquireResult.Denied;
+import dev.distributedlock.backend.record.RecordStore.Stored;
+
+/**
+ * Derives fencing tokens from versions, so that a free lock needs no record.
+ *
+ * @param offset the number to add to all tokens
+ */
+record RecordTokens(long offset) {
+
+	/*-
+	 * The tokens of a new record begin at 1024 times the version of its first write. That
+	 * version is known only afterwards, so the first write contains provisional tokens,
+	 * which each reader resolves. A record is removed only if its tokens are below those
+	 * of the next version.
+	 */
+
+	private static final long PER_VERSION = 1024;
+
+	private static final long PROVISIONAL = 1L << 62;
+
+	RecordTokens {
+		if (offset < 0 || offset > PROVISIONAL / 2) {
+			throw new IllegalArgumentException(
+					"'tokenOffset' must be between 0 and " + PROVISIONAL / 2 + " but was " + offset);
+		}
+	}
+
+	/** Returns the least token of a grant that replaces what is stored. */
+	long least(Stored stored) {
+		return this.offset + (stored.exists() ? (stored.version() + 1) * PER_VERSION : PROVISIONAL);
+	}
+
+	/** Returns whether the tokens of a later record would exceed those of this one. */
+	boolean allowRemoval(Stored stored, LockRecord lock) {
+		return stored.exists() && lock.lastToken() < least(stored);
+	}
+
+	/** Returns the real token for a provisional one, and any other token as it is. */
+	static long resolve(long token, long version) {
+		return (token >= PROVISIONAL) ? token - PROVISIONAL + version * PER_VERSION : token;
+	}
+
+	static AcquireResult resolve(AcquireResult result, long version) {
+		if (result instanceof Acquired grant) {
+			return new Acquired(resolve(grant.token(), version), resolve(grant.lastToken(), version),
+					grant.contested());
+		}
+		Denied denied = (Denied) result;
+		LockHolder holder = denied.holder();
+		if (holder != null) {
+			holder = new LockHolder(holder.instance(), resolve(holder.token(), version), holder.heldFor(),
+					holder.remaining(), holder.others(), holder.maxHolders());
+		}
+		return new Denied(holder, resolve(denied.lastToken(), version));
+	}
+
+}

@@ -1,0 +1,232 @@
+package dev.distributedlock.backend.record;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.record.RecordStore.Outcome;
+import dev.distributedlock.backend.record.RecordStore.Stored;
+import dev.distributedlock.backend.record.RecordStore.Swap;
+import dev.distributedlock.backend.record.SeenRecord.Now;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the commands of this instance to the record of one lock. Confined to the thread
+ * of its {@link RecordCalls}.
+ */
+final class RecordWriter {
+
+	/*-
+	 * Commands are decided on the record that was seen last, which may be old: the write
+	 * fails then, and its answer shows what to decide on. All commands that arrive during a
+	 * round share the write of the next one.
+	 *
+	 * A command that changes nothing is answered only after the store has shown the record.
+	 * A lease is confirmed only by a write, even if it seems long enough: other instances
+	 * may have seen its stamp earlier, and would end it earlier.
+	 *
+	 * Contention. A holder repeats a refused write immediately, because the others wait for
+	 * it. An attempt does so twice. Then it pauses for about as long as the store takes to
+	 * answer, and reads before it writes, because what it knew before the pause would lose
+	 * again.
+	 */
+
+	private static final int EAGER_WRITES = 3;
+
+	/** The longest pause, in round trips. */
+	private static final int LONGEST_PAUSE = 4;
+
+	private final LockKey key;
+
+	private final RecordCalls calls;
+
+	private final RecordTokens tokens;
+
+	private final Consumer<LockRecord> listener;
+
+	private final List<RecordCommand<?>> arrived = new ArrayList<>();
+
+	private SeenRecord seen = SeenRecord.NONE;
+
+	private boolean busy;
+
+	/**
+	 * Creates a writer.
+	 * @param listener receives the record after each round, and when it was observed
+	 */
+	RecordWriter(LockKey key, RecordCalls calls, RecordTokens tokens, Consumer<LockRecord> listener) {
+		this.key = key;
+		this.calls = calls;
+		this.tokens = tokens;
+		this.listener = listener;
+	}
+
+	boolean isBusy() {
+		return this.busy;
+	}
+
+	boolean knowsRecord() {
+		return this.seen.stored().exists();
+	}
+
+	/** Returns the lock in a value that was read, listed or reported outside a round. */
+	LockRecord observe(Stored stored) {
+		LockRecord lock = remember(stored).lock();
+		this.listener.accept(this.seen.lock());
+		return lock;
+	}
+
+	/** Remembers a value unless a later one is known. */
+	private SeenRecord remember(Stored stored) {
+		SeenRecord shown = this.seen.then(stored, this.calls.now());
+		if (!stored.exists() || stored.version() > this.seen.stored().version()) {
+			this.seen = shown;
+		}
+		return shown;
+	}
+
+	/**
+	 * Adds a command.
+	 * @return a round to send, {@code null} if the command goes with a later one
+	 */
+	@Nullable Round add(RecordCommand<?> command) {
+		this.arrived.add(command);
+		return this.busy ? null : new Round();
+	}
+
+	/** The commands that share a write, until it has succeeded or failed. */
+	final class Round {
+
+		private final List<RecordCommand<?>> commands = new ArrayList<>();
+
+		private final long deadline = nanos() + RecordWriter.this.calls.timeout().toNanos();
+
+		private int refusals;
+
+		private long sentAt = nanos();
+
+		private Round() {
+			RecordWriter.this.busy = true;
+			join();
+		}
+
+		private void join() {
+			this.commands.addAll(RecordWriter.this.arrived);
+			RecordWriter.this.arrived.clear();
+		}
+
+		/** Returns whether the record is small, and other instances leave it alone. */
+		boolean isUncontested() {
+			LockRecord lock = RecordWriter.this.seen.lock();
+			return lock.holders().size() == 1 && lock.waiting() == 0;
+		}
+
+		/** Decides the commands. Returns what to write, {@code null} for nothing. */
+		@Nullable Swap decide() {
+			SeenRecord seen = RecordWriter.this.seen;
+			Now now = RecordWriter.this.calls.now();
+			LockRecord lock = seen.lock();
+			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored()));
+			Set<String> confirmed = new HashSet<>();
+			for (RecordCommand<?> command : this.commands) {
+				command.decide(lock, time);
+				if (command.owner != null && lock.isHeldBy(command.owner)) {
+					confirmed.add(command.owner);
+				}
+			}
+			if (lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock)) {
+				return new Swap(RecordWriter.this.key, seen.stored(), null);
+			}
+			return (lock.isChanged() || !confirmed.isEmpty())
+					? new Swap(RecordWriter.this.key, seen.stored(), seen.write(lock, confirmed, now)) : null;
+		}
+
+		/** Writes the decisions, or reads the record if they change nothing. */
+		void send() {
+			join();
+			Swap swap = decide();
+			if (swap != null) {
+				await(RecordWriter.this.calls.send((store) -> store.swap(swap)), this::answered);
+			}
+			else {
+				read();
+			}
+		}
+
+		private void read() {
+			await(RecordWriter.this.calls.send((store) -> store.read(RecordWriter.this.key)), (stored) -> {
+				if (!endIfUnchanged(stored)) {
+					send();
+				}
+			});
+		}
+
+		/** Continues with an answer of the store. If either fails, the round fails. */
+		<T> void await(CompletionStage<T> answer, Consumer<T> next) {
+			this.sentAt = nanos();
+			CompletionStage<?> ignored = answer.thenAccept(next).exceptionally((failure) -> {
+				end((command) -> command.fail(failure));
+				return null;
+			});
+		}
+
+		void answered(Outcome outcome) {
+			if (outcome.written()) {
+				// The watch may already have shown a later value, with a grant.
+				remember(outcome.stored());
+				confirm(outcome.stored());
+			}
+			else if (!endIfUnchanged(outcome.stored())) {
+				retry();
+			}
+		}
+
+		/** Takes what is stored, and ends the round if its commands do not change it. */
+		private boolean endIfUnchanged(Stored stored) {
+			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now());
+			boolean ends = decide() == null;
+			if (ends) {
+				confirm(stored);
+			}
+			return ends;
+		}
+
+		private void retry() {
+			if (nanos() - this.deadline > 0) {
+				throw new LockBackendException("Other instances kept changing the lock", null,
+						/* retryable= */ true);
+			}
+			if (++this.refusals < EAGER_WRITES || !this.commands.stream().allMatch((command) -> command.patient)) {
+				send();
+				return;
+			}
+			long longest = (nanos() - this.sentAt) * Math.min(this.refusals, LONGEST_PAUSE);
+			RecordWriter.this.calls.timeline().after(ThreadLocalRandom.current().nextLong(1 + longest), this::read);
+		}
+
+		private void confirm(Stored stored) {
+			end((command) -> command.confirm(stored.version()));
+		}
+
+		private void end(Consumer<RecordCommand<?>> answer) {
+			RecordWriter.this.busy = false;
+			if (!RecordWriter.this.arrived.isEmpty()) {
+				new Round().send();
+			}
+			this.commands.forEach(answer);
+			RecordWriter.this.listener.accept(RecordWriter.this.seen.lock());
+		}
+
+		private long nanos() {
+			return RecordWriter.this.calls.timeline().nanos();
+		}
+
+	}
+
+}

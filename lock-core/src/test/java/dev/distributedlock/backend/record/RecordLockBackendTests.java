@@ -1,0 +1,214 @@
+package dev.distributedlock.backend.record;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.AcquireResult.Denied;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.RenewCommand;
+import dev.distributedlock.backend.StoreListener;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for what {@link RecordLockBackend} does about time, tokens and requests. The
+ * contract of stores tests the rest, on real servers.
+ */
+class RecordLockBackendTests {
+
+	private static final LockKey KEY = LockKey.of("orders", 1);
+
+	private static final Duration LEASE = Duration.ofSeconds(10);
+
+	private final SimulatedRecords world = new SimulatedRecords(1);
+
+	private final LockBackend one = this.world.instance(Duration.ZERO);
+
+	private final LockBackend other = this.world.instance(Duration.ZERO);
+
+	private AcquireResult attempt(LockBackend instance, String owner, Duration lease) {
+		return this.world.await(instance.acquire(new AcquireCommand(KEY, owner, "shop 1", lease, false)));
+	}
+
+	private AcquireResult enlist(LockBackend instance, String owner) {
+		return this.world.await(instance.acquire(new AcquireCommand(KEY, owner, "shop 2", LEASE, true)));
+	}
+
+	private List<String> grantsTo(LockBackend instance) {
+		List<String> owners = new ArrayList<>();
+		instance.subscribe(new StoreListener() {
+			@Override
+			public void granted(Grant grant) {
+				owners.add(grant.owner());
+			}
+		}, this.world);
+		return owners;
+	}
+
+	@Test
+	void freeLockCostsOneRequestToAcquireAndOneToRelease() {
+		attempt(this.one, "holder", LEASE);
+		assertThat(this.world.await(this.one.release(KEY, "holder"))).isTrue();
+		assertThat(this.world.requests).isEqualTo(2);
+		assertThat(this.world.values).isEmpty();
+	}
+
+	@Test
+	void renewalsShareRequestsAndALostLockCostsNoOtherItsRenewal() {
+		List<RenewCommand> renewals = new ArrayList<>();
+		for (int i = 0; i < 640; i++) {
+			AcquireCommand attempt = new AcquireCommand(KEY.with(i), "owner-" + i, "shop", LEASE, false);
+			long token = ((Acquired) this.world.await(this.one.acquire(attempt))).token();
+			renewals.add(new RenewCommand(attempt.key(), attempt.owner(), token, LEASE));
+		}
+		this.world.requests = 0;
+		assertThat(this.one.renewAll(renewals)).allMatch(this.world::await);
+		assertThat(this.world.requests).isEqualTo(10);
+		this.world.await(this.other.revoke(KEY.with(7), renewals.get(7).token()));
+		List<CompletionStage<Boolean>> answers = this.one.renewAll(renewals);
+		assertThat(IntStream.range(0, 640).filter((i) -> !this.world.await(answers.get(i)))).containsExactly(7);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { -48, 48 })
+	void shortLeaseLastsAndEndsWhateverTheWallClocksSay(int hoursAhead) {
+		LockBackend wrong = this.world.instance(Duration.ofHours(hoursAhead));
+		attempt(this.one, "holder", LEASE);
+		assertThat(attempt(wrong, "next", LEASE)).isInstanceOf(Denied.class);
+		this.world.advance(LEASE.minusMillis(100));
+		assertThat(attempt(wrong, "next", LEASE)).isInstanceOf(Denied.class);
+		this.world.advance(Duration.ofMillis(200));
+		assertThat(attempt(wrong, "next", LEASE)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void instanceThatHasJustStartedEndsALongLeaseAMinuteAfterItsEnd() {
+		attempt(this.one, "job", Duration.ofDays(1));
+		this.one.close();
+		this.other.close();
+		this.world.advance(Duration.ofDays(1).minusSeconds(1));
+		assertThat(attempt(this.world.instance(Duration.ofMinutes(1)), "early", LEASE)).isInstanceOf(Denied.class);
+		this.world.advance(Duration.ofSeconds(62));
+		assertThat(attempt(this.world.instance(Duration.ZERO), "next", LEASE)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void writesOfWaitersDoNotExtendTheLeaseOfADeadHolder() {
+		this.world.delay = () -> Duration.ofMillis(200);
+		attempt(this.one, "dead", LEASE);
+		enlist(this.other, "first");
+		long seenAt = this.world.nanos();
+		for (int i = 0; enlist(this.other, "first") instanceof Denied; i++) {
+			enlist(this.world.instance(Duration.ZERO), "waiter-" + i);
+			assertThat(Duration.ofNanos(this.world.nanos() - seenAt)).isLessThan(LEASE.plusSeconds(3));
+		}
+	}
+
+	/** By the holder's own count, the first lease would still cover the renewal. */
+	@Test
+	void renewalLastsForOthersAlthoughTheHolderSawItsGrantLate() {
+		this.world.delay = () -> Duration.ofMillis(900);
+		CompletionStage<AcquireResult> answer = this.one.acquire(new AcquireCommand(KEY, "holder", "", LEASE, false));
+		this.world.advance(Duration.ofMillis(901));
+		this.world.delay = () -> Duration.ofMillis(1);
+		attempt(this.other, "next", LEASE);
+		this.world.await(answer);
+		Duration shorter = LEASE.minusMillis(100);
+		assertThat(this.world.await(this.one.renew(KEY, "holder", LockBackend.ANY_GRANT, shorter))).isTrue();
+		this.world.advance(shorter.minusMillis(10));
+		assertThat(attempt(this.other, "next", LEASE)).isInstanceOf(Denied.class);
+	}
+
+	@Test
+	void recordOfADeadInstanceIsRemovedWithinTwoMinutes() {
+		attempt(this.one, "dead", LEASE);
+		enlist(this.one, "dead too");
+		this.one.close();
+		this.world.advance(Duration.ofSeconds(121));
+		assertThat(this.world.values).isEmpty();
+	}
+
+	@Test
+	void sweepLeavesALockThatIsRenewed() {
+		attempt(this.one, "holder", LEASE);
+		for (int i = 0; i < 100; i++) {
+			this.world.advance(Duration.ofSeconds(9));
+			assertThat(this.world.await(this.one.renew(KEY, "holder", LockBackend.ANY_GRANT, LEASE))).isTrue();
+		}
+	}
+
+	@Test
+	void tokensRiseAlthoughAWriteHasGrantedMoreThanItsVersionHas() {
+		List<CompletionStage<AcquireResult>> answers = IntStream.range(0, 5)
+			.mapToObj((i) -> this.one
+				.acquire(new AcquireCommand(KEY, "reader-" + i, "", LEASE, false, 1000, false, LockRequest.SHARED)))
+			.toList();
+		long last = answers.stream().mapToLong((it) -> ((Acquired) this.world.await(it)).lastToken()).max().orElse(0);
+		IntStream.range(0, 5).forEach((i) -> this.one.release(KEY, "reader-" + i));
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(((Acquired) attempt(this.other, "next", LEASE)).token()).isGreaterThan(last);
+	}
+
+	@Test
+	void watchEndsASecondAfterTheLastWaiterHasItsGrant() {
+		List<String> granted = grantsTo(this.other);
+		attempt(this.one, "holder", LEASE);
+		enlist(this.other, "waiter");
+		this.world.await(this.one.release(KEY, "holder"));
+		this.world.advance(Duration.ofMillis(500));
+		assertThat(granted).containsExactly("waiter");
+		assertThat(this.world.watches()).isOne();
+		this.world.advance(Duration.ofSeconds(1));
+		assertThat(this.world.watches()).isZero();
+	}
+
+	@Test
+	void watchThatHasMissedAGrantIsReplaced() {
+		List<String> granted = grantsTo(this.other);
+		attempt(this.one, "holder", LEASE);
+		this.world.deaf = true;
+		enlist(this.other, "first");
+		enlist(this.other, "second");
+		this.world.deaf = false;
+		this.world.await(this.one.release(KEY, "holder"));
+		assertThat(enlist(this.other, "first")).isInstanceOf(Acquired.class);
+		this.world.await(this.one.release(KEY, "first"));
+		this.world.advance(Duration.ofMillis(10));
+		assertThat(granted).containsExactly("second");
+	}
+
+	@Test
+	void silentStoreFailsTheCommandAndNotTheNextOne() {
+		this.world.losses = 1;
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> attempt(this.one, "holder", LEASE))
+			.withCauseInstanceOf(LockBackendException.class)
+			.withMessageContaining("2000ms");
+		this.world.losses = 0;
+		assertThat(attempt(this.one, "holder", LEASE)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void closedStoreRefusesCommandsAndEndsItsWatches() {
+		attempt(this.one, "holder", LEASE);
+		enlist(this.other, "waiter");
+		this.other.close();
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> enlist(this.other, "waiter"))
+			.withCauseInstanceOf(LockBackendException.class);
+		assertThat(this.world.watches()).isZero();
+	}
+
+}

@@ -1,0 +1,195 @@
+package dev.distributedlock.backend.record;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.LockBackend.Subscription;
+import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.record.RecordStore.Outcome;
+import dev.distributedlock.backend.record.RecordStore.Stored;
+import dev.distributedlock.backend.record.RecordStore.Swap;
+
+/**
+ * A server of records, its network and its instances, on one thread and in virtual time.
+ */
+final class SimulatedRecords implements Timeline {
+
+	final Random random;
+
+	final Map<String, Stored> values = new TreeMap<>();
+
+	/** How long a message takes. */
+	Supplier<Duration> delay = () -> Duration.ofMillis(1);
+
+	/** The share of messages that are lost. */
+	double losses;
+
+	/** Whether the server compares only whether there is a value: a planted bug. */
+	boolean careless;
+
+	/** Whether watches that begin now report nothing. */
+	boolean deaf;
+
+	int requests;
+
+	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
+			Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
+
+	private final Map<String, List<Consumer<Stored>>> watches = new HashMap<>();
+
+	private long now;
+
+	private long numbers;
+
+	private long revision;
+
+	SimulatedRecords(long seed) {
+		this.random = new Random(seed);
+	}
+
+	@Override
+	public long nanos() {
+		return this.now;
+	}
+
+	@Override
+	public Runnable after(long delayNanos, Runnable task) {
+		AtomicBoolean cancelled = new AtomicBoolean();
+		this.tasks.add(new Task(this.now + Math.max(0, delayNanos), this.numbers++, task, cancelled));
+		return () -> cancelled.set(true);
+	}
+
+	void advance(Duration time) {
+		long end = this.now + time.toNanos();
+		while (!this.tasks.isEmpty() && this.tasks.peek().at() <= end) {
+			step();
+		}
+		this.now = end;
+	}
+
+	<T> T await(CompletionStage<T> stage) {
+		CompletableFuture<T> answer = stage.toCompletableFuture();
+		while (!answer.isDone()) {
+			step();
+		}
+		return answer.join();
+	}
+
+	private void step() {
+		Task task = this.tasks.remove();
+		if (!task.cancelled().get()) {
+			this.now = task.at();
+			task.action().run();
+		}
+	}
+
+	int watches() {
+		return this.watches.values().stream().mapToInt(List::size).sum();
+	}
+
+	/** Starts an instance whose wall clock is ahead by a time. */
+	LockBackend instance(Duration ahead) {
+		Instant origin = Instant.parse("2027-01-01T00:00:00Z").plus(ahead);
+		return new RecordLockBackend("simulated", new Client(), StoreTraits.builder(), new RecordTokens(0), this,
+				() -> origin.plusNanos(this.now));
+	}
+
+	private void transmit(Runnable arrival) {
+		if (this.random.nextDouble() >= this.losses) {
+			after(this.delay.get().toNanos(), arrival);
+		}
+	}
+
+	private <T> CompletionStage<T> request(Supplier<T> operation) {
+		this.requests++;
+		CompletableFuture<T> answer = new CompletableFuture<>();
+		transmit(() -> {
+			T result = operation.get();
+			transmit(() -> answer.complete(result));
+		});
+		return answer;
+	}
+
+	private Stored stored(LockKey key) {
+		return this.values.getOrDefault(key.value(), Stored.NONE);
+	}
+
+	private boolean isUnchanged(Swap swap) {
+		Stored stored = stored(swap.key());
+		return this.careless ? stored.exists() == swap.seen().exists() : stored.version() == swap.seen().version();
+	}
+
+	private Outcome write(Swap swap) {
+		Outcome outcome = swap.written(++this.revision);
+		this.values.compute(swap.key().value(), (key, before) -> outcome.stored().exists() ? outcome.stored() : null);
+		this.watches.getOrDefault(swap.key().value(), List.of())
+			.forEach((watch) -> transmit(() -> watch.accept(outcome.stored())));
+		return outcome;
+	}
+
+	private record Task(long at, long number, Runnable action, AtomicBoolean cancelled) {
+	}
+
+	private final class Client implements RecordStore {
+
+		@Override
+		public CompletionStage<Outcome> swap(Swap swap) {
+			return request(() -> isUnchanged(swap) ? write(swap) : Outcome.refused(stored(swap.key())));
+		}
+
+		@Override
+		public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+			return request(() -> swaps.stream().allMatch(SimulatedRecords.this::isUnchanged)
+					? swaps.stream().map((swap) -> write(swap).stored()).toList() : List.of());
+		}
+
+		@Override
+		public CompletionStage<Stored> read(LockKey key) {
+			return request(() -> stored(key));
+		}
+
+		@Override
+		public Subscription watch(LockKey key, Consumer<Stored> changed) {
+			List<Consumer<Stored>> all = SimulatedRecords.this.watches.computeIfAbsent(key.value(),
+					(unknown) -> new ArrayList<>());
+			if (!SimulatedRecords.this.deaf) {
+				all.add(changed);
+				Stored stored = stored(key);
+				transmit(() -> changed.accept(stored));
+			}
+			return () -> all.remove(changed);
+		}
+
+		@Override
+		public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+			return request(() -> {
+				Map<String, Stored> found = new TreeMap<>(SimulatedRecords.this.values);
+				found.keySet().removeIf((key) -> !key.startsWith(start));
+				return found;
+			});
+		}
+
+		@Override
+		public CompletionStage<Map<String, Object>> probe() {
+			return request(Map::of);
+		}
+
+	}
+
+}

@@ -1,0 +1,141 @@
+package dev.distributedlock.backend.etcd;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.LockBackend.Subscription;
+import dev.distributedlock.backend.record.RecordStore;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
+import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.kv.GetResponse;
+import io.etcd.jetcd.op.Cmp;
+import io.etcd.jetcd.op.CmpTarget;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.options.WatchOption;
+
+/**
+ * One key for each lock. Its modification revision is the version.
+ */
+final class EtcdRecords implements RecordStore {
+
+	/** From now on, because etcd serves a watch of past revisions only every 100 ms. */
+	private static final WatchOption FROM_NOW = WatchOption.builder()
+		.withRequireLeader(true)
+		.withCreateNotify(true)
+		.build();
+
+	private final Client client;
+
+	private final String prefix;
+
+	EtcdRecords(Client client, String prefix) {
+		this.client = client;
+		this.prefix = prefix + "/locks/";
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		Op read = Op.get(name(swap.key().value()), GetOption.DEFAULT);
+		return call((values) -> values.txn().If(unchanged(swap)).Then(write(swap)).Else(read).commit())
+			.thenApply((answer) -> answer.isSucceeded() ? swap.written(answer.getHeader().getRevision())
+					: Outcome.refused(stored(answer.getGetResponses().get(0))));
+	}
+
+	@Override
+	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		return call((values) -> values.txn()
+			.If(swaps.stream().map(this::unchanged).toArray(Cmp[]::new))
+			.Then(swaps.stream().map(this::write).toArray(Op[]::new))
+			.commit())
+			.thenApply((answer) -> answer.isSucceeded()
+					? swaps.stream().map((swap) -> new Stored(answer.getHeader().getRevision(), swap.next())).toList()
+					: List.of());
+	}
+
+	private Cmp unchanged(Swap swap) {
+		return new Cmp(name(swap.key().value()), Cmp.Op.EQUAL, CmpTarget.modRevision(swap.seen().version()));
+	}
+
+	private Op write(Swap swap) {
+		ByteSequence name = name(swap.key().value());
+		String next = swap.next();
+		return (next != null) ? Op.put(name, ByteSequence.from(next, StandardCharsets.UTF_8), PutOption.DEFAULT)
+				: Op.delete(name, DeleteOption.DEFAULT);
+	}
+
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return call((values) -> values.get(name(key.value()))).thenApply(EtcdRecords::stored);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		return this.client.getWatchClient().watch(name(key.value()), FROM_NOW, Watch.listener((response) -> {
+			response.getEvents().forEach((event) -> changed.accept(stored(event.getKeyValue())));
+			if (response.isCreatedNotify()) {
+				read(key).thenAccept(changed);
+			}
+		}))::close;
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		GetOption range = GetOption.builder().isPrefix(true).withLimit(limit).build();
+		return call((values) -> values.get(name(start), range)).thenApply((found) -> found.getKvs()
+			.stream()
+			.collect(Collectors.toMap((pair) -> text(pair.getKey()).substring(this.prefix.length()),
+					EtcdRecords::stored)));
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		// No key of a lock is empty.
+		ByteSequence probe = name("");
+		return call((values) -> values.txn()
+			.If(new Cmp(probe, Cmp.Op.EQUAL, CmpTarget.version(0)))
+			.Then(Op.delete(probe, DeleteOption.DEFAULT))
+			// Never runs, but a full etcd refuses only transactions that may write.
+			.Else(Op.put(probe, ByteSequence.EMPTY, PutOption.DEFAULT))
+			.commit())
+			.thenApply((answer) -> Map.of("revision", answer.getHeader().getRevision(), "term",
+					answer.getHeader().getRaftTerm()));
+	}
+
+	private <T> CompletionStage<T> call(Function<KV, CompletionStage<T>> call) {
+		return CompletableFuture.completedStage(this.client)
+			.thenApply(Client::getKVClient)
+			.thenCompose(call)
+			.exceptionallyCompose((failure) -> CompletableFuture.failedStage(EtcdFailure.of(failure)));
+	}
+
+	private ByteSequence name(String key) {
+		return ByteSequence.from(this.prefix + key, StandardCharsets.UTF_8);
+	}
+
+	private static Stored stored(GetResponse found) {
+		return found.getKvs().isEmpty() ? Stored.NONE : stored(found.getKvs().get(0));
+	}
+
+	/** In the event of a removal, the number of writes is zero. */
+	private static Stored stored(KeyValue pair) {
+		return (pair.getVersion() != 0) ? new Stored(pair.getModRevision(), text(pair.getValue())) : Stored.NONE;
+	}
+
+	private static String text(ByteSequence bytes) {
+		return bytes.toString(StandardCharsets.UTF_8);
+	}
+
+}

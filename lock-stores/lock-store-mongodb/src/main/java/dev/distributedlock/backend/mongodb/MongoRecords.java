@@ -1,0 +1,211 @@
+package dev.distributedlock.backend.mongodb;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCommandException;
+import com.mongodb.MongoOperationTimeoutException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.BulkWriteOptions;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.FindOneAndUpdateOptions;
+import com.mongodb.client.model.IndexOptions;
+import com.mongodb.client.model.Indexes;
+import com.mongodb.client.model.ReturnDocument;
+import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.Updates;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.BlockingCalls;
+import dev.distributedlock.backend.LockBackend.Subscription;
+import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.backend.record.RecordPoll;
+import dev.distributedlock.backend.record.RecordStore;
+import org.bson.Document;
+import org.bson.conversions.Bson;
+import org.bson.types.ObjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One document for each lock. A free lock keeps its last version for a day, because
+ * MongoDB has no rising number of its own.
+ */
+final class MongoRecords implements RecordStore {
+
+	/** The threads of each of the two kinds of calls. */
+	private static final int THREADS = 4;
+
+	private static final int WAITING_CALLS = 100_000;
+
+	private static final int OTHER_INDEX_OPTIONS = 85;
+
+	private static final String ID = "_id";
+
+	private static final String VERSION = "version";
+
+	private static final String VALUE = "value";
+
+	/** Identifies the last write, so that its writer recognizes it in the answer. */
+	private static final String WRITE = "write";
+
+	private static final String FREE_SINCE = "freeSince";
+
+	private final MongoCollection<Document> locks;
+
+	private final Duration timeout;
+
+	/** Changes of existing values, so that other calls do not delay renewals. */
+	private final BlockingCalls changes = new BlockingCalls("distributed-lock-mongodb-changes", THREADS, WAITING_CALLS,
+			MongoFailure::of);
+
+	private final BlockingCalls others = new BlockingCalls("distributed-lock-mongodb", THREADS, WAITING_CALLS,
+			MongoFailure::of);
+
+	private final RecordPoll poll = new RecordPoll(this::readAll);
+
+	MongoRecords(MongoDatabase database, String collection, Duration timeout) {
+		// The application may have changed how values are read.
+		this.locks = database.withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
+			.withReadPreference(ReadPreference.primary())
+			// An election can undo what no majority has.
+			.withReadConcern(ReadConcern.MAJORITY)
+			.withWriteConcern(WriteConcern.MAJORITY.withJournal(true))
+			.getCollection(collection);
+		this.timeout = timeout;
+	}
+
+	/** {@inheritDoc} One command either replaces the document or returns it. */
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		boolean exists = swap.seen().exists();
+		ObjectId write = new ObjectId();
+		Document unchanged = exists ? operator("$eq", '$' + VERSION, swap.seen().version())
+				: operator("$eq", operator("$type", '$' + VALUE), "missing");
+		Document next = new Document(ID, '$' + ID).append(WRITE, write)
+			.append(VERSION, exists ? swap.seen().version() + 1
+					: operator("$max", operator("$toLong", "$$NOW"), operator("$add", '$' + VERSION, 1L)));
+		if (swap.next() != null) {
+			next.append(VALUE, new Document("$literal", swap.next()));
+		}
+		else {
+			next.append(FREE_SINCE, "$$NOW");
+		}
+		List<Bson> update = List.of(new Document("$replaceWith", operator("$cond", unchanged, next, "$$ROOT")));
+		return call(exists ? this.changes : this.others, (locks) -> {
+			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
+					new FindOneAndUpdateOptions().upsert(!exists).returnDocument(ReturnDocument.AFTER));
+			return new Outcome(now != null && write.equals(now.get(WRITE)), stored(now));
+		});
+	}
+
+	private static Document operator(String name, Object... operands) {
+		return new Document(name, List.of(operands));
+	}
+
+	private static Stored stored(@Nullable Document lock) {
+		return (lock != null && lock.containsKey(VALUE)) ? new Stored(lock.getLong(VERSION), lock.getString(VALUE))
+				: Stored.NONE;
+	}
+
+	@Override
+	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		List<UpdateOneModel<Document>> updates = new ArrayList<>();
+		List<Stored> written = new ArrayList<>();
+		for (Swap swap : swaps) {
+			long version = swap.seen().version();
+			updates.add(new UpdateOneModel<>(Filters.and(Filters.eq(swap.key().value()), Filters.eq(VERSION, version)),
+					Updates.combine(Updates.set(VERSION, version + 1), Updates.set(VALUE, swap.next()))));
+			written.add(new Stored(version + 1, swap.next()));
+		}
+		return call(this.changes, (locks) -> {
+			int matched = locks.bulkWrite(updates, new BulkWriteOptions().ordered(false)).getMatchedCount();
+			return (matched == swaps.size()) ? written : List.of();
+		});
+	}
+
+	/** {@inheritDoc} A primary that was replaced without noticing it does not answer. */
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return call(this.others, (locks) -> stored(
+				locks.withReadConcern(ReadConcern.LINEARIZABLE).find(Filters.eq(key.value())).first()));
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		return this.poll.watch(key, changed);
+	}
+
+	private CompletionStage<Map<String, Stored>> readAll(Set<String> keys) {
+		return find(Filters.in(ID, keys), keys.size());
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		Bson range = Filters.and(Filters.gte(ID, start),
+				Filters.lt(ID, start + Character.toString(Character.MAX_CODE_POINT)));
+		return find(Filters.and(range, Filters.eq(FREE_SINCE, null)), limit);
+	}
+
+	private CompletionStage<Map<String, Stored>> find(Bson filter, int limit) {
+		return call(this.others, (locks) -> {
+			Map<String, Stored> found = new HashMap<>();
+			locks.find(filter).limit(limit).forEach((lock) -> found.put(lock.getString(ID), stored(lock)));
+			return found;
+		});
+	}
+
+	/** {@inheritDoc} Needs a primary, a majority and the permission to write. */
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return call(this.others, (locks) -> {
+			// No key is empty.
+			locks.deleteOne(Filters.eq(""));
+			return Map.of("collection", locks.getNamespace().getFullName());
+		});
+	}
+
+	/** Counts the time limit from now, so that no call is made after it has failed. */
+	private <T> CompletionStage<T> call(BlockingCalls threads, Function<MongoCollection<Document>, T> call) {
+		long deadline = Ticker.system().nanos() + this.timeout.toNanos();
+		return threads.call(() -> {
+			long left = TimeUnit.NANOSECONDS.toMillis(deadline - Ticker.system().nanos());
+			if (left <= 0) {
+				throw new MongoOperationTimeoutException("Earlier calls took all of the time");
+			}
+			return call.apply(this.locks.withTimeout(left, TimeUnit.MILLISECONDS));
+		});
+	}
+
+	/** Makes the server remove documents a day after their locks became free. Blocks. */
+	void createIndex() {
+		try {
+			this.locks.withTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
+				.createIndex(Indexes.ascending(FREE_SINCE), new IndexOptions().expireAfter(1L, TimeUnit.DAYS));
+		}
+		catch (RuntimeException ex) {
+			// An operator may have chosen another time.
+			if (!(ex instanceof MongoCommandException refusal && refusal.getErrorCode() == OTHER_INDEX_OPTIONS)) {
+				throw MongoFailure.of(ex);
+			}
+		}
+	}
+
+	@Override
+	public void close() {
+		this.changes.close();
+		this.others.close();
+	}
+
+}
