@@ -63,7 +63,7 @@ final class KnownLock {
 	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command) {
 		Round round = this.writer.add(command);
 		if (round != null) {
-			round.send();
+			round.begin();
 		}
 		return command.answer();
 	}

@@ -116,7 +116,7 @@ final class KnownLocks {
 					swaps.add(swap);
 				}
 				else if (round != null) {
-					round.send();
+					round.begin();
 				}
 			}
 			for (int from = 0; from < rounds.size(); from += WRITTEN_TOGETHER) {
@@ -127,10 +127,6 @@ final class KnownLocks {
 	}
 
 	private void writeTogether(List<Round> rounds, List<Swap> swaps) {
-		if (rounds.size() == 1) {
-			rounds.get(0).send();
-			return;
-		}
 		CompletionStage<List<Stored>> answer = this.calls.send((store) -> store.swapAll(swaps));
 		for (int i = 0; i < rounds.size(); i++) {
 			Round round = rounds.get(i);

@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
  * administration. A free lock has no record, so it is acquired with one write and
  * released with another.
  * <p>
- * Leases of up to a minute do not depend on wall clocks: an instance counts them from
- * when it first saw them. Longer leases need wall clocks that differ by less than a
- * minute. A holder learns of a revocation at its next renewal. Once a minute, the
- * instance removes records that dead instances have left.
+ * An instance counts a lease from when it first saw it, so wall clocks may differ by 15
+ * minutes; with leases of more than a minute, by one minute. A holder learns of a
+ * revocation at its next renewal. Once a minute, the instance removes records that dead
+ * instances have left.
  * <p>
  * Thread-safe.
  */

@@ -70,7 +70,7 @@ public interface RecordStore extends AutoCloseable {
 
 	/**
 	 * Replaces up to 64 existing values with one request, so that renewals cost less.
-	 * Optional. Need not be atomic.
+	 * Other calls should not delay it. Optional. Need not be atomic.
 	 * @param swaps what to write
 	 * @return what was written, in the same order; empty unless all of it was written
 	 */

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockBackendException;
@@ -30,17 +29,7 @@ final class RecordWriter {
 	 * A command that changes nothing is answered only after the store has shown the record.
 	 * A lease is confirmed only by a write, even if it seems long enough: other instances
 	 * may have seen its stamp earlier, and would end it earlier.
-	 *
-	 * Contention. A holder repeats a refused write immediately, because the others wait for
-	 * it. An attempt does so twice. Then it pauses for about as long as the store takes to
-	 * answer, and reads before it writes, because what it knew before the pause would lose
-	 * again.
 	 */
-
-	private static final int EAGER_WRITES = 3;
-
-	/** The longest pause, in round trips. */
-	private static final int LONGEST_PAUSE = 4;
 
 	private final LockKey key;
 
@@ -51,6 +40,8 @@ final class RecordWriter {
 	private final Consumer<LockRecord> listener;
 
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
+
+	private final Contention contention = new Contention();
 
 	private SeenRecord seen = SeenRecord.NONE;
 
@@ -93,7 +84,7 @@ final class RecordWriter {
 
 	/**
 	 * Adds a command.
-	 * @return a round to send, {@code null} if the command goes with a later one
+	 * @return a round to begin, {@code null} if the command goes with a later one
 	 */
 	@Nullable Round add(RecordCommand<?> command) {
 		this.arrived.add(command);
@@ -147,6 +138,17 @@ final class RecordWriter {
 					? new Swap(RecordWriter.this.key, seen.stored(), seen.write(lock, confirmed, now)) : null;
 		}
 
+		/** Sends the commands, unless other instances should have a turn first. */
+		void begin() {
+			long pause = RecordWriter.this.contention.pauseBeforeRound(nanos());
+			if (pause > 0) {
+				RecordWriter.this.calls.timeline().after(pause, this::send);
+			}
+			else {
+				send();
+			}
+		}
+
 		/** Writes the decisions, or reads the record if they change nothing. */
 		void send() {
 			join();
@@ -177,6 +179,7 @@ final class RecordWriter {
 		}
 
 		void answered(Outcome outcome) {
+			RecordWriter.this.contention.answered(outcome.written(), this.sentAt, nanos());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
 				remember(outcome.stored());
@@ -202,12 +205,14 @@ final class RecordWriter {
 				throw new LockBackendException("Other instances kept changing the lock", null,
 						/* retryable= */ true);
 			}
-			if (++this.refusals < EAGER_WRITES || !this.commands.stream().allMatch((command) -> command.patient)) {
-				send();
-				return;
+			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
+			if (pause > 0 && this.commands.stream().allMatch((command) -> command.patient)) {
+				// What is known now would lose again after the pause.
+				RecordWriter.this.calls.timeline().after(pause, this::read);
 			}
-			long longest = (nanos() - this.sentAt) * Math.min(this.refusals, LONGEST_PAUSE);
-			RecordWriter.this.calls.timeline().after(ThreadLocalRandom.current().nextLong(1 + longest), this::read);
+			else {
+				send();
+			}
 		}
 
 		private void confirm(Stored stored) {
@@ -217,7 +222,7 @@ final class RecordWriter {
 		private void end(Consumer<RecordCommand<?>> answer) {
 			RecordWriter.this.busy = false;
 			if (!RecordWriter.this.arrived.isEmpty()) {
-				new Round().send();
+				new Round().begin();
 			}
 			this.commands.forEach(answer);
 			RecordWriter.this.listener.accept(RecordWriter.this.seen.lock());

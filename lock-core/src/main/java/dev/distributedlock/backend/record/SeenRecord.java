@@ -27,8 +27,8 @@ final class SeenRecord {
 	 * holder. The lock client of DynamoDB counts leases in the same way.
 	 *
 	 * An instance that has just started would thus wait a day for the lock of yesterday's
-	 * job. A lease of more than a minute therefore also ends a minute after its end by the
-	 * wall clock. Shorter leases never depend on wall clocks.
+	 * job, and a process that tries once would never get that of a dead holder. So a lease
+	 * also ends when the wall clock says that it ended long ago.
 	 *
 	 * Format. One line for the lock, each holder and each waiter; times in microseconds:
 	 *
@@ -40,7 +40,10 @@ final class SeenRecord {
 	static final SeenRecord NONE = new SeenRecord(Stored.NONE);
 
 	/** By how much the wall clocks of instances may differ. */
-	private static final long SKEW = TimeUnit.MINUTES.toMicros(1);
+	private static final long SKEW = TimeUnit.MINUTES.toMicros(15);
+
+	/** The same for longer leases than this, which the next run of a job waits for. */
+	private static final long SKEW_OF_LONG_LEASES = TimeUnit.MINUTES.toMicros(1);
 
 	private static final String FORMAT = "lock/1";
 
@@ -119,7 +122,8 @@ final class SeenRecord {
 		Stamp stamp = before.stamps.get(owner);
 		if (stamp == null || !stamp.text().equals(text)) {
 			long age = now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10);
-			stamp = new Stamp(text, now.micros() - ((lease > SKEW) ? Math.max(0, age - SKEW) : 0));
+			long skew = (lease > SKEW_OF_LONG_LEASES) ? SKEW_OF_LONG_LEASES : SKEW;
+			stamp = new Stamp(text, now.micros() - Math.max(0, age - skew));
 		}
 		this.stamps.put(owner, stamp);
 		return stamp.at();

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random histories of owners that compete for a record, with late and lost messages,
- * holders that die, and wall clocks that are hours apart.
+ * holders that die, and wall clocks that are minutes apart.
  */
 class RecordHistoryTests {
 
@@ -57,7 +57,7 @@ class RecordHistoryTests {
 			this.world.losses = this.world.random.nextDouble() / 20;
 			this.world.delay = () -> millis((this.world.random.nextInt(20) == 0) ? 3_000 : 30);
 			for (int i = 0; i < 6; i++) {
-				LockBackend instance = this.world.instance(Duration.ofHours(this.world.random.nextInt(5) - 2));
+				LockBackend instance = this.world.instance(Duration.ofMinutes(this.world.random.nextInt(15)));
 				for (int callers = i % 3; callers >= 0; callers--) {
 					new Owner(instance).ask();
 				}

@@ -84,9 +84,9 @@ class RecordLockBackendTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { -48, 48 })
-	void shortLeaseLastsAndEndsWhateverTheWallClocksSay(int hoursAhead) {
-		LockBackend wrong = this.world.instance(Duration.ofHours(hoursAhead));
+	@ValueSource(ints = { -2_880, 15 })
+	void shortLeaseLastsAndEndsAlthoughWallClocksDiffer(int minutesAhead) {
+		LockBackend wrong = this.world.instance(Duration.ofMinutes(minutesAhead));
 		attempt(this.one, "holder", LEASE);
 		assertThat(attempt(wrong, "next", LEASE)).isInstanceOf(Denied.class);
 		this.world.advance(LEASE.minusMillis(100));
@@ -161,6 +161,34 @@ class RecordLockBackendTests {
 		IntStream.range(0, 5).forEach((i) -> this.one.release(KEY, "reader-" + i));
 		this.world.advance(Duration.ofSeconds(1));
 		assertThat(((Acquired) attempt(this.other, "next", LEASE)).token()).isGreaterThan(last);
+	}
+
+	@Test
+	void instanceThatWritesWithoutPauseLetsOthersWrite() {
+		readAgainAndAgain(0);
+		// Between two writes of the other instance.
+		this.world.advance(Duration.ofMillis(11));
+		long start = this.world.nanos();
+		assertThat(enlist(this.other, "writer")).isInstanceOf(Denied.class);
+		assertThat(Duration.ofNanos(this.world.nanos() - start)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	private void readAgainAndAgain(int number) {
+		this.one.acquire(new AcquireCommand(KEY, "reader-" + number, "", LEASE, false, 1, false, LockRequest.SHARED))
+			.thenRun(() -> {
+				this.one.release(KEY, "reader-" + (number - 1));
+				readAgainAndAgain(number + 1);
+			});
+	}
+
+	/** A process that a scheduler of the system starts is too brief for a sweep. */
+	@Test
+	void instanceThatTriesOnceFindsTheShortLeaseOfADeadHolderOverAfterAQuarterOfAnHour() {
+		attempt(this.one, "dead", LEASE);
+		this.one.close();
+		this.other.close();
+		this.world.advance(Duration.ofMinutes(16));
+		assertThat(attempt(this.world.instance(Duration.ZERO), "next", LEASE)).isInstanceOf(Acquired.class);
 	}
 
 	@Test

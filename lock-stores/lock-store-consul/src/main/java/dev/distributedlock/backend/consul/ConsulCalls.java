@@ -32,7 +32,9 @@ final class ConsulCalls {
 	 * these limits, three instances can share an agent.
 	 */
 
-	private static final int COMMANDS = 16;
+	private static final int COMMANDS = 14;
+
+	private static final int RENEWALS = 2;
 
 	private static final int WATCHES = 48;
 
@@ -58,7 +60,8 @@ final class ConsulCalls {
 	private final AtomicInteger count = new AtomicInteger();
 
 	/** The last answer in each lane, in which one command follows another. */
-	private final AtomicReferenceArray<@Nullable CompletionStage<?>> lanes = new AtomicReferenceArray<>(COMMANDS);
+	private final AtomicReferenceArray<@Nullable CompletionStage<?>> lanes = new AtomicReferenceArray<>(
+			COMMANDS + RENEWALS);
 
 	ConsulCalls(URI agent, String aclToken, HttpClient.Builder http, Duration timeout) {
 		// Neither is shown, because an address may contain a password.
@@ -82,8 +85,16 @@ final class ConsulCalls {
 	 * @param body the body of a PUT, {@code null} for a GET
 	 */
 	CompletionStage<ConsulAnswer> send(String path, @Nullable String body) {
+		return send(Math.floorMod(this.count.getAndIncrement(), COMMANDS), path, body);
+	}
+
+	/** Sends a request in a lane that other commands do not use. */
+	CompletionStage<ConsulAnswer> sendRenewals(String path, String body) {
+		return send(COMMANDS + Math.floorMod(this.count.getAndIncrement(), RENEWALS), path, body);
+	}
+
+	private CompletionStage<ConsulAnswer> send(int lane, String path, @Nullable String body) {
 		CompletableFuture<ConsulAnswer> answer = limited(this.timeout);
-		int lane = Math.floorMod(this.count.getAndIncrement(), COMMANDS);
 		CompletionStage<?> before = this.lanes.getAndSet(lane, answer);
 		CompletionStage<?> ignored = Objects.requireNonNullElse(before, CompletableFuture.completedStage(null))
 			.whenComplete((done, failure) -> start(this.client, path, body, answer));

@@ -36,20 +36,22 @@ final class ConsulRecords implements RecordStore {
 	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
-		return swapAll(List.of(swap))
-			.thenCompose((written) -> written.isEmpty() ? read(swap.key()).thenApply(Outcome::refused)
-					: CompletableFuture.completedStage(new Outcome(true, written.get(0))));
+		return this.calls.send(TRANSACTION, '[' + operations(swap) + ']')
+			.thenCompose((answer) -> answer.isDone() ? CompletableFuture.completedStage(written(swap, answer.pairs()))
+					: read(swap.key()).thenApply(Outcome::refused));
 	}
 
 	@Override
 	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
 		String operations = swaps.stream().map(this::operations).collect(Collectors.joining(",", "[", "]"));
-		return this.calls.send(TRANSACTION, operations).thenApply((answer) -> {
+		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((answer) -> {
 			Map<String, Stored> pairs = answer.pairs();
-			return answer.isDone()
-					? swaps.stream().map((swap) -> swap.written(stored(swap.key(), pairs).version()).stored()).toList()
-					: List.of();
+			return answer.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
 		});
+	}
+
+	private Outcome written(Swap swap, Map<String, Stored> pairs) {
+		return swap.written(stored(swap.key(), pairs).version());
 	}
 
 	private String operations(Swap swap) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.backend.record.StoredNames;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZooKeeperHome {
 
-	/** The assumed length of the name of a lock in an answer. */
-	private static final int NAME_BYTES = 50;
-
 	private final CuratorFramework client;
 
 	private final ZooKeeperNodes nodes;
@@ -34,6 +32,9 @@ final class ZooKeeperHome {
 
 	/** The same node, as the servers know it. */
 	private final String path;
+
+	/** The assumed length of a name in an answer: that of the longest one so far. */
+	private final AtomicInteger nameBytes = new AtomicInteger(50);
 
 	private volatile @Nullable List<ACL> acl;
 
@@ -46,7 +47,9 @@ final class ZooKeeperHome {
 
 	/** Returns the path of the node of a lock. */
 	String node(String key) {
-		return this.path + '/' + StoredNames.escape(key);
+		String name = StoredNames.escape(key);
+		this.nameBytes.accumulateAndGet(Integer.BYTES + name.length(), Math::max);
+		return this.path + '/' + name;
 	}
 
 	/** Returns the names of the nodes of all locks. */
@@ -54,7 +57,7 @@ final class ZooKeeperHome {
 		return this.nodes.sync(this.path)
 			.thenCompose((synced) -> this.nodes.read(this.path))
 			.thenCompose((node) -> this.nodes.children(this.path, (node != null) ? node.state().getNumChildren() : 0,
-					NAME_BYTES))
+					this.nameBytes.get()))
 			.thenApply((names) -> Objects.requireNonNullElse(names, List.of()));
 	}
 
