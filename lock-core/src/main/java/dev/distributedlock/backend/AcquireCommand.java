@@ -18,8 +18,6 @@ import dev.distributedlock.LockKey;
  * @param tokens the maximum number of fencing tokens for the grant, at least one; the
  * engine hands a grant over between holders in its JVM, and each holder needs its own
  * token
- * @param revocable whether to {@linkplain StoreListener#wanted notify} the owner when
- * another owner is denied because of its grant; only for exclusive locks
  * @param maxHolders how many may hold the lock at the same time, including this owner, as
  * in {@link dev.distributedlock.LockRequest#maxHolders()}; more than one requires a store
  * with {@link StoreFeature#SHARED} or {@link StoreFeature#PERMITS}
@@ -27,7 +25,7 @@ import dev.distributedlock.LockKey;
  * other values require a store with {@link StoreFeature#TOKEN_FLOOR}
  */
 public record AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
-		boolean revocable, int maxHolders, long tokenFloor) {
+		int maxHolders, long tokenFloor) {
 
 	public AcquireCommand {
 		Objects.requireNonNull(key, "'key' must not be null");
@@ -37,9 +35,8 @@ public record AcquireCommand(LockKey key, String owner, String instance, Duratio
 		if (tokens < 1) {
 			throw new IllegalArgumentException("'tokens' must be at least 1 but was " + tokens);
 		}
-		if (maxHolders < 1 || (maxHolders > 1 && revocable)) {
-			throw new IllegalArgumentException(
-					"'maxHolders' must be at least 1, and 1 for a revocable grant, but was " + maxHolders);
+		if (maxHolders < 1) {
+			throw new IllegalArgumentException("'maxHolders' must be at least 1 but was " + maxHolders);
 		}
 	}
 
@@ -51,12 +48,11 @@ public record AcquireCommand(LockKey key, String owner, String instance, Duratio
 	 * @param lease how long the store keeps the lock unless it is renewed
 	 * @param waiting whether the owner keeps waiting after a denial
 	 * @param tokens the maximum number of tokens for the grant
-	 * @param revocable whether to notify the owner when another owner is denied
 	 * @param maxHolders how many may hold the lock at the same time
 	 */
 	public AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
-			boolean revocable, int maxHolders) {
-		this(key, owner, instance, lease, waiting, tokens, revocable, maxHolders, 0);
+			int maxHolders) {
+		this(key, owner, instance, lease, waiting, tokens, maxHolders, 0);
 	}
 
 	/**
@@ -68,7 +64,7 @@ public record AcquireCommand(LockKey key, String owner, String instance, Duratio
 	 * @param waiting whether the owner keeps waiting after a denial
 	 */
 	public AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting) {
-		this(key, owner, instance, lease, waiting, 1, /* revocable= */ false, 1);
+		this(key, owner, instance, lease, waiting, 1, 1);
 	}
 
 }

@@ -69,7 +69,7 @@ public final class DelayedLockBackend extends DelegatingLockBackend {
 
 	private AcquireCommand delayed(AcquireCommand command) {
 		return new AcquireCommand(command.key(), command.owner(), command.instance(), command.lease().plus(this.delay),
-				command.waiting(), command.tokens(), command.revocable(), command.maxHolders(), command.tokenFloor());
+				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor());
 	}
 
 	@Override
@@ -105,11 +105,6 @@ public final class DelayedLockBackend extends DelegatingLockBackend {
 		@Override
 		public void mayBeFree(LockKey key) {
 			this.listener.mayBeFree(key);
-		}
-
-		@Override
-		public void wanted(LockKey key) {
-			this.listener.wanted(key);
 		}
 
 		@Override

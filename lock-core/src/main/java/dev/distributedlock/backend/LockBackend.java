@@ -161,11 +161,10 @@ public interface LockBackend extends AutoCloseable {
 	/**
 	 * Starts to deliver messages. Called before the first attempt of a registry if the
 	 * store reports {@linkplain StoreFeature#LOSSES losses}, otherwise when a waiting
-	 * attempt is denied for the first time or, with {@link StoreFeature#REVOCATION},
-	 * before the first revocable attempt or when a lock has been held for a second.
-	 * Returns immediately, possibly before the connection is established, and does not
-	 * throw if the store is unavailable. Several listeners may subscribe. By default
-	 * nothing is delivered.
+	 * attempt is denied for the first time or, with {@link StoreFeature#REVOCATION}, when
+	 * a lock has been held for a second. Returns immediately, possibly before the
+	 * connection is established, and does not throw if the store is unavailable. Several
+	 * listeners may subscribe. By default nothing is delivered.
 	 * @param listener receives messages for owners of this instance
 	 * @param ticker the clock of the subscriber, used for times in messages
 	 * @return the subscription

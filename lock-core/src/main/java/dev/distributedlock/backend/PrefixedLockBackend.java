@@ -46,7 +46,7 @@ public final class PrefixedLockBackend extends DelegatingLockBackend {
 
 	private AcquireCommand stored(AcquireCommand command) {
 		return new AcquireCommand(stored(command.key()), command.owner(), command.instance(), command.lease(),
-				command.waiting(), command.tokens(), command.revocable(), command.maxHolders(), command.tokenFloor());
+				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor());
 	}
 
 	@Override
@@ -128,11 +128,6 @@ public final class PrefixedLockBackend extends DelegatingLockBackend {
 		@Override
 		public void mayBeFree(LockKey stored) {
 			pass(stored, this.listener::mayBeFree);
-		}
-
-		@Override
-		public void wanted(LockKey stored) {
-			pass(stored, this.listener::wanted);
 		}
 
 		@Override

@@ -49,10 +49,8 @@ public enum StoreFeature {
 	SIGNALS,
 
 	/**
-	 * The holder of a {@linkplain AcquireCommand#revocable() revocable} grant receives
-	 * {@link StoreListener#wanted} soon after another owner is denied because of it, and
-	 * {@link StoreListener#revoked} soon after an operator has ended it. Other holders
-	 * should also receive the latter.
+	 * {@link StoreListener#revoked} follows soon after an operator has ended a grant.
+	 * Without this feature, the next renewal detects it.
 	 */
 	REVOCATION,
 

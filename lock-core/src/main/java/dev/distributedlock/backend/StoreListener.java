@@ -30,16 +30,6 @@ public interface StoreListener {
 	}
 
 	/**
-	 * Called when another owner was denied a lock because of a
-	 * {@linkplain AcquireCommand#revocable() revocable} grant to an owner of this
-	 * instance. May be sent for each attempt.
-	 * @param key the lock
-	 * @see StoreFeature#REVOCATION
-	 */
-	default void wanted(LockKey key) {
-	}
-
-	/**
 	 * Called when a grant has ended without being released by its owner.
 	 * @param key the lock
 	 * @param owner the owner, which no longer holds the lock

@@ -167,7 +167,7 @@ class DeadlockNotesTests {
 			String instance = command.instance();
 			return super.acquire(new AcquireCommand(command.key(), command.owner(),
 					instance.substring(0, Math.min(instance.length(), this.longest)), command.lease(),
-					command.waiting(), command.tokens(), command.revocable(), command.maxHolders()));
+					command.waiting(), command.tokens(), command.maxHolders()));
 		}
 
 		/** Reads immediately and answers later. */

@@ -328,7 +328,7 @@ class EngineStressTests {
 		private AcquireCommand generous(AcquireCommand command) {
 			return (this.bug == Bug.ONE_HOLDER_TOO_MANY && command.maxHolders() == 2)
 					? new AcquireCommand(command.key(), command.owner(), command.instance(), command.lease(),
-							command.waiting(), command.tokens(), command.revocable(), 3)
+							command.waiting(), command.tokens(), 3)
 					: command;
 		}
 
@@ -383,13 +383,6 @@ class EngineStressTests {
 					else if (chance > 7) {
 						// So late that the grant may have ended.
 						after(delay() * 200, () -> listener.granted(grant));
-					}
-				}
-
-				@Override
-				public void wanted(LockKey key) {
-					if (chance() > 15) {
-						after(delay(), () -> listener.wanted(key));
 					}
 				}
 

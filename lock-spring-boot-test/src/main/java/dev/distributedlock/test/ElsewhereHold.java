@@ -44,7 +44,7 @@ public final class ElsewhereHold implements AutoCloseable {
 		this.time = time;
 		this.key = request.key();
 		AcquireResult result = answer(store.acquire(new AcquireCommand(this.key, this.owner, INSTANCE, LEASE,
-				/* waiting= */ false, 1, /* revocable= */ false, request.maxHolders())));
+				/* waiting= */ false, 1, request.maxHolders())));
 		if (!(result instanceof AcquireResult.Acquired acquired)) {
 			LockHolder holder = ((AcquireResult.Denied) result).holder();
 			throw new IllegalStateException("Lock '" + this.key.value() + "' cannot be held elsewhere: it is held by '"

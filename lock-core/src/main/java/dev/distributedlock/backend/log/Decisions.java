@@ -25,8 +25,6 @@ final class Decisions {
 
 	private final List<Lost> lost = new ArrayList<>(0);
 
-	private final List<Wanted> wanted = new ArrayList<>(0);
-
 	private @Nullable Numbered command;
 
 	private boolean snapshotDue;
@@ -45,10 +43,6 @@ final class Decisions {
 
 	void add(Lost loss) {
 		this.lost.add(loss);
-	}
-
-	void add(Wanted wanted) {
-		this.wanted.add(wanted);
 	}
 
 	/** Removes the message about a grant that the answer to its owner already reports. */
@@ -78,10 +72,6 @@ final class Decisions {
 		return this.lost;
 	}
 
-	List<Wanted> wanted() {
-		return this.wanted;
-	}
-
 	/** Returns whether the session that sent the record must store a snapshot. */
 	boolean isSnapshotDue() {
 		return this.snapshotDue;
@@ -89,8 +79,8 @@ final class Decisions {
 
 	@Override
 	public String toString() {
-		return "answers " + this.answers + ", granted " + this.granted + ", lost " + this.lost + ", wanted "
-				+ this.wanted + (this.snapshotDue ? ", snapshot" : "");
+		return "answers " + this.answers + ", granted " + this.granted + ", lost " + this.lost
+				+ (this.snapshotDue ? ", snapshot" : "");
 	}
 
 	/**
@@ -131,10 +121,6 @@ final class Decisions {
 	 * @param revoked whether an operator has ended it
 	 */
 	record Lost(UUID session, LockKey key, String owner, long token, boolean revoked) {
-	}
-
-	/** A denial because of a revocable grant of a session. */
-	record Wanted(UUID session, LockKey key) {
 	}
 
 }

@@ -111,7 +111,6 @@ final class LogCodec {
 		put(out.put(attempt.key().value()).put(attempt.owner()).put(attempt.instance()), attempt.lease())
 			.put(attempt.waiting())
 			.put(attempt.tokens())
-			.put(attempt.revocable())
 			.put(attempt.maxHolders());
 	}
 
@@ -167,8 +166,7 @@ final class LogCodec {
 	}
 
 	private static AcquireCommand attempt(BytesIn in) {
-		return new AcquireCommand(key(in), in.text(), in.text(), lease(in), in.bool(), in.integer32(), in.bool(),
-				in.integer32());
+		return new AcquireCommand(key(in), in.text(), in.text(), lease(in), in.bool(), in.integer32(), in.integer32());
 	}
 
 	private static LockKey key(BytesIn in) {

@@ -274,10 +274,6 @@ final class LogPartition implements ReplicatedLog.Follower {
 				this.messages.tell((listener) -> listener.granted(grant));
 			}
 		});
-		decisions.wanted()
-			.stream()
-			.filter((wanted) -> wanted.session().equals(this.session))
-			.forEach((wanted) -> this.messages.tell((listener) -> listener.wanted(wanted.key())));
 		Numbered command = decisions.command();
 		if (command != null && isMine(command)) {
 			if (!this.doubtful.isEmpty() && command.number() > this.doubtfulUntil) {

@@ -122,9 +122,6 @@ public final class InMemoryLockBackend implements LockBackend {
 	private RecordDecision attempt(AcquireCommand command, Decision<RecordDecision> decide) {
 		RecordDecision decision = decide(command.key(), decide);
 		tell(command.key(), decision.granted());
-		if (!decision.wanted().isEmpty()) {
-			this.listeners.tell((listener) -> listener.wanted(command.key()));
-		}
 		return decision;
 	}
 

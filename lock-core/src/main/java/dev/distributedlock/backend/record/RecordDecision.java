@@ -13,10 +13,9 @@ import dev.distributedlock.backend.AcquireResult.Acquired;
  * @param released whether the previous owner still held the lock by its grant
  * @param result the outcome of the attempt
  * @param granted the grants to owners in the queue, in order
- * @param wanted the addresses of the holders to notify that other owners want the lock
  */
 @Internal
-public record RecordDecision(boolean released, AcquireResult result, List<Granted> granted, List<String> wanted) {
+public record RecordDecision(boolean released, AcquireResult result, List<Granted> granted) {
 
 	/**
 	 * A grant to an owner in the queue.

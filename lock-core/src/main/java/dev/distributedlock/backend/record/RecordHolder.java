@@ -14,11 +14,10 @@ import dev.distributedlock.backend.LockBackend;
  * @param since when it was granted
  * @param until when the lease ends
  * @param maxHolders how many may hold the lock at the same time, including this owner
- * @param revocable whether to notify it that other owners want the lock
  */
 @Internal
 public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
-		int maxHolders, boolean revocable) {
+		int maxHolders) {
 
 	boolean isOver(long now) {
 		return this.until <= now;
@@ -35,7 +34,7 @@ public record RecordHolder(String owner, String instance, String address, long f
 	/** Extends the lease. It is never shortened, because the owner relies on it. */
 	RecordHolder lastingUntil(long candidate) {
 		return (candidate <= this.until) ? this : new RecordHolder(this.owner, this.instance, this.address, this.first,
-				this.last, this.since, candidate, this.maxHolders, this.revocable);
+				this.last, this.since, candidate, this.maxHolders);
 	}
 
 }

@@ -12,11 +12,9 @@ import dev.distributedlock.Internal;
  * @param lease the requested lease
  * @param tokens the requested number of tokens
  * @param maxHolders how many may hold the lock at the same time, including this owner
- * @param revocable whether to notify it, once it holds the lock, that other owners want
- * it
  * @param seen the time of its last attempt, or of one shortly before
  */
 @Internal
 public record RecordWaiter(String owner, String instance, String address, long lease, int tokens, int maxHolders,
-		boolean revocable, long seen) {
+		long seen) {
 }

@@ -103,11 +103,11 @@ final class SeenRecord {
 				long at = place(words[1], words[2], lease, before, now);
 				this.holders.add(new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
 						words[4], token(words[6]), token(words[7]), at - Long.parseLong(words[8]), at + lease,
-						Integer.parseInt(words[5]), /* revocable= */ false));
+						Integer.parseInt(words[5])));
 			}
 			case "waiter" -> this.waiters.add(new RecordWaiter(StoredNames.unescape(words[1]),
 					StoredNames.unescape(words[3]), words[4], Long.parseLong(words[7]), Integer.parseInt(words[6]),
-					Integer.parseInt(words[5]), /* revocable= */ false, place(words[1], words[2], 0, before, now)));
+					Integer.parseInt(words[5]), place(words[1], words[2], 0, before, now)));
 			default -> throw new IllegalArgumentException();
 		}
 	}

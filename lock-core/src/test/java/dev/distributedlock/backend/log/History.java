@@ -142,7 +142,7 @@ final class History {
 	private AcquireCommand attempt(int instance) {
 		int maxHolders = any(List.of(1, 1, 1, 2, LockRequest.SHARED));
 		return new AcquireCommand(key(), owner(instance), "instance-" + instance, lease(), this.random.nextBoolean(),
-				1 + this.random.nextInt(3), maxHolders == 1 && chance(3), maxHolders);
+				1 + this.random.nextInt(3), maxHolders);
 	}
 
 	private RenewCommand renewal(int instance) {

@@ -103,7 +103,7 @@ final class HistoryCheck {
 		private static void same(String what, Decisions expected, Decisions decisions) {
 			check(Objects.equals(expected.command(), decisions.command())
 					&& expected.answers().equals(decisions.answers()) && expected.granted().equals(decisions.granted())
-					&& expected.lost().equals(decisions.lost()) && expected.wanted().equals(decisions.wanted()),
+					&& expected.lost().equals(decisions.lost()),
 					"Decided " + decisions + " for " + decisions.command() + ", but " + what + ' ' + expected);
 		}
 

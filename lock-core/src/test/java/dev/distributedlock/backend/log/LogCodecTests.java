@@ -36,7 +36,7 @@ class LogCodecTests {
 
 	static Stream<LogCommand> commands() {
 		AcquireCommand attempt = new AcquireCommand(LockKey.of("orders", "日本"), "o-1", "instance\nof two lines",
-				Duration.ofSeconds(30), true, 33, true, 1);
+				Duration.ofSeconds(30), true, 33, 1);
 		return Stream.of(new Attempts(List.of(attempt, attempt)), new Exchange("o-0", 17, attempt),
 				new Renewals(List.of(new RenewCommand(KEY, "o", Long.MAX_VALUE, Duration.ofMillis(1)),
 						new RenewCommand(KEY, "o", 0, Duration.ofMillis(2)))),
@@ -88,10 +88,10 @@ class LogCodecTests {
 			.isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718" + "01" + "0000000000000007" + "04"
 					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "320d0ff3");
 		byte[] attempt = LogCodec.encode(new Numbered(SESSION, 8,
-				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, false, 3)))));
+				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, 3)))));
 		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718"
 				+ "01" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
-				+ "0000000000007530" + "01" + "00000002" + "00" + "00000003" + "50b872a6");
+				+ "0000000000007530" + "01" + "00000002" + "00000003" + "50b872a6");
 	}
 
 	@Test

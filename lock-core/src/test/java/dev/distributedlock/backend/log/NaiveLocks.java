@@ -22,7 +22,6 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.log.Decisions.Answer;
 import dev.distributedlock.backend.log.Decisions.Granted;
 import dev.distributedlock.backend.log.Decisions.Lost;
-import dev.distributedlock.backend.log.Decisions.Wanted;
 import dev.distributedlock.backend.log.LogCommand.Attempts;
 import dev.distributedlock.backend.log.LogCommand.Exchange;
 import dev.distributedlock.backend.log.LogCommand.Hello;
@@ -198,11 +197,6 @@ final class NaiveLocks {
 		if (held != null) {
 			last(held, attempt.lease().toMillis());
 			return new Acquired(held.token, held.lastToken, first(key) != null);
-		}
-		for (Hold hold : holders(key)) {
-			if (hold.attempt.revocable()) {
-				this.decisions.add(new Wanted(hold.session, key));
-			}
 		}
 		return new Denied(describe(key), this.lastToken);
 	}

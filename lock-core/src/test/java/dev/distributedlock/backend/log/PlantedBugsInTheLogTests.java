@@ -89,8 +89,6 @@ class PlantedBugsInTheLogTests {
 						"lock.waiters().stream().sorted(java.util.Comparator.comparing(RecordWaiter::owner))\n\t\t\t.forEach("),
 				new PlantedBug("any number of partitions will do", "log.LockStateMachine",
 						"this.partitions == hello.partitions()", "true"),
-				new PlantedBug("a holder is not told that others want its lock", "record.LockRecord",
-						"RecordHolder::revocable", "(holder) -> false"),
 				new PlantedBug("a revoked holder hears that its lease has ended", "log.LockStateMachine",
 						"/* revoked= */ true", "false"),
 				new PlantedBug("only the first token of a grant revokes it", "record.RecordHolder",

@@ -153,7 +153,6 @@ public final class SimulatedLog implements LockBackend {
 		decisions.granted()
 			.forEach((granted) -> this.listeners.forEach((listener) -> listener.granted(
 					new StoreListener.Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease()))));
-		decisions.wanted().forEach((wanted) -> this.listeners.forEach((listener) -> listener.wanted(wanted.key())));
 		return decisions.answers().get(0);
 	}
 

@@ -155,7 +155,7 @@ class RecordLockBackendTests {
 	void tokensRiseAlthoughAWriteHasGrantedMoreThanItsVersionHas() {
 		List<CompletionStage<AcquireResult>> answers = IntStream.range(0, 5)
 			.mapToObj((i) -> this.one
-				.acquire(new AcquireCommand(KEY, "reader-" + i, "", LEASE, false, 1000, false, LockRequest.SHARED)))
+				.acquire(new AcquireCommand(KEY, "reader-" + i, "", LEASE, false, 1000, LockRequest.SHARED)))
 			.toList();
 		long last = answers.stream().mapToLong((it) -> ((Acquired) this.world.await(it)).lastToken()).max().orElse(0);
 		IntStream.range(0, 5).forEach((i) -> this.one.release(KEY, "reader-" + i));

@@ -19,8 +19,6 @@ final class GrantMessage {
 
 	private static final String GRANTED = "granted";
 
-	private static final String WANTED = "wanted";
-
 	private static final String REVOKED = "revoked";
 
 	private GrantMessage() {
@@ -30,10 +28,6 @@ final class GrantMessage {
 		return String.join("\n", GRANTED, encode(key), granted.holder().owner(),
 				Long.toString(granted.holder().first()), Long.toString(granted.holder().last()),
 				Boolean.toString(granted.contested()), Long.toString(granted.lease().toNanos()));
-	}
-
-	static String wanted(LockKey key) {
-		return String.join("\n", WANTED, encode(key));
 	}
 
 	static String revoked(LockKey key, String owner) {
@@ -56,10 +50,6 @@ final class GrantMessage {
 	}
 
 	private static Consumer<StoreListener> parse(String[] lines) {
-		if (lines[0].equals(WANTED)) {
-			LockKey key = decode(lines[1]);
-			return (listener) -> listener.wanted(key);
-		}
 		if (lines[0].equals(REVOKED)) {
 			LockKey key = decode(lines[1]);
 			String owner = lines[2];

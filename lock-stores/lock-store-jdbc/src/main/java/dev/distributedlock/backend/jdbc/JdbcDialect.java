@@ -33,9 +33,9 @@ enum JdbcDialect {
 		@Override
 		String grant(String table) {
 			// Also creates the row, so that the first grant takes one round trip as well.
-			return "insert into " + table + " as l(" + GRANTED + ") select ?,?,?,n,n+?,n,n+?,n,?,? from (select "
-					+ now() + " as n) t on conflict (id) do update set owner=excluded.owner,instance=excluded.instance"
-					+ ",channel=excluded.channel,first_token=greatest(l.last_token+1,excluded.first_token)"
+			return "insert into " + table + " as l(" + GRANTED + ") select ?,?,n,n+?,n,n+?,n,?,? from (select " + now()
+					+ " as n) t on conflict (id) do update set owner=excluded.owner,instance=excluded.instance"
+					+ ",first_token=greatest(l.last_token+1,excluded.first_token)"
 					+ ",last_token=greatest(l.last_token+1,excluded.first_token)+excluded.last_token-excluded.first_token"
 					+ ",held_since=excluded.held_since,held_until=excluded.held_until,version=l.version+1"
 					+ " where l.state is null and (l.owner is null or l.held_until<=excluded.held_since)"
@@ -175,7 +175,7 @@ enum JdbcDialect {
 
 	};
 
-	private static final String GRANTED = "owner,instance,channel,first_token,last_token,held_since,held_until,version"
+	private static final String GRANTED = "owner,instance,first_token,last_token,held_since,held_until,version"
 			+ ",id,lock_name";
 
 	private final String now;
@@ -265,23 +265,23 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that grants a lock to one owner if it has no holder and no
-	 * waiter. Parameters: owner, instance, channel, further tokens, lease, id; then the
-	 * name if it creates the row.
+	 * waiter. Parameters: owner, instance, further tokens, lease, id; then the name if it
+	 * creates the row.
 	 */
 	String grant(String table) {
 		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
-		return telling("update " + table + " set owner=?,instance=?,channel=?,first_token=" + told(first)
-				+ ",last_token=(" + first + ")+?,held_since=" + now() + ",held_until=" + now()
+		return telling("update " + table + " set owner=?,instance=?,first_token=" + told(first) + ",last_token=("
+				+ first + ")+?,held_since=" + now() + ",held_until=" + now()
 				+ "+?,version=version+1 where id=? and state is null and (owner is null or held_until<=" + now() + ")");
 	}
 
 	/**
 	 * Returns the statement that creates the row of a lock and grants it to one owner.
-	 * Parameters: owner, instance, channel, further tokens, lease, id, name.
+	 * Parameters: owner, instance, further tokens, lease, id, name.
 	 */
 	String grantNew(String table) {
 		String now = now();
-		return telling("insert into " + table + "(" + GRANTED + ") values(?,?,?," + told(now) + "," + now + "+?," + now
+		return telling("insert into " + table + "(" + GRANTED + ") values(?,?," + told(now) + "," + now + "+?," + now
 				+ "," + now + "+?," + now + ",?,?)");
 	}
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param version changes with each write
  * @param owner the exclusive holder
  * @param instance the instance of that owner
- * @param channel where that owner receives revocation requests
  * @param firstToken the first token of that owner
  * @param lastToken the last token that was given
  * @param since when the lock was granted to that owner, in µs
@@ -22,18 +21,18 @@ import org.jspecify.annotations.Nullable;
  * @param state the holders that share the lock, and the waiters; {@code null} if there
  * are none
  */
-record LockRow(long version, @Nullable String owner, @Nullable String instance, @Nullable String channel,
-		long firstToken, long lastToken, long since, long until, @Nullable String state) {
+record LockRow(long version, @Nullable String owner, @Nullable String instance, long firstToken, long lastToken,
+		long since, long until, @Nullable String state) {
 
 	/** The column after those of a row: the clock of the database when it was read. */
-	static final int NOW = 10;
+	static final int NOW = 9;
 
 	/** The column after the clock, if several rows are read: their id or name. */
-	static final int ID = 11;
+	static final int ID = 10;
 
 	static LockRow of(ResultSet row) throws SQLException {
-		return new LockRow(row.getLong(1), row.getString(2), row.getString(3), row.getString(4), row.getLong(5),
-				row.getLong(6), row.getLong(7), row.getLong(8), row.getString(9));
+		return new LockRow(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4), row.getLong(5),
+				row.getLong(6), row.getLong(7), row.getString(8));
 	}
 
 	/**
@@ -42,14 +41,13 @@ record LockRow(long version, @Nullable String owner, @Nullable String instance, 
 	void bind(PreparedStatement statement, String id) throws SQLException {
 		statement.setString(1, this.owner);
 		statement.setString(2, this.instance);
-		statement.setString(3, this.channel);
-		statement.setLong(4, this.firstToken);
-		statement.setLong(5, this.lastToken);
-		statement.setLong(6, this.since);
-		statement.setLong(7, this.until);
-		statement.setString(8, this.state);
-		statement.setString(9, id);
-		statement.setLong(10, this.version);
+		statement.setLong(3, this.firstToken);
+		statement.setLong(4, this.lastToken);
+		statement.setLong(5, this.since);
+		statement.setLong(6, this.until);
+		statement.setString(7, this.state);
+		statement.setString(8, id);
+		statement.setLong(9, this.version);
 	}
 
 }

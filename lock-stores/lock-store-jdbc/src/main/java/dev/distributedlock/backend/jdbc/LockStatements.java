@@ -7,7 +7,7 @@ import java.util.Collections;
  */
 final class LockStatements {
 
-	private static final String COLUMNS = "version,owner,instance,channel,first_token,last_token,held_since,held_until,state";
+	private static final String COLUMNS = "version,owner,instance,first_token,last_token,held_since,held_until,state";
 
 	private final JdbcDialect dialect;
 
@@ -48,10 +48,10 @@ final class LockStatements {
 				+ "+? else held_until end,version=version+1" + grantOfOwner;
 		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
 		this.write = "update " + table
-				+ " set owner=?,instance=?,channel=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"
+				+ " set owner=?,instance=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"
 				+ ",version=version+1 where id=? and version=?";
 		this.probe = "update " + table + " set version=version+1,lock_name=lock_name,owner=owner,instance=instance"
-				+ ",channel=channel,first_token=first_token,last_token=last_token,held_since=held_since"
+				+ ",first_token=first_token,last_token=last_token,held_since=held_since"
 				+ ",held_until=held_until,state=state where id='probe'";
 	}
 

@@ -81,7 +81,7 @@ final class LockStore {
 		AcquireCommand first = commands.get(0);
 		boolean alone = commands.size() == 1 && first.maxHolders() == 1;
 		if (alone && !again) {
-			OptionalLong token = this.table.grant(connection, first, Names.id(first.key()), channel(first));
+			OptionalLong token = this.table.grant(connection, first, Names.id(first.key()));
 			if (token.isPresent()) {
 				return acquired(first, token.getAsLong());
 			}
@@ -110,11 +110,7 @@ final class LockStore {
 			LockRecord lock = RowCodec.record(reading.row());
 			List<RecordDecision> decisions = decide.apply(lock, new RecordTime(reading.now()));
 			List<Granted> granted = decisions.stream().flatMap((decision) -> decision.granted().stream()).toList();
-			List<String> wanted = decisions.stream()
-				.flatMap((decision) -> decision.wanted().stream())
-				.distinct()
-				.toList();
-			if (write(connection, id, command.key(), reading, lock, granted, wanted)) {
+			if (write(connection, id, command.key(), reading, lock, granted)) {
 				return decisions.stream()
 					.map((decision) -> new Exchange(decision.released(), decision.result()))
 					.toList();
@@ -126,14 +122,10 @@ final class LockStore {
 	private OptionalLong makeRow(Connection connection, boolean alone, AcquireCommand command, String id)
 			throws SQLException {
 		if (alone) {
-			return this.table.grantNew(connection, command, id, channel(command));
+			return this.table.grantNew(connection, command, id);
 		}
 		this.table.insertFree(connection, command, id);
 		return OptionalLong.empty();
-	}
-
-	private @Nullable String channel(AcquireCommand command) {
-		return command.revocable() ? this.address : null;
 	}
 
 	private static List<Exchange> acquired(AcquireCommand command, long first) {
@@ -183,7 +175,7 @@ final class LockStore {
 			}
 			LockRecord lock = RowCodec.record(reading.row());
 			T decision = decide.apply(lock, new RecordTime(reading.now()));
-			if (write(connection, id, key, reading, lock, granted.apply(decision), List.of())) {
+			if (write(connection, id, key, reading, lock, granted.apply(decision))) {
 				return decision;
 			}
 		}
@@ -191,20 +183,13 @@ final class LockStore {
 	}
 
 	private boolean write(Connection connection, String id, LockKey key, Reading reading, LockRecord lock,
-			List<Granted> granted, List<String> wanted) throws SQLException {
-		List<Message> others = new ArrayList<>(granted.size() + wanted.size());
+			List<Granted> granted) throws SQLException {
+		List<Message> others = new ArrayList<>(granted.size());
 		for (Granted grant : granted) {
 			others.add(new Message(grant.holder().address(), GrantMessage.granted(key, grant)));
 		}
-		for (String holder : wanted) {
-			others.add(new Message(holder, GrantMessage.wanted(key)));
-		}
-		if (!lock.isChanged()) {
-			for (Message message : others) {
-				this.table.tell(connection, message);
-			}
-		}
-		else if (!this.table.write(connection, id, RowCodec.row(lock, reading.row().version()), others)) {
+		if (lock.isChanged()
+				&& !this.table.write(connection, id, RowCodec.row(lock, reading.row().version()), others)) {
 			return false;
 		}
 		this.messages.addAndGet(others.size());

@@ -45,16 +45,14 @@ final class LockTable {
 	}
 
 	/** Grants a lock to one owner if it has no holder and no waiter. */
-	OptionalLong grant(Connection connection, AcquireCommand command, String id, @Nullable String channel)
-			throws SQLException {
-		return grant(connection, this.statements.grant, command, id, channel);
+	OptionalLong grant(Connection connection, AcquireCommand command, String id) throws SQLException {
+		return grant(connection, this.statements.grant, command, id);
 	}
 
 	/** Grants a lock without a row; has no effect if the row was created meanwhile. */
-	OptionalLong grantNew(Connection connection, AcquireCommand command, String id, @Nullable String channel)
-			throws SQLException {
+	OptionalLong grantNew(Connection connection, AcquireCommand command, String id) throws SQLException {
 		try {
-			return grant(connection, this.statements.grantNew, command, id, channel);
+			return grant(connection, this.statements.grantNew, command, id);
 		}
 		catch (SQLException ex) {
 			return ignoreDuplicate(ex, OptionalLong.empty());
@@ -68,12 +66,12 @@ final class LockTable {
 		return result;
 	}
 
-	private OptionalLong grant(Connection connection, String sql, AcquireCommand command, String id,
-			@Nullable String channel) throws SQLException {
+	private OptionalLong grant(Connection connection, String sql, AcquireCommand command, String id)
+			throws SQLException {
 		return switch (this.dialect.answer()) {
 			case ROW -> {
 				try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
-					bindGrant(statement, sql, command, id, channel);
+					bindGrant(statement, sql, command, id);
 					try (ResultSet row = statement.executeQuery()) {
 						this.dialect.requireWrite(statement);
 						OptionalLong first = row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
@@ -89,7 +87,7 @@ final class LockTable {
 			case GENERATED_KEY -> {
 				try (PreparedStatement statement = limited(
 						connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
-					bindGrant(statement, sql, command, id, channel);
+					bindGrant(statement, sql, command, id);
 					if (statement.executeUpdate() != 1) {
 						yield OptionalLong.empty();
 					}
@@ -103,7 +101,7 @@ final class LockTable {
 			}
 			case OUT_PARAMETER -> {
 				try (CallableStatement statement = limited(connection.prepareCall(sql))) {
-					int last = bindGrant(statement, sql, command, id, channel) + 1;
+					int last = bindGrant(statement, sql, command, id) + 1;
 					statement.registerOutParameter(last, Types.BIGINT);
 					statement.execute();
 					long token = statement.getLong(last);
@@ -113,20 +111,19 @@ final class LockTable {
 		};
 	}
 
-	private int bindGrant(PreparedStatement statement, String sql, AcquireCommand command, String id,
-			@Nullable String channel) throws SQLException {
+	private int bindGrant(PreparedStatement statement, String sql, AcquireCommand command, String id)
+			throws SQLException {
 		statement.setString(1, command.owner());
 		statement.setString(2, RowCodec.instance(command.instance()));
-		statement.setString(3, channel);
-		statement.setLong(4, command.tokens() - 1L);
-		statement.setLong(5, RowCodec.micros(command.lease()));
-		statement.setString(6, id);
+		statement.setLong(3, command.tokens() - 1L);
+		statement.setLong(4, RowCodec.micros(command.lease()));
+		statement.setString(5, id);
 		// In PostgreSQL, both statements are the same and create a missing row.
 		if (sql.equals(this.statements.grantNew)) {
-			statement.setString(7, Names.name(command.key()));
-			return 7;
+			statement.setString(6, Names.name(command.key()));
+			return 6;
 		}
-		return 6;
+		return 5;
 	}
 
 	/** Creates the row of a lock if there is none. */
@@ -257,7 +254,7 @@ final class LockTable {
 		String sql = this.statements.writeAndTell(heard.size());
 		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 			row.bind(statement, id);
-			int parameter = 11;
+			int parameter = 10;
 			for (Message message : heard) {
 				statement.setString(parameter++, message.channel());
 				statement.setString(parameter++, message.text());

@@ -35,8 +35,8 @@ final class RowCodec {
 		List<RecordHolder> holders = new ArrayList<>(1);
 		List<RecordWaiter> waiters = new ArrayList<>(0);
 		if (row.owner() != null) {
-			holders.add(new RecordHolder(row.owner(), Names.unescape(text(row.instance())), text(row.channel()),
-					row.firstToken(), row.lastToken(), row.since(), row.until(), 1, row.channel() != null));
+			holders.add(new RecordHolder(row.owner(), Names.unescape(text(row.instance())),
+					/* address= */ "", row.firstToken(), row.lastToken(), row.since(), row.until(), 1));
 		}
 		if (row.state() != null) {
 			parse(row.state(), holders, waiters);
@@ -56,11 +56,11 @@ final class RowCodec {
 			String instance = Names.unescape(parts[2]);
 			if (parts[0].charAt(0) == HOLDER) {
 				holders.add(new RecordHolder(parts[1], instance, parts[3], number(parts[4]), number(parts[5]),
-						number(parts[6]), number(parts[7]), (int) number(parts[8]), parts[9].equals("1")));
+						number(parts[6]), number(parts[7]), (int) number(parts[8])));
 			}
 			else {
 				waiters.add(new RecordWaiter(parts[1], instance, parts[3], number(parts[4]), (int) number(parts[5]),
-						(int) number(parts[6]), parts[7].equals("1"), number(parts[8])));
+						(int) number(parts[6]), number(parts[7])));
 			}
 		}
 	}
@@ -72,11 +72,10 @@ final class RowCodec {
 		String state = state((alone != null) ? List.of() : holders, record.waiters());
 		if (alone == null) {
 			long until = holders.stream().mapToLong(RecordHolder::until).max().orElse(0);
-			return new LockRow(version, null, null, null, record.lastToken(), record.lastToken(), 0, until, state);
+			return new LockRow(version, null, null, record.lastToken(), record.lastToken(), 0, until, state);
 		}
-		return new LockRow(version, alone.owner(), instance(alone.instance()),
-				alone.revocable() ? alone.address() : null, alone.first(), record.lastToken(), alone.since(),
-				alone.until(), state);
+		return new LockRow(version, alone.owner(), instance(alone.instance()), alone.first(), record.lastToken(),
+				alone.since(), alone.until(), state);
 	}
 
 	private static @Nullable String state(List<RecordHolder> holders, List<RecordWaiter> waiters) {
@@ -86,11 +85,11 @@ final class RowCodec {
 		StringBuilder state = new StringBuilder(VERSION).append('\n');
 		for (RecordHolder holder : holders) {
 			line(state, HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(), holder.last(),
-					holder.since(), holder.until(), holder.maxHolders(), holder.revocable() ? 1 : 0);
+					holder.since(), holder.until(), holder.maxHolders());
 		}
 		for (RecordWaiter waiter : waiters) {
 			line(state, WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),
-					waiter.maxHolders(), waiter.revocable() ? 1 : 0, waiter.seen());
+					waiter.maxHolders(), waiter.seen());
 		}
 		return state.toString();
 	}

@@ -7,7 +7,6 @@ create table distributed_lock (
 	version number(19) not null,
 	owner varchar2(100),
 	instance varchar2(255),
-	channel varchar2(63),
 	first_token number(19) not null,
 	last_token number(19) not null,
 	held_since number(19) not null,

@@ -7,7 +7,6 @@ create table if not exists distributed_lock (
 	version bigint not null,
 	owner varchar(100),
 	instance varchar(255),
-	channel varchar(63),
 	first_token bigint not null,
 	last_token bigint not null,
 	held_since bigint not null,

@@ -7,7 +7,6 @@ create table distributed_lock (
 	version bigint not null,
 	owner nvarchar(100) collate Latin1_General_BIN2,
 	instance nvarchar(255),
-	channel nvarchar(63),
 	first_token bigint not null,
 	last_token bigint not null,
 	held_since bigint not null,

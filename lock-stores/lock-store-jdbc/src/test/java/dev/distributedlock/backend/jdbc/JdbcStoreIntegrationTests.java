@@ -153,7 +153,7 @@ class JdbcStoreIntegrationTests {
 		JdbcLockBackend store = storeWithTable(database.pool(10));
 		for (int i = 0; i < 20; i++) {
 			await(store.acquire(new AcquireCommand(LockKey.of("reports", i), "reader", "instance", Duration.ofMillis(1),
-					/* waiting= */ false, 1, /* revocable= */ false, LockRequest.SHARED)));
+					/* waiting= */ false, 1, LockRequest.SHARED)));
 		}
 		acquire(store, "one");
 		Awaitility.await("the end of the other leases")
@@ -170,8 +170,8 @@ class JdbcStoreIntegrationTests {
 		LockKey shared = LockKey.of("reports");
 		Duration lease = Duration.ofSeconds(60);
 		acquire(store, "one");
-		await(store.acquire(new AcquireCommand(shared, "reader", "instance", lease,
-				/* waiting= */ false, 1, /* revocable= */ false, LockRequest.SHARED)));
+		await(store.acquire(
+				new AcquireCommand(shared, "reader", "instance", lease, /* waiting= */ false, 1, LockRequest.SHARED)));
 		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(shared) + "'");
 		List<CompletionStage<Boolean>> renewed = store
 			.renewAll(List.of(new RenewCommand(shared, "reader", LockBackend.ANY_GRANT, lease),
@@ -240,7 +240,7 @@ class JdbcStoreIntegrationTests {
 		JdbcLockBackend store = storeWithTable(pool);
 		for (String reader : List.of("one", "two")) {
 			await(store.acquire(new AcquireCommand(KEY, reader, "instance", Duration.ofSeconds(60),
-					/* waiting= */ false, 1, /* revocable= */ false, LockRequest.SHARED)));
+					/* waiting= */ false, 1, LockRequest.SHARED)));
 		}
 		try (Connection connection = pool.getConnection()) {
 			Database.execute(pool, "update " + this.table + " set last_token=last_token-7200000000,held_until=0");

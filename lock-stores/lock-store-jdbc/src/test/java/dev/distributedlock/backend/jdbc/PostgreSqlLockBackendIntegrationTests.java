@@ -1,11 +1,9 @@
 package dev.distributedlock.backend.jdbc;
 
-import dev.distributedlock.backend.tck.RevocationContract;
-
 /**
  * The contract on PostgreSQL.
  */
-class PostgreSqlLockBackendIntegrationTests extends JdbcLockBackendContract implements RevocationContract {
+class PostgreSqlLockBackendIntegrationTests extends JdbcLockBackendContract {
 
 	PostgreSqlLockBackendIntegrationTests() {
 		super(Database.POSTGRESQL);

@@ -31,7 +31,7 @@ class PostgresChannelTests {
 
 	private final AtomicInteger resumed = new AtomicInteger();
 
-	private final Queue<LockKey> wanted = new ConcurrentLinkedQueue<>();
+	private final Queue<LockKey> revoked = new ConcurrentLinkedQueue<>();
 
 	private final AtomicBoolean starving = new AtomicBoolean();
 
@@ -41,8 +41,8 @@ class PostgresChannelTests {
 		subscribers.add(new StoreListener() {
 
 			@Override
-			public void wanted(LockKey key) {
-				PostgresChannelTests.this.wanted.add(key);
+			public void revoked(LockKey key, String owner) {
+				PostgresChannelTests.this.revoked.add(key);
 			}
 
 		}, Ticker.system());
@@ -93,14 +93,14 @@ class PostgresChannelTests {
 			channel.open();
 			awaitMoreThan(0, this.resumed);
 			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
-				for (String text : List.of("wanted", "wanted\n?", "revoked\nYQ==", "granted\nYQ==\nme\none\ntwo",
-						GrantMessage.wanted(key))) {
+				for (String text : List.of("revoked", "revoked\n?\nme", "revoked\nYQ==", "granted\nYQ==\nme\none\ntwo",
+						GrantMessage.revoked(key, "me"))) {
 					statement.execute("notify " + PostgresChannel.REVOCATIONS + ", '" + text + "'");
 				}
 			}
-			Awaitility.await("the message").atMost(Duration.ofSeconds(60)).until(() -> this.wanted.contains(key));
+			Awaitility.await("the message").atMost(Duration.ofSeconds(60)).until(() -> this.revoked.contains(key));
 		}
-		assertThat(this.wanted).containsExactly(key);
+		assertThat(this.revoked).containsExactly(key);
 		assertThat(this.opened).hasValue(1);
 	}
 

@@ -18,9 +18,8 @@ class RowCodecTests {
 
 	private final LockRecord lock = new LockRecord();
 
-	private void attempt(String owner, int maxHolders, boolean revocable) {
-		this.lock.acquire(
-				new AcquireCommand(LockKey.of("a"), owner, ODD, Duration.ofSeconds(5), true, 3, revocable, maxHolders),
+	private void attempt(String owner, int maxHolders) {
+		this.lock.acquire(new AcquireCommand(LockKey.of("a"), owner, ODD, Duration.ofSeconds(5), true, 3, maxHolders),
 				"channel", new RecordTime(1_000));
 	}
 
@@ -33,7 +32,7 @@ class RowCodecTests {
 
 	@Test
 	void ownerThatHoldsAloneHasTheColumns() {
-		attempt("one", 1, true);
+		attempt("one", 1);
 		LockRow row = RowCodec.row(this.lock, 7);
 		assertThat(row.owner()).isEqualTo("one");
 		assertThat(row.state()).isNull();
@@ -43,9 +42,9 @@ class RowCodecTests {
 
 	@Test
 	void waitersAndThoseWhoShareAreReadBack() {
-		attempt("one", 5, false);
-		attempt("two", 5, false);
-		attempt("writer", 1, true);
+		attempt("one", 5);
+		attempt("two", 5);
+		attempt("writer", 1);
 		assertThat(RowCodec.row(this.lock, 7).owner()).isNull();
 		assertReadBack();
 		assertThat(this.lock.waiters()).hasSize(1);
@@ -53,23 +52,23 @@ class RowCodecTests {
 
 	@Test
 	void waitersBehindAnOwnerThatHoldsAloneAreReadBack() {
-		attempt("one", 1, true);
-		attempt("two", 1, false);
-		attempt("three", 3, false);
+		attempt("one", 1);
+		attempt("two", 1);
+		attempt("three", 3);
 		assertThat(RowCodec.row(this.lock, 7).owner()).isEqualTo("one");
 		assertReadBack();
 	}
 
 	@Test
 	void stateIsPrintableAscii() {
-		attempt("one", 2, false);
-		attempt("two", 1, false);
+		attempt("one", 2);
+		attempt("two", 1);
 		assertThat(RowCodec.row(this.lock, 7).state()).matches("[\\t\\n -~]+");
 	}
 
 	@Test
 	void freeLockHasNeitherOwnerNorState() {
-		attempt("one", 1, false);
+		attempt("one", 1);
 		this.lock.release("one", 0, new RecordTime(2_000));
 		LockRow row = RowCodec.row(this.lock, 7);
 		assertThat(row.owner()).isNull();

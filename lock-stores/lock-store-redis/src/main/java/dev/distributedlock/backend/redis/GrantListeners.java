@@ -92,10 +92,6 @@ final class GrantListeners {
 	}
 
 	private Consumer<StoreListener> parse(String message) {
-		if (message.startsWith("\n")) {
-			LockKey wanted = LockKey.parse(message.substring(1));
-			return (listener) -> listener.wanted(wanted);
-		}
 		if (message.startsWith("-")) {
 			int end = message.indexOf('\n');
 			String owner = message.substring(1, Math.max(1, end));

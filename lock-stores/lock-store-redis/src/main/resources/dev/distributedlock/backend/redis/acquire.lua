@@ -2,12 +2,12 @@
 -- lease: in ms. channel: of the waiting instance, empty if the owner does not wait. tokens: the
 -- number of tokens. key: the lock's key, for messages. trusted: '1' if the number of listeners to a
 -- channel is reliable, '2' if it was until the master changed. previous: the grant to release first,
--- or empty. told: the channel for revocation requests, or empty. maxHolders: the limit. floor: the
+-- or empty. The next argument is empty. maxHolders: the limit. floor: the
 -- minimum for the first token of a new grant, or nothing.
 -- Returns 1, released, first token, last token, contested
 -- or 0, released, instance, token, held for in µs, remaining in ms, other holders, last token.
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local owner, lease, instance, channel, tokens, key, trusted, previous, told, maxHolders, floor = unpack(ARGV)
+local owner, lease, instance, channel, tokens, key, trusted, previous, _, maxHolders, floor = unpack(ARGV)
 -- include time
 -- include holding
 local released = 0
@@ -19,14 +19,14 @@ if previous ~= '' and type(held) == 'string' and string.sub(held, 1, #previous) 
 end
 local now = time()
 if not held and maxHolders == '1' and redis.call('EXISTS', queue) == 0 then
-	local first, last = hold(owner, tokens, now, told, instance, lease, floor)
+	local first, last = hold(owner, tokens, now, instance, lease, floor)
 	return {1, released, first, last, 0}
 end
 -- include state
 -- include places
-local place = table.concat({owner, channel, lease, tokens, told ~= '' and '1' or '0', maxHolders, instance}, '\n')
+local place = table.concat({owner, channel, lease, tokens, '0', maxHolders, instance}, '\n')
 local waiting = channel ~= ''
-local first, last, since, left, holderInstance, holderTold
+local first, last, since, left, holderInstance
 if type(held) == 'string' then
 	single = held
 else
@@ -59,7 +59,7 @@ else
 		end
 		return {1, released, first, last, redis.call('EXISTS', queue)}
 	elseif turn then
-		first, last = grant(owner, tokens, now, told, instance, lease, maxHolders, floor)
+		first, last = grant(owner, tokens, now, instance, lease, maxHolders, floor)
 		if queued then
 			redis.call('ZREM', queue, place)
 			grantFirst(now, key, trusted, '')
@@ -67,13 +67,13 @@ else
 		return {1, released, first, last, redis.call('EXISTS', queue)}
 	elseif not single then
 		holderInstance, first, since, left = oneOfThem(now)
-		last, holderTold = issued(), ''
+		last = issued()
 		last = last and string.format('%.0f', last) or now
 	end
 end
 if single then
 	local holder
-	holder, first, last, since, holderTold, holderInstance = parse(single)
+	holder, first, last, since, holderInstance = parse(single)
 	count, left = 1, redis.call('PTTL', lock)
 	if holder == owner then
 		-- Always a write, for the same reasons as a renewal.
@@ -83,8 +83,5 @@ if single then
 end
 if waiting then
 	enlist(place, now, channel, trusted)
-end
-if holderTold ~= '' then
-	publish(holderTold, '\n' .. key)
 end
 return {0, released, holderInstance, first, now - since, left, count - 1, last}

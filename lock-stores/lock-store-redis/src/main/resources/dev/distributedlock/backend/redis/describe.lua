@@ -11,7 +11,7 @@ local now = time()
 local held = redis.pcall('GET', lock)
 local answer = {0}
 if type(held) == 'string' then
-	local owner, first, last, since, told, instance = parse(held)
+	local owner, first, last, since, instance = parse(held)
 	answer = {1, instance, first, now - since, redis.call('PTTL', lock), 0, 1}
 elseif held then
 	local fields, found = redis.call('HGETALL', lock), {}

@@ -10,7 +10,7 @@ if count == 0 then
 	return {}
 end
 if single then
-	local owner, first, last, since, told, instance = parse(single)
+	local owner, first, last, since, instance = parse(single)
 	return {instance, first, now - since, redis.call('PTTL', lock), 0, 1}
 end
 local instance, first, since, left = oneOfThem(now)

@@ -12,9 +12,9 @@ local function take(tokens, now, floor)
 	redis.call('SET', counter, last)
 	return first, last
 end
-local function hold(owner, tokens, now, told, instance, lease, floor)
+local function hold(owner, tokens, now, instance, lease, floor)
 	local first, last = take(tokens, now, floor)
-	local held = owner .. '\n' .. first .. '\n' .. last .. '\n' .. now .. '\n' .. told .. '\n' .. instance .. '\n1'
+	local held = owner .. '\n' .. first .. '\n' .. last .. '\n' .. now .. '\n\n' .. instance .. '\n1'
 	redis.call('SET', lock, held, 'PX', lease)
 	return first, last, held
 end

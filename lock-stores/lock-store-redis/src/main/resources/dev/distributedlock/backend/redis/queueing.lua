@@ -49,8 +49,8 @@ local function grantFirst(now, key, trusted, asking)
 		if not place then
 			return
 		end
-		local owner, channel, lease, tokens, told, maxHolders, instance = string.match(place,
-			'^([^\n]*)\n([^\n]*)\n(%d+)\n(%d+)\n(%d)\n(%d+)\n(.*)$')
+		local owner, channel, lease, tokens, maxHolders, instance = string.match(place,
+			'^([^\n]*)\n([^\n]*)\n(%d+)\n(%d+)\n%d\n(%d+)\n(.*)$')
 		local gone = not owner or hasDied(channel, since, now, trusted)
 		local may = not gone and admits(maxHolders)
 		if not gone and not may and not isGone(owner, asking, now) then
@@ -62,8 +62,7 @@ local function grantFirst(now, key, trusted, asking)
 		if may then
 			granted = granted + 1
 			lease = string.format('%d', math.min(tonumber(lease), 3000))
-			local first, last = grant(owner, tokens, now, told == '1' and channel or '', instance, lease,
-				maxHolders)
+			local first, last = grant(owner, tokens, now, instance, lease, maxHolders)
 			local contested = redis.call('EXISTS', queue)
 			publish(channel, table.concat({owner, first, last, lease, contested, key}, '\n'))
 		end

@@ -12,13 +12,9 @@ local token, key, trusted = tonumber(ARGV[1]), ARGV[2], ARGV[3]
 -- include sharing
 -- include queueing
 -- include missing
--- Few records contain the owner's channel. All channels that this server knows then get the message.
-local function tell(owner, told)
+-- No record contains the owner's channel, so all channels that this server knows get the message.
+local function tell(owner)
 	local message = '-' .. owner .. '\n' .. key
-	if told ~= '' then
-		publish(told, message)
-		return
-	end
 	local bucket = string.gsub(string.sub(counter, 1, -7), '[%[%]*?\\]', '?')
 	local all = string.gsub(bucket, ':{b%d%d}$', '')
 	for i, channel in ipairs(redis.pcall('PUBSUB', 'CHANNELS', all .. ':grants:*')) do
@@ -35,12 +31,12 @@ local now = time()
 local held = redis.pcall('GET', lock)
 local revoked = false
 if type(held) == 'string' then
-	local owner, first, last, since, told = parse(held)
+	local owner, first, last = parse(held)
 	revoked = isOf(first, last)
 	if revoked then
 		redis.call('DEL', lock)
 		held = false
-		tell(owner, told)
+		tell(owner)
 	end
 end
 look(held, now)
@@ -50,7 +46,7 @@ if count > 0 and not single then
 		local first, last = string.match(fields[i + 1], '^%d+\n(%d+)\n(%d+)\n%d+\n%d+\n')
 		if fields[i] ~= '' and isOf(first, last) then
 			revoked = letGo(fields[i] .. '\n')
-			tell(fields[i], '')
+			tell(fields[i])
 		end
 	end
 end

@@ -7,9 +7,9 @@ local function lastAtLeast(lease)
 		redis.call('PEXPIRE', lock, lease)
 	end
 end
-local function grant(owner, tokens, now, told, instance, lease, maxHolders, floor)
+local function grant(owner, tokens, now, instance, lease, maxHolders, floor)
 	if maxHolders == '1' then
-		local first, last, held = hold(owner, tokens, now, told, instance, lease, floor)
+		local first, last, held = hold(owner, tokens, now, instance, lease, floor)
 		single, count, limit = held, 1, 1
 		return first, last
 	end

@@ -7,10 +7,10 @@ local function refuse(record)
 	error(format and 'LOCKFORMAT ' .. format .. ' is not known' or 'WRONGTYPE not a lock', 0)
 end
 local function parse(held)
-	local owner, first, last, since, told, instance =
-		string.match(held, '^([^\n]*)\n(%d+)\n(%d+)\n(%d+)\n([^\n]*)\n([^\n]*)\n1$')
+	local owner, first, last, since, instance =
+		string.match(held, '^([^\n]*)\n(%d+)\n(%d+)\n(%d+)\n[^\n]*\n([^\n]*)\n1$')
 	if not owner then
 		refuse(held)
 	end
-	return owner, first, last, since, told, instance
+	return owner, first, last, since, instance
 end

@@ -119,7 +119,7 @@ class ForeignDataIntegrationTests {
 
 	private AcquireResult attempt(String owner, int maxHolders) {
 		return join(this.backend.acquire(new AcquireCommand(REQUEST.key(), owner, "instance", Duration.ofMinutes(1),
-				/* waiting= */ false, 1, /* revocable= */ false, maxHolders, 0)));
+				/* waiting= */ false, 1, maxHolders, 0)));
 	}
 
 	private static <T> T join(CompletionStage<T> answer) {

@@ -10,13 +10,11 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult.Acquired;
-import dev.distributedlock.backend.AcquireResult.Denied;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
-import dev.distributedlock.backend.tck.RevocationContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
 import dev.distributedlock.backend.tck.StoreView;
 import org.awaitility.Awaitility;
@@ -28,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real Redis.
  */
-abstract class RedissonLockBackendContract extends LockBackendContract implements SharedQueueContract,
-		RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+abstract class RedissonLockBackendContract extends LockBackendContract
+		implements SharedQueueContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final RedisStand stand;
 
@@ -108,9 +106,8 @@ abstract class RedissonLockBackendContract extends LockBackendContract implement
 		LockKey key = newKey();
 		List<Long> tokens = new ArrayList<>();
 		for (String owner : List.of("a", "b", "c")) {
-			tokens.add(((Acquired) await(this.first.acquire(new AcquireCommand(key, owner, "instance", LONG,
-					/* waiting= */ false, 2, /* revocable= */ false, 3))))
-				.token());
+			tokens.add(((Acquired) await(this.first
+				.acquire(new AcquireCommand(key, owner, "instance", LONG, /* waiting= */ false, 2, 3)))).token());
 		}
 		assertThat(await(this.second.revoke(key, tokens.get(1) + 1))).isTrue();
 		assertThat(await(this.second.revoke(key, tokens.get(1)))).isFalse();
@@ -120,20 +117,6 @@ abstract class RedissonLockBackendContract extends LockBackendContract implement
 		assertThat(await(this.first.release(key, "b"))).isFalse();
 		assertThat(await(this.first.release(key, "a"))).isTrue();
 		assertThat(await(this.first.release(key, "c"))).isTrue();
-	}
-
-	/** The release names the place, which must be the one that the script has written. */
-	@Test
-	void revocableWaiterThatReleasesLeavesTheQueue() {
-		LockKey key = newKey();
-		String owner = newOwner();
-		acquire(key, owner, LONG);
-		AcquireCommand waiter = new AcquireCommand(key, newOwner(), "instance", LONG,
-				/* waiting= */ true, 1, /* revocable= */ true, 1);
-		assertThat(await(this.first.acquire(waiter))).isInstanceOf(Denied.class);
-		assertThat(await(this.first.release(key, waiter.owner()))).isFalse();
-		assertThat(store().entries()).as("only the lock").hasSize(1);
-		assertThat(await(this.first.release(key, owner))).isTrue();
 	}
 
 	@Override

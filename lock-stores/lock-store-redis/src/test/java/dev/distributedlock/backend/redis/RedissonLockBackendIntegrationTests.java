@@ -56,8 +56,8 @@ class RedissonLockBackendIntegrationTests extends RedissonLockBackendContract {
 			for (int maxHolders : new int[] { 1, 2 }) {
 				LockKey key = newKey();
 				String owner = newOwner();
-				Acquired grant = (Acquired) await(backend().acquire(new AcquireCommand(key, owner, "instance", LONG,
-						/* waiting= */ false, 1, /* revocable= */ false, maxHolders)));
+				Acquired grant = (Acquired) await(backend().acquire(
+						new AcquireCommand(key, owner, "instance", LONG, /* waiting= */ false, 1, maxHolders)));
 				assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
 				Awaitility.await("the message").atMost(patience()).until(() -> told.contains(owner));
 			}

@@ -123,8 +123,7 @@ class SameAsInMemoryIntegrationTests {
 			int one = random.nextInt(OWNERS);
 			int other = random.nextInt(OWNERS);
 			String owner = one + "-" + lives[one];
-			AcquireCommand command = new AcquireCommand(key, owner, "i" + one, LEASE, waits[one], 1 + one,
-					/* revocable= */ false, limits[one]);
+			AcquireCommand command = new AcquireCommand(key, owner, "i" + one, LEASE, waits[one], 1 + one, limits[one]);
 			switch (random.nextInt(8)) {
 				case 0, 1, 2, 3 -> {
 					AcquireResult result = get(store.acquire(command));

@@ -229,13 +229,11 @@ class SharedGrantsIntegrationTests {
 	}
 
 	private static AcquireCommand reader(String owner, boolean waiting) {
-		return new AcquireCommand(KEY, owner, "instance", LEASE, waiting, 1,
-				/* revocable= */ false, LockRequest.SHARED);
+		return new AcquireCommand(KEY, owner, "instance", LEASE, waiting, 1, LockRequest.SHARED);
 	}
 
 	private static AcquireCommand oneOfTwo(String owner, Duration lease) {
-		return new AcquireCommand(KEY, owner, "instance", lease, /* waiting= */ false, 1,
-				/* revocable= */ false, 2);
+		return new AcquireCommand(KEY, owner, "instance", lease, /* waiting= */ false, 1, 2);
 	}
 
 	private static AcquireCommand alone(String owner, boolean waiting) {

@@ -116,7 +116,7 @@ final class Election {
 	private AcquireCommand proposal(Ballot ballot, Duration lease) {
 		AcquireCommand command = ballot.command();
 		return new AcquireCommand(command.key(), ballot.id(), command.instance(), lease,
-				/* waiting= */ false, command.tokens(), /* revocable= */ false, command.maxHolders(), propose());
+				/* waiting= */ false, command.tokens(), command.maxHolders(), propose());
 	}
 
 	private CompletionStage<Void> later(long pause) {

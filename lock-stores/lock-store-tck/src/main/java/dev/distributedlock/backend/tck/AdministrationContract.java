@@ -59,8 +59,8 @@ public interface AdministrationContract extends BackendSubject {
 		List<String> owners = List.of(newOwner(), newOwner());
 		List<Long> tokens = new ArrayList<>();
 		for (String owner : owners) {
-			tokens.add(((Acquired) await(backend().acquire(new AcquireCommand(key, owner, "instance-1", LONG,
-					/* waiting= */ false, 1, /* revocable= */ false, LockRequest.SHARED))))
+			tokens.add(((Acquired) await(backend().acquire(
+					new AcquireCommand(key, owner, "instance-1", LONG, /* waiting= */ false, 1, LockRequest.SHARED))))
 				.token());
 		}
 		StoredLock lock = await(otherInstance().list(key, 10)).get(0);
@@ -95,7 +95,7 @@ public interface AdministrationContract extends BackendSubject {
 		LockKey key = newKey();
 		String owner = newOwner();
 		AcquireCommand command = new AcquireCommand(key, owner, "instance-1", LONG,
-				/* waiting= */ false, 3, /* revocable= */ false, 1);
+				/* waiting= */ false, 3, 1);
 		Acquired grant = (Acquired) await(backend().acquire(command));
 		assertThat(await(otherInstance().revoke(key, grant.token() - 1))).as("another grant").isFalse();
 		assertThat(await(otherInstance().revoke(newKey(), grant.token()))).as("another lock").isFalse();
@@ -118,8 +118,8 @@ public interface AdministrationContract extends BackendSubject {
 		String owner = newOwner();
 		WaitQueueContract.Recorder recorder = new WaitQueueContract.Recorder();
 		try (Subscription subscription = subscribe(backend(), recorder)) {
-			Acquired grant = (Acquired) await(backend().acquire(new AcquireCommand(key, owner, "instance-1", LONG,
-					/* waiting= */ false, 1, /* revocable= */ true, 1)));
+			Acquired grant = (Acquired) await(backend()
+				.acquire(new AcquireCommand(key, owner, "instance-1", LONG, /* waiting= */ false, 1, 1)));
 			assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
 			Awaitility.await("the message").atMost(patience()).until(() -> !recorder.ended.isEmpty());
 			assertThat(recorder.ended).containsOnly(key.value() + " of " + owner + " revoked");

@@ -39,10 +39,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 public abstract class LockBackendContract implements BatchRenewalsContract {
 
 	private static final Map<StoreFeature, Class<?>> CONTRACTS = Map.of(StoreFeature.QUEUE, WaitQueueContract.class,
-			StoreFeature.SIGNALS, SignalsContract.class, StoreFeature.REVOCATION, RevocationContract.class,
-			StoreFeature.LOSSES, LossContract.class, StoreFeature.SHARED, SharedGrantsContract.class,
-			StoreFeature.HOLDER, HolderLookupContract.class, StoreFeature.PROBE, BackendProbeContract.class,
-			StoreFeature.ADMINISTRATION, AdministrationContract.class);
+			StoreFeature.SIGNALS, SignalsContract.class, StoreFeature.LOSSES, LossContract.class, StoreFeature.SHARED,
+			SharedGrantsContract.class, StoreFeature.HOLDER, HolderLookupContract.class, StoreFeature.PROBE,
+			BackendProbeContract.class, StoreFeature.ADMINISTRATION, AdministrationContract.class);
 
 	@Test
 	void testsAllCapabilitiesThatTheBackendDeclaresAndNoOther() {
@@ -148,7 +147,7 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 	}
 
 	private long acquireAnew(LockKey key, String owner, Duration lease) {
-		AcquireCommand command = new AcquireCommand(key, owner, "instance-1", lease, false, 5, false, 1);
+		AcquireCommand command = new AcquireCommand(key, owner, "instance-1", lease, false, 5, 1);
 		return ((Acquired) await(backend().acquire(command))).token();
 	}
 
@@ -255,7 +254,7 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 	@Test
 	void grantComesWithAtMostTheTokensThatWereAskedFor() {
 		LockKey key = newKey();
-		AcquireCommand command = new AcquireCommand(key, newOwner(), "instance-1", LONG, false, 33, false, 1);
+		AcquireCommand command = new AcquireCommand(key, newOwner(), "instance-1", LONG, false, 33, 1);
 		Acquired grant = (Acquired) await(backend().acquire(command));
 		assertThat(grant.lastToken() - grant.token()).isBetween(0L, 32L);
 		assertThat(await(backend().acquire(command))).as("repeated").isEqualTo(grant);

@@ -27,9 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * itself.
  */
 @Internal
-public abstract class LogLockBackendContract extends LockBackendContract
-		implements SharedQueueContract, SilentWaitersContract, RevocationContract, LossContract, HolderLookupContract,
-		AdministrationContract, BackendProbeContract {
+public abstract class LogLockBackendContract extends LockBackendContract implements SharedQueueContract,
+		SilentWaitersContract, LossContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final List<LockKey> keys = new ArrayList<>();
 

@@ -291,8 +291,7 @@ public interface SharedGrantsContract extends BackendSubject {
 	default AcquireCommand command(LockKey key, int maxHolders, Duration lease, boolean waiting) {
 		Assumptions.assumeTrue(maxHolders == ALONE || maxHolders == LockRequest.SHARED || countsPermits(),
 				"permits cannot be counted");
-		return new AcquireCommand(key, newOwner(), "instance-1", lease, waiting, 1,
-				/* revocable= */ false, maxHolders);
+		return new AcquireCommand(key, newOwner(), "instance-1", lease, waiting, 1, maxHolders);
 	}
 
 	/**

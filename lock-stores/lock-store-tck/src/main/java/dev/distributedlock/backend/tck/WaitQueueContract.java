@@ -346,7 +346,7 @@ public interface WaitQueueContract extends BackendSubject {
 	}
 
 	private AcquireCommand command(LockKey key) {
-		return new AcquireCommand(key, newOwner(), "instance\nof two lines", LONG, true, 5, false, 1);
+		return new AcquireCommand(key, newOwner(), "instance\nof two lines", LONG, true, 5, 1);
 	}
 
 	/**
@@ -356,8 +356,6 @@ public interface WaitQueueContract extends BackendSubject {
 
 		final CopyOnWriteArrayList<Grant> grants = new CopyOnWriteArrayList<>();
 
-		final List<LockKey> wanted = new CopyOnWriteArrayList<>();
-
 		final List<String> ended = new CopyOnWriteArrayList<>();
 
 		final AtomicInteger resumed = new AtomicInteger();
@@ -366,11 +364,6 @@ public interface WaitQueueContract extends BackendSubject {
 		public void granted(Grant grant) {
 			// A message may arrive twice, for example if both instances are the same.
 			this.grants.addIfAbsent(grant);
-		}
-
-		@Override
-		public void wanted(LockKey key) {
-			this.wanted.add(key);
 		}
 
 		@Override

@@ -16,7 +16,6 @@ import dev.distributedlock.backend.tck.AdministrationContract;
 import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
-import dev.distributedlock.backend.tck.RevocationContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
 import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.backend.tck.StoreView;
@@ -26,7 +25,7 @@ import dev.distributedlock.backend.tck.StoreView;
  * JVM do.
  */
 class InMemoryLockBackendTests extends LockBackendContract implements SharedQueueContract, SilentWaitersContract,
-		RevocationContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+		HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final InMemoryLockBackend backend = new InMemoryLockBackend();
 

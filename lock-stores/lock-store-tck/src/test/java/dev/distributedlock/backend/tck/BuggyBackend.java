@@ -90,7 +90,6 @@ final class BuggyBackend implements LockBackend {
 			}
 			if (held != null) {
 				enlist(queue, command);
-				tellOthersWant(command.key(), held);
 				return CompletableFuture.completedStage(
 						new AcquireResult.Denied((this.bug != Bug.HOLDER_UNKNOWN_ON_DENIAL) ? held.holder() : null));
 			}
@@ -188,13 +187,6 @@ final class BuggyBackend implements LockBackend {
 		}
 		if (command.waiting() && queue.stream().noneMatch((place) -> place.isFor(command))) {
 			queue.add(new Place(this, command));
-		}
-	}
-
-	private void tellOthersWant(LockKey key, Entry held) {
-		if (this.bug == Bug.ALWAYS_REVOKES
-				|| (this.store.revocable.contains(held.owner()) && this.bug != Bug.NEVER_REVOKES)) {
-			this.store.listeners.forEach((listener) -> listener.wanted(key));
 		}
 	}
 
@@ -342,9 +334,6 @@ final class BuggyBackend implements LockBackend {
 		else {
 			token = ++this.store.lastToken;
 		}
-		if (command.revocable() && (this.bug != Bug.QUEUED_GRANT_IS_NOT_REVOCABLE || !command.waiting())) {
-			this.store.revocable.add(command.owner());
-		}
 		if (this.bug != Bug.TOKENS_NOT_RESERVED) {
 			this.store.lastToken += command.tokens() - 1;
 		}
@@ -439,15 +428,6 @@ final class BuggyBackend implements LockBackend {
 		/** A grantee that has died holds up all others for its lease. */
 		GRANT_NEEDS_NO_CLAIM("granteeThatHasDiedDoesNotHoldUpTheOthersForItsLease"),
 
-		/** Who holds a revocable grant is not told that others want it. */
-		NEVER_REVOKES("holderOfARevocableGrantIsToldThatOthersWantIt"),
-
-		/** Who holds any grant is told that others want it. */
-		ALWAYS_REVOKES("holderOfARevocableGrantIsToldThatOthersWantIt"),
-
-		/** Who got its revocable grant by waiting is not told that others want it. */
-		QUEUED_GRANT_IS_NOT_REVOCABLE("grantFromTheQueueIsRevocableToo"),
-
 		/** Who gives up is granted the lock all the same. */
 		WAITER_CANNOT_LEAVE("waiterThatReleasesLeavesTheQueue"),
 
@@ -533,8 +513,6 @@ final class BuggyBackend implements LockBackend {
 		private final Map<String, Entry> locks = new TreeMap<>();
 
 		private final Set<String> litter = new HashSet<>();
-
-		private final Set<String> revocable = new HashSet<>();
 
 		private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
 

@@ -120,8 +120,8 @@ class ContractFindsBugsTests {
 	}
 
 	/** The contract on a backend with a bug. */
-	static final class Subject extends LockBackendContract implements WaitQueueContract, RevocationContract,
-			HolderLookupContract, AdministrationContract, BackendProbeContract {
+	static final class Subject extends LockBackendContract
+			implements WaitQueueContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 		private final BuggyBackend.Store memory = new BuggyBackend.Store();
 

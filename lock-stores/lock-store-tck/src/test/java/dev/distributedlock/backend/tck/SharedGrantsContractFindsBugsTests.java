@@ -204,8 +204,7 @@ class SharedGrantsContractFindsBugsTests {
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 			boolean overtakes = this.bug == Bug.READERS_OVERTAKE && command.maxHolders() == 1;
 			AcquireCommand spoilt = new AcquireCommand(command.key(), command.owner(), command.instance(),
-					command.lease(), command.waiting() && !overtakes, command.tokens(), command.revocable(),
-					limit(command));
+					command.lease(), command.waiting() && !overtakes, command.tokens(), limit(command));
 			this.owners.computeIfAbsent(command.key(), (key) -> ConcurrentHashMap.newKeySet()).add(command.owner());
 			return this.memory.acquire(spoilt).thenApply((result) -> answer(command, result));
 		}
