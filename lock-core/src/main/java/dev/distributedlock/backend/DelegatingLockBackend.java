@@ -74,6 +74,11 @@ public class DelegatingLockBackend implements LockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.delegate.shorten(key, owner, rest);
+	}
+
+	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		return this.delegate.exchange(previous, token, next);
 	}

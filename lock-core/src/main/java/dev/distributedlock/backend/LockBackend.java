@@ -133,6 +133,22 @@ public interface LockBackend extends AutoCloseable {
 	}
 
 	/**
+	 * Lets the grant of an owner end after a time from now, if it would last for longer.
+	 * The owner has finished its work, and the lock only stays taken for the rest of its
+	 * minimum hold time. The grant keeps its tokens, and the lock is not free at any
+	 * moment before that time. The owner still releases it afterwards, unless its
+	 * instance dies. By default nothing happens, and the lock of a dead instance is free
+	 * when its lease ends.
+	 * @param key the lock
+	 * @param owner the owner, which must hold it
+	 * @param rest the time, which a store must round up if it rounds
+	 * @return whether the owner holds the lock, and for no longer than that time
+	 */
+	default CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return CompletableFuture.completedStage(false);
+	}
+
+	/**
 	 * Releases a lock and makes an attempt for another owner of this instance, atomically
 	 * if the store supports it. Owners that are already enlisted take precedence. By
 	 * default, the two steps run one after the other.

@@ -78,6 +78,11 @@ public final class PrefixedLockBackend extends DelegatingLockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return super.shorten(stored(key), owner, rest);
+	}
+
+	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		return super.exchange(previous, token, stored(next));
 	}

@@ -23,12 +23,12 @@ final class Crowd {
 
 	/**
 	 * Counts a caller that has to wait.
+	 * @param forStore whether it waits for a store that has failed, and not for a holder.
+	 * Such callers have no limit, or a short outage would refuse those of free locks
 	 * @return {@code null}, or why it must not wait; then it is not counted
 	 */
-	@Nullable String enter(Waiter waiter) {
-		// Callers of free locks wait only for the store, and would all be refused after a
-		// short outage.
-		int most = (waiter.trouble != null && !waiter.denied) ? 0 : waiter.terms.maxWaiting();
+	@Nullable String enter(Waiter waiter, boolean forStore) {
+		int most = forStore ? 0 : waiter.terms.maxWaiting();
 		String name = waiter.terms.request().name();
 		if (!enter(name, (most != 0) ? most : Integer.MAX_VALUE)) {
 			return most + " callers of this instance already wait for locks of this name. Next step: do less under "

@@ -1,54 +1,25 @@
 package dev.distributedlock.core;
 
+import java.util.Queue;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockListener.Outcome;
+import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that the store granted to this JVM: an owner id, tokens and a time of validity.
- * It serves one section, or several consecutive ones, each with its own token.
+ * What the store has given to a bid: tokens and validity. Sections use it one after
+ * another. Guarded by the monitor of the lock; any thread may read the volatile fields.
  */
 final class Grant {
 
 	/*-
-	 * The idea is lock cohorting (Dice, Marathe, Shavit, PPoPP 2012): the store's lock
-	 * belongs to the grant, not to a thread, so it can be handed over without the store.
-	 *
-	 * Validity is tracked only here. 'validUntil' only grows, and only through a
-	 * confirmed command, counted from before the command was sent. The store starts
-	 * counting later, so the grant ends here first; a margin of 1 % + 2 ms covers
-	 * different clock rates. An expired grant is never revived, because the loss may
-	 * already have been reported to the holder.
-	 *
-	 * Guarded by the monitor of the lock; 'validUntil' and 'suspect' may be read by any
-	 * thread.
+	 * A lease is valid from before the command was sent that confirmed it, minus a margin for
+	 * clocks of different speed. It therefore ends here before it ends in the store.
 	 */
 
-	enum Phase {
-
-		/** A section uses it. */
-		IN_USE,
-
-		/**
-		 * Unused: it is kept for the next caller or until its minimum hold time has
-		 * passed.
-		 */
-		PARKED,
-
-		/** Its release is under way. */
-		RELEASING,
-
-		/**
-		 * The registry is closed, and the store is asked to keep the lock for the rest of
-		 * the minimum hold time instead of the rest of the lease.
-		 */
-		LEAVING
-
-	}
-
-	/**
-	 * The waiter whose owner id it has. Commands that are still under way use that id.
-	 */
-	final Waiter origin;
+	final Bid bid;
 
 	final Acquired acquired;
 
@@ -56,147 +27,135 @@ final class Grant {
 
 	volatile long validUntil;
 
-	/**
-	 * The latest promise of the store. It covers only part of a lease if locks end with a
-	 * session.
-	 */
-	long promise;
-
-	/**
-	 * The end of the requested lease. It is later than 'validUntil' if the store promises
-	 * less at a time.
-	 */
-	long askedUntil;
-
-	/** The last renewal was not answered. */
+	/** Whether the last renewal has failed. */
 	volatile boolean suspect;
 
-	Phase phase = Phase.IN_USE;
+	/** The longest lease that the store has confirmed. */
+	long lease;
 
-	private long nextToken;
+	/** How long the store has promised to keep its latest confirmation. */
+	long promise;
+
+	/** Whether others have asked for the lock since the grant. */
+	boolean wanted;
 
 	/** The number of hand-overs. */
 	int passes;
 
-	/** Other owners have requested the lock since the grant. */
-	boolean wanted;
-
-	/** How long it lasts unless a renewal claims it; 0 if it has its full lease. */
-	long claim;
-
-	/** The longest lease requested: the store may keep the lock for that long. */
-	long longest;
-
 	/**
-	 * The time of its next step: to renew, claim or expire it, to give it up while it is
-	 * parked, or to stop waiting for the answer to its release.
+	 * The time of its next renewal, of its expiry, or by which its release is answered.
 	 */
 	long dueAt;
 
-	/** How much earlier it may be renewed together with others. */
-	long ahead;
-
-	/** Whether a new caller may take it while it is parked. */
-	boolean takeable;
-
-	/** The section that used it last. */
+	/** The section that has used it last. */
 	@Nullable Section last;
 
-	/**
-	 * Creates a grant.
-	 * @param lease the lease that the store has confirmed, possibly shorter than
-	 * requested
-	 */
-	Grant(Waiter origin, Acquired acquired, Confirmation confirmation, long lease, long now) {
-		long requested = origin.terms.firstLease().toNanos();
-		this.origin = origin;
+	private long nextToken;
+
+	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long promise, long now) {
+		this.bid = bid;
 		this.acquired = acquired;
 		this.grantedAt = now;
+		this.validUntil = end(sentAt, Math.min(lease, promise));
+		this.lease = lease;
+		this.promise = promise;
 		this.nextToken = acquired.token();
-		this.validUntil = confirmation.validUntil(lease);
-		this.promise = confirmation.promise();
-		this.askedUntil = validUntil(confirmation.sentAt(), requested);
-		this.claim = (lease < requested) ? lease : 0;
-		this.longest = requested;
 	}
 
 	/** Returns the time at which a lease ends for its holder. */
-	static long validUntil(long sentAt, long lease) {
+	static long end(long sentAt, long lease) {
 		return sentAt + lease - lease / 100 - 2_000_000;
 	}
 
-	String owner() {
-		return this.origin.owner;
-	}
-
-	/** The token that identifies it in the store. */
+	/** Returns the token that identifies it in the store. */
 	long firstToken() {
 		return this.acquired.token();
-	}
-
-	/** The token of the next section. */
-	long token() {
-		return this.nextToken;
 	}
 
 	boolean hasToken() {
 		return this.nextToken <= this.acquired.lastToken();
 	}
 
-	void takeToken() {
-		this.nextToken++;
+	long takeToken() {
+		return this.nextToken++;
 	}
 
-	boolean contested() {
+	boolean isContested() {
 		return this.wanted || this.acquired.contested();
 	}
 
-	/** Returns whether an attempt of its owner may reach the store after the release. */
-	boolean loose() {
-		return this.origin.loose || this.origin.asking;
-	}
-
-	boolean expired(long now) {
+	boolean isExpired(long now) {
 		return this.validUntil - now <= 0;
 	}
 
-	/** Records the lease of a command that is about to be sent. */
-	void asking(long lease) {
-		this.longest = Math.max(this.longest, lease);
+	/** Returns whether enough is left of a grant from the store's queue to begin with. */
+	boolean isEnoughFor(Terms terms, long now) {
+		long part = Math.min(this.lease, this.promise);
+		// Nothing extends a whole lease that is not renewed.
+		boolean whole = !terms.renewed() && part >= terms.firstLease().toNanos();
+		return this.validUntil - now > Math.max(whole ? part / 10 * 9 : part / 4, terms.holdAtLeast().toNanos());
+	}
+
+	/** Records the lease of a renewal that is about to be sent. */
+	void requested(long lease) {
+		this.bid.longestLease = Math.max(this.bid.longestLease, lease);
 	}
 
 	/**
-	 * Records a lease that the store has confirmed.
-	 * @return whether this extended the validity
+	 * Records a renewal. An expired grant stays expired, as its holder may know of that.
 	 */
-	boolean confirm(Confirmation confirmation, long lease, long now) {
-		if (expired(now)) {
-			return false;
+	void confirmed(long sentAt, long lease, long promise, long now) {
+		if (!isExpired(now)) {
+			long until = end(sentAt, Math.min(lease, promise));
+			this.validUntil = (until - this.validUntil > 0) ? until : this.validUntil;
+			this.lease = Math.max(this.lease, lease);
+			this.promise = promise;
+			this.suspect = false;
 		}
-		this.promise = confirmation.promise();
-		long until = confirmation.validUntil(lease);
-		boolean longer = until - this.validUntil > 0;
-		if (longer) {
-			this.validUntil = until;
-		}
-		this.suspect = false;
-		return longer;
 	}
 
 	/**
-	 * The validity that an answer of the store confirms.
-	 *
-	 * @param sentAt the clock reading before the command was sent
-	 * @param promise the store's promise when the answer arrived, in nanoseconds; less
-	 * than the lease if locks end with a session
+	 * Processes the answer to its release: whether it was still held, or else a failure.
 	 */
-	record Confirmation(long sentAt, long promise) {
-
-		/** Returns the time at which a confirmed lease ends for its holder. */
-		long validUntil(long lease) {
-			return Grant.validUntil(this.sentAt, Math.min(lease, this.promise));
+	void released(@Nullable Boolean held, @Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+		LocalLock lock = this.bid.lock;
+		if (lock.releasing != this) {
+			return;
 		}
+		lock.releasing = null;
+		if (held == null || this.bid.unanswered) {
+			this.bid.releaseLater(now, then);
+		}
+		Section section = this.last;
+		if (section != null && failure != null) {
+			then.add(() -> lock.engine.listeners.later(() -> Texts.unconfirmed(section, failure)));
+			section.conclude(Outcome.UNCONFIRMED, then);
+		}
+		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {
+			section.lose(Reason.NOT_HELD, now, then);
+			section.conclude(Outcome.LOST, then);
+		}
+		else {
+			// A holder that closes in time has not lost the lock, however late the
+			// release
+			// arrives. During a shutdown, a second release may have been faster.
+			concludeLast(Outcome.RELEASED, then);
+		}
+	}
 
+	/** Stops waiting for the answer to its release. */
+	void releaseTimedOut(long now, Queue<Runnable> then) {
+		LocalLock lock = this.bid.lock;
+		if (lock.releasing == this) {
+			then.add(() -> lock.engine.gateway.timedOut(StoreState.Command.RELEASE));
+			released(/* held= */ null, lock.policy.refusals.noAnswer(), now, then);
+		}
+	}
+
+	void concludeLast(Outcome outcome, Queue<Runnable> then) {
+		if (this.last != null) {
+			this.last.conclude(outcome, then);
+		}
 	}
 
 }

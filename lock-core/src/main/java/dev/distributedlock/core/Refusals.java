@@ -13,7 +13,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.backend.StoreTraits;
-import dev.distributedlock.core.Outcome.Refused;
+import dev.distributedlock.core.Decision.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -212,10 +212,10 @@ class CallScopeTests {
 	}
 
 	@Test
-	void lostLeaseThatWasForgottenIsNamedOnceAndInNobodysWay(CapturedOutput output) {
+	void lostLeaseThatWasForgottenIsLoggedOnceAndInNobodysWay(CapturedOutput output) {
 		LockLease forgotten = this.registry.acquire(BRIEF);
 		this.time.advance(Duration.ofSeconds(2));
-		assertThat(output.getOut()).containsOnlyOnce("its lease is still open").contains("acquired by hand 1.98");
+		assertThat(output.getOut()).containsOnlyOnce("was lost after").contains("it was acquired by thread");
 		LockLease next = this.registry.acquire(ORDER);
 		assertThat(next.token()).isGreaterThan(forgotten.token());
 		assertThat(next.isValid()).isTrue();
@@ -225,15 +225,6 @@ class CallScopeTests {
 		next.close();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(forgotten::close)
 			.satisfies((ex) -> assertThat(ex.workMayHaveTakenEffect()).isTrue());
-	}
-
-	@Test
-	void leaseThatIsClosedSoonAfterItsLossWasNotForgotten(CapturedOutput output) {
-		LockLease lost = this.registry.acquire(BRIEF);
-		this.time.advance(Duration.ofMillis(1500));
-		assertThatExceptionOfType(LockLostException.class).isThrownBy(lost::close);
-		this.time.advance(Duration.ofMinutes(1));
-		assertThat(output.getOut()).doesNotContain("its lease is still open");
 	}
 
 	@Test

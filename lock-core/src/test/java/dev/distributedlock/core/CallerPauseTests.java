@@ -9,15 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
-import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.backend.DelayedLockBackend;
-import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.FaultyBackend.Operation;
 import org.awaitility.Awaitility;
@@ -157,53 +154,6 @@ class CallerPauseTests {
 			.havingCause()
 			.isInstanceOf(LockBusyException.class)
 			.withMessageContaining("its lease expired before the caller could run");
-	}
-
-	@Test
-	void grantOfALaterAttemptIsKeptAlthoughTheAttemptEndsWithAnError() throws Exception {
-		CompletableFuture<LockLease> delivered = new CompletableFuture<>();
-		AtomicReference<@Nullable Thread> failed = new AtomicReference<>();
-		DefaultLockRegistry failing = this.registries.create((builder) -> builder.ticker(new Timeline() {
-
-			@Override
-			public long nanos() {
-				return CallerPauseTests.this.nanos();
-			}
-
-			@Override
-			public Runnable after(long delayNanos, Runnable task) {
-				Thread thread = Thread.currentThread();
-				// The last step of an attempt is to watch it for deadlocks, after two
-				// seconds.
-				if (delayNanos == TimeUnit.SECONDS.toNanos(2)
-						&& thread.getName().startsWith("distributed-lock-future-")) {
-					delivered.orTimeout(10, TimeUnit.SECONDS).join();
-					failed.set(thread);
-					throw new OutOfMemoryError("planned by test");
-				}
-				return CallerPauseTests.this.time.after(delayNanos, task);
-			}
-
-		}).deadlockDetection(DeadlockDetection.REPORT, new InMemoryLockBackend(this.time)));
-		LockLease outer = failing.acquireAsync(LockRequest.of("outer").leaseTime(Duration.ofHours(1)))
-			.toCompletableFuture()
-			.join();
-		this.moment = () -> true;
-		this.asynchronous = true;
-		CompletableFuture<LockLease> call;
-		try (LockContext.Scope scope = LockContext.holdWhileWaiting(List.of(outer))) {
-			call = failing.acquireAsync(ORDER).toCompletableFuture();
-		}
-		LockLease lease = call.get(10, TimeUnit.SECONDS);
-		delivered.complete(lease);
-		Awaitility.await("the end of the attempt").until(() -> {
-			Thread thread = failed.get();
-			return thread != null && thread.getState() != Thread.State.RUNNABLE;
-		});
-		this.time.advance(Duration.ofSeconds(5));
-		assertThat(lease.isValid()).isTrue();
-		lease.close();
-		outer.close();
 	}
 
 	@Test

@@ -125,8 +125,8 @@ class CrowdTests {
 		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, 2 * MOST)
 			.mapToObj((key) -> call(LockRequest.of("orders", key).waitTime(PATIENCE)))
 			.toList();
-		Awaitility.await().until(() -> this.registries.line.count(Operation.ACQUIRE) > 2 * MOST);
 		this.registries.line.heal();
+		this.registries.time.advance(Duration.ofSeconds(1));
 		waiting.forEach((call) -> call.join().close());
 	}
 

@@ -31,7 +31,7 @@ final class FaultyBackend extends DelegatingLockBackend {
 
 	enum Operation {
 
-		ACQUIRE, EXCHANGE, RENEW, RELEASE, PROBE
+		ACQUIRE, EXCHANGE, RENEW, SHORTEN, RELEASE, PROBE
 
 	}
 
@@ -160,6 +160,11 @@ final class FaultyBackend extends DelegatingLockBackend {
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		return run(Operation.RELEASE, () -> delegate().release(key, owner, token));
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return run(Operation.SHORTEN, () -> delegate().shorten(key, owner, rest));
 	}
 
 	@Override

@@ -85,6 +85,12 @@ final class SimulatedLine implements LockBackend {
 		});
 	}
 
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return send(key, () -> this.store.backend().shorten(key, owner, rest).toCompletableFuture().join(), (held) -> {
+		});
+	}
+
 	private boolean isLost() {
 		return this.time.random.nextDouble() < this.node.lossy();
 	}

@@ -140,6 +140,11 @@ public final class InMemoryLockBackend implements LockBackend {
 		return CompletableFuture.completedStage(release.released());
 	}
 
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return CompletableFuture.completedStage(decide(key, (record, time) -> record.shorten(owner, rest, time)));
+	}
+
 	private void tell(LockKey key, List<RecordDecision.Granted> granted) {
 		for (RecordDecision.Granted grant : granted) {
 			StoreListener.Grant message = new StoreListener.Grant(key, grant.holder().owner(), grant.acquired(),

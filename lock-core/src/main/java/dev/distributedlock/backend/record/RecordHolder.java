@@ -32,8 +32,12 @@ public record RecordHolder(String owner, String instance, String address, long f
 
 	/** Extends the lease. It is never shortened, because the owner relies on it. */
 	RecordHolder lastingUntil(long candidate) {
-		return (candidate <= this.until) ? this : new RecordHolder(this.owner, this.instance, this.address, this.first,
-				this.last, this.since, candidate, this.maxHolders, this.revocable);
+		return (candidate <= this.until) ? this : endingAt(candidate);
+	}
+
+	RecordHolder endingAt(long end) {
+		return new RecordHolder(this.owner, this.instance, this.address, this.first, this.last, this.since, end,
+				this.maxHolders, this.revocable);
 	}
 
 }

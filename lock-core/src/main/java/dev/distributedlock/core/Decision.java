@@ -5,16 +5,16 @@ import java.util.function.Supplier;
 import dev.distributedlock.DistributedLockException;
 
 /**
- * The outcome of an acquisition.
+ * How the wait of a caller ends.
  */
-sealed interface Outcome {
+sealed interface Decision {
 
 	/**
 	 * Granted.
 	 *
 	 * @param lease the first lease of the grant
 	 */
-	record Granted(HeldLease lease) implements Outcome {
+	record Granted(HeldLease lease) implements Decision {
 	}
 
 	/**
@@ -23,7 +23,7 @@ sealed interface Outcome {
 	 *
 	 * @param exception creates the exception
 	 */
-	record Refused(Supplier<DistributedLockException> exception) implements Outcome {
+	record Refused(Supplier<DistributedLockException> exception) implements Decision {
 	}
 
 }
