@@ -16,14 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param expiry what ends a lock whose holder has died
  * @param shortestLease the shortest lease that can be acquired
  * @param longestLease the longest lease that can be acquired or renewed
- * @param lockDelay how long a lock stays taken after the lease of a grant that was not
- * released, so that the last commands of its holder can arrive; a holder that has lost
- * its grant therefore does not release it
  * @param commandTimeout the maximum time the store needs for an answer, {@code null} if
  * it specifies none; the application may override it
  */
 public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration shortestLease, Duration longestLease,
-		Duration lockDelay, @Nullable Duration commandTimeout) {
+		@Nullable Duration commandTimeout) {
 
 	/** Longer than any other duration. */
 	public static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE, 999_999_999);
@@ -37,9 +34,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		if (shortestLease.isNegative() || shortestLease.isZero() || shortestLease.compareTo(longestLease) > 0) {
 			throw new IllegalArgumentException("The shortest lease must be positive and at most the longest but was "
 					+ shortestLease + " with a longest lease of " + longestLease);
-		}
-		if (lockDelay.isNegative()) {
-			throw new IllegalArgumentException("'lockDelay' must not be negative but was " + lockDelay);
 		}
 		if (commandTimeout != null && (commandTimeout.isNegative() || commandTimeout.isZero())) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
@@ -76,7 +70,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 			common.shortestLease = max(common.shortestLease, its.shortestLease);
 			common.longestLease = (its.longestLease.compareTo(common.longestLease) < 0) ? its.longestLease
 					: common.longestLease;
-			common.lockDelay = max(common.lockDelay, its.lockDelay);
 			if (its.commandTimeout != null) {
 				common.commandTimeout = (common.commandTimeout != null) ? max(common.commandTimeout, its.commandTimeout)
 						: its.commandTimeout;
@@ -133,8 +126,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 
 		private Duration longestLease = UNLIMITED;
 
-		private Duration lockDelay = Duration.ZERO;
-
 		private @Nullable Duration commandTimeout;
 
 		private Builder() {
@@ -173,17 +164,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		}
 
 		/**
-		 * Sets how long a lock stays taken after the lease of a grant that was not
-		 * released. The default is zero.
-		 * @param lockDelay the time
-		 * @return this
-		 */
-		public Builder lockDelay(Duration lockDelay) {
-			this.lockDelay = lockDelay;
-			return this;
-		}
-
-		/**
 		 * Sets how long to wait for an answer unless the application specifies another
 		 * time.
 		 * @param commandTimeout the time
@@ -199,7 +179,7 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		 * @return the traits
 		 */
 		public StoreTraits build() {
-			return new StoreTraits(this.features, this.expiry, this.shortestLease, this.longestLease, this.lockDelay,
+			return new StoreTraits(this.features, this.expiry, this.shortestLease, this.longestLease,
 					this.commandTimeout);
 		}
 

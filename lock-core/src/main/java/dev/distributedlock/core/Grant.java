@@ -36,9 +36,6 @@ final class Grant {
 	/** How long the store has promised to keep its latest confirmation. */
 	long promise;
 
-	/** Whether others have asked for the lock since the grant. */
-	boolean wanted;
-
 	/** The number of hand-overs. */
 	int passes;
 
@@ -78,10 +75,6 @@ final class Grant {
 
 	long takeToken() {
 		return this.nextToken++;
-	}
-
-	boolean isContested() {
-		return this.wanted || this.acquired.contested();
 	}
 
 	boolean isExpired(long now) {

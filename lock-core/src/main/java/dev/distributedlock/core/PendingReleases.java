@@ -125,7 +125,7 @@ final class PendingReleases {
 			this.key = key;
 			this.owner = owner;
 			this.notBefore = notBefore;
-			this.leaseEnd = leaseEnd + PendingReleases.this.engine.policy.delay;
+			this.leaseEnd = leaseEnd;
 			this.twice = twice;
 			this.dueAt = notBefore + Gateway.SILENCE;
 		}

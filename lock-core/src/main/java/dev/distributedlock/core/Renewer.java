@@ -216,7 +216,7 @@ final class Renewer {
 				Queue<Runnable> then) {
 			LocalLock lock = this.grant.bid.lock;
 			Section user = lock.section;
-			if (lock.held() != this.grant) {
+			if (user == null || user.grant != this.grant) {
 				return;
 			}
 			if (Boolean.FALSE.equals(held)) {
@@ -225,14 +225,10 @@ final class Renewer {
 			else if (failure == null) {
 				boolean suspect = this.grant.suspect;
 				this.grant.confirmed(this.sentAt, this.lease, promise, now);
-				if (user != null) {
-					user.renewer.confirmed(this, suspect && !this.grant.suspect, now, then);
-				}
+				user.renewer.confirmed(this, suspect && !this.grant.suspect, now, then);
 			}
 			else if (!this.claim) {
-				if (user != null) {
-					user.renewer.failed(failure, now, then);
-				}
+				user.renewer.failed(failure, now, then);
 				this.grant.suspect = true;
 			}
 		}

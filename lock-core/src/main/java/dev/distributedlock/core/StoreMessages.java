@@ -38,20 +38,6 @@ final class StoreMessages implements StoreListener {
 	}
 
 	@Override
-	public void wanted(LockKey key) {
-		LocalLock lock = this.engine.locks.get(key);
-		if (lock != null) {
-			this.engine.happen(lock, (now, then) -> {
-				var held = lock.held();
-				if (held != null) {
-					held.wanted = true;
-					lock.unpark(now, then);
-				}
-			});
-		}
-	}
-
-	@Override
 	public void mayBeFree(LockKey key) {
 		this.engine.forEach((lock) -> {
 			if (lock.key.equals(key)) {

@@ -30,8 +30,6 @@ class StoreTraitsTests {
 			.isThrownBy(() -> StoreTraits.builder().leases(Duration.ZERO, Duration.ofSeconds(1)).build());
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> StoreTraits.builder().commandTimeout(Duration.ZERO).build());
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> StoreTraits.builder().lockDelay(Duration.ofSeconds(-1)).build());
 		assertThatIllegalArgumentException().isThrownBy(() -> StoreTraits.of(StoreFeature.PERMITS));
 	}
 

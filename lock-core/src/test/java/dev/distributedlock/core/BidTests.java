@@ -3,9 +3,12 @@ package dev.distributedlock.core;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.core.FaultyBackend.Fault;
 import dev.distributedlock.core.FaultyBackend.Operation;
@@ -48,6 +51,28 @@ class BidTests {
 		assertThat(this.there.waiting()).hasSize(1);
 		Registries.granted(next).close();
 		Registries.granted(elsewhere).close();
+	}
+
+	@Test
+	void listenersLearnWhereEachGrantCameFrom() {
+		List<Origin> origins = new CopyOnWriteArrayList<>();
+		DefaultLockRegistry node = this.registries.create((builder) -> builder.listener(new LockListener() {
+
+			@Override
+			public void acquired(LockLease lease, Duration waited, Origin origin) {
+				origins.add(origin);
+			}
+
+		}));
+		LockLease first = Registries.granted(acquire(node, ORDER));
+		CompletableFuture<LockLease> second = acquire(node, ORDER);
+		first.close();
+		Registries.granted(second).close();
+		LockLease elsewhere = Registries.granted(acquire(this.there, ORDER));
+		CompletableFuture<LockLease> last = acquire(node, ORDER);
+		elsewhere.close();
+		Registries.granted(last).close();
+		assertThat(origins).containsExactly(Origin.STORE, Origin.HANDED_OVER, Origin.QUEUE);
 	}
 
 	@Test

@@ -14,7 +14,6 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.DelayedLockBackend;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.FaultyBackend.Operation;
 import org.awaitility.Awaitility;
@@ -98,19 +97,6 @@ class CallerPauseTests {
 			assertThat(this.line.count(Operation.ACQUIRE)).isEqualTo(2);
 		}
 		assertThat(this.told).as("nobody is told of a grant that nobody got").containsExactly("acquired", "ended");
-	}
-
-	@Test
-	void storeDoesNotDelayAfterAGrantThatNobodyGot() {
-		LockRequest order = ORDER.waitTime(LEASE.multipliedBy(2).plusSeconds(2));
-		DefaultLockRegistry delayed = this.registries.create(new DelayedLockBackend(this.store, Duration.ofMinutes(10)),
-				(builder) -> builder.ticker(this.time.with(this::nanos)));
-		this.moment = () -> Diagnostics.of(delayed).watched() == 1;
-		this.caller = Thread.currentThread();
-		try (LockLease lease = delayed.acquire(order)) {
-			assertThat(this.caller).as("the thread was paused").isNull();
-			assertThat(lease.isValid()).isTrue();
-		}
 	}
 
 	@Test

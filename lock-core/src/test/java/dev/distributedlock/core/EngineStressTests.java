@@ -124,8 +124,6 @@ class EngineStressTests {
 					.instance("node-" + i)
 					.commandTimeout(Duration.ofMillis(250))
 					.shutdownTimeout(Duration.ofSeconds(1))
-					.keepFor(Duration.ofMillis(options.nextInt(10)))
-					.barging(options.nextBoolean())
 					.asynchronousRelease(options.nextBoolean())
 					.build());
 			}
@@ -383,13 +381,6 @@ class EngineStressTests {
 					else if (chance > 7) {
 						// So late that the grant may have ended.
 						after(delay() * 200, () -> listener.granted(grant));
-					}
-				}
-
-				@Override
-				public void wanted(LockKey key) {
-					if (chance() > 15) {
-						after(delay(), () -> listener.wanted(key));
 					}
 				}
 

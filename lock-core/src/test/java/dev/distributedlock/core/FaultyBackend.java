@@ -191,13 +191,6 @@ final class FaultyBackend extends DelegatingLockBackend {
 			}
 
 			@Override
-			public void wanted(LockKey key) {
-				if (!FaultyBackend.this.dropSignals) {
-					listener.wanted(key);
-				}
-			}
-
-			@Override
 			public void revoked(LockKey key, String owner) {
 				if (!FaultyBackend.this.dropSignals) {
 					listener.revoked(key, owner);

@@ -88,7 +88,7 @@ final class SessionBackend extends DelegatingLockBackend {
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		AcquireCommand asked = new AcquireCommand(command.key(), command.owner(), command.instance(), command.lease(),
 				command.waiting() && this.traits.has(StoreFeature.QUEUE), Math.min(command.tokens(), this.mostTokens),
-				command.revocable(), command.maxHolders());
+				/* revocable= */ false, command.maxHolders());
 		this.lastOwner = command.owner();
 		return confirmed("acquire", () -> super.acquire(asked));
 	}

@@ -159,11 +159,6 @@ final class SimulatedLine implements LockBackend {
 			}
 
 			@Override
-			public void wanted(LockKey key) {
-				deliver(() -> listener.wanted(key));
-			}
-
-			@Override
 			public void resumed() {
 				SimulatedLine.this.time.after(SimulatedLine.this.node, SimulatedLine.this.time.delay(0),
 						listener::resumed);

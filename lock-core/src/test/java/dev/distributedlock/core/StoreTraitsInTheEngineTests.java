@@ -52,7 +52,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void lostGrantIsKnownBeforeTheNextRenewal() {
 		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		CompletableFuture<LockLostEvent> loss = new CompletableFuture<>();
 		LockLease lease = registry.acquire(ORDER);
 		lease.onLost(loss::complete);
@@ -68,7 +68,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void lossOfAnotherOwnerChangesNothing() {
 		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
-		LockLease lease = registry(Duration.ZERO).acquire(ORDER);
+		LockLease lease = registry().acquire(ORDER);
 		String owner = owner();
 		this.backend.listeners().forEach((listener) -> {
 			listener.lost(ORDER.key(), owner + "0");
@@ -79,29 +79,11 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void lostGrantThatIsKeptIsNotHandedOn() {
-		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
-		DefaultLockRegistry registry = registry(Duration.ofMillis(500));
-		LockLease first = registry.acquire(ORDER);
-		String owner = owner();
-		first.close();
-		this.store.clear();
-		this.backend.listeners().forEach((listener) -> listener.lost(ORDER.key(), owner));
-		assertThat(stranger("stranger")).isInstanceOf(Acquired.class);
-		CompletableFuture<LockLease> next = registry.acquireAsync(ORDER).toCompletableFuture();
-		assertThat(next).isNotDone();
-		this.store.release(ORDER.key(), "stranger");
-		this.time.advance(Duration.ofSeconds(2));
-		next.join().close();
-	}
-
-	@Test
 	void attemptThatArrivesAfterItsCallerHasLeftHoldsNothing() {
 		this.backend.traits(StoreTraits.of());
 		stranger("stranger");
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
-		CompletableFuture<LockLease> waiter = registry(Duration.ZERO)
-			.acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
+		CompletableFuture<LockLease> waiter = registry().acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
 			.toCompletableFuture();
 		this.time.advance(Duration.ofSeconds(6));
 		assertThat(waiter).failsWithin(PATIENCE);
@@ -116,7 +98,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void lockThatMayBeFreeIsAskedForBeforeTheNextPoll() {
 		this.backend.traits(StoreTraits.of(StoreFeature.SIGNALS, StoreFeature.SHARED));
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		for (LockRequest request : List.of(ORDER, ORDER.shared())) {
 			stranger("stranger");
 			CompletableFuture<LockLease> waiter = registry.acquireAsync(request).toCompletableFuture();
@@ -133,7 +115,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void storeThatTellsNothingIsPolledAndNotSubscribedTo() {
 		this.backend.traits(StoreTraits.PLAIN);
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		stranger("stranger");
 		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
 		this.time.advance(Duration.ofSeconds(2));
@@ -147,7 +129,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void leaseOfAPushedGrantCountsFromTheMomentThatItTells() {
 		this.backend.traits(StoreTraits.of(StoreFeature.QUEUE));
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		stranger("stranger");
 		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
 		this.time.advance(Duration.ofMillis(400));
@@ -169,7 +151,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void grantWithFewerTokensThanAskedForIsHandedOnAsLongAsTheyLast() {
 		this.backend.mostTokens(2);
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		LockLease first = registry.acquire(ORDER);
 		CompletableFuture<LockLease> second = registry.acquireAsync(ORDER).toCompletableFuture();
 		CompletableFuture<LockLease> third = registry.acquireAsync(ORDER).toCompletableFuture();
@@ -187,7 +169,7 @@ class StoreTraitsInTheEngineTests {
 			.with(StoreFeature.HOLD_AT_LEAST)
 			.leases(Duration.ofSeconds(2), Duration.ofMinutes(1))
 			.build());
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		for (Duration lease : List.of(Duration.ofSeconds(1), Duration.ofMinutes(2))) {
 			assertThatExceptionOfType(UnsupportedOperationException.class)
 				.isThrownBy(() -> registry.requireSupport(ORDER.leaseTime(lease)))
@@ -207,7 +189,7 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void whatTheStoreCannotDoIsRefused() {
 		this.backend.traits(StoreTraits.of(StoreFeature.SHARED));
-		DefaultLockRegistry registry = registry(Duration.ZERO);
+		DefaultLockRegistry registry = registry();
 		registry.requireSupport(ORDER.shared());
 		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly(),
 				ORDER.holdAtLeast(Duration.ofSeconds(1)))) {
@@ -249,9 +231,8 @@ class StoreTraitsInTheEngineTests {
 		}
 	}
 
-	private DefaultLockRegistry registry(Duration keepFor) {
-		return this.registries.create(this.backend,
-				(builder) -> builder.keepFor(keepFor).handOver(32, Duration.ofSeconds(5)));
+	private DefaultLockRegistry registry() {
+		return this.registries.create(this.backend, (builder) -> builder.handOver(32, Duration.ofSeconds(5)));
 	}
 
 	private String owner() {

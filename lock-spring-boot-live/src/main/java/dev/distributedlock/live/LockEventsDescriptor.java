@@ -34,10 +34,9 @@ record LockEventsDescriptor(@Nullable String instance, long last,
 	 * @param waited the time from the call to its outcome, {@code null} for events after
 	 * the acquisition
 	 * @param held the time from the grant to its release, {@code null} for other events
-	 * @param detail where the grant came from: {@code store}, {@code queue},
-	 * {@code handed_over} or {@code parked}; why the lock was lost or not acquired; or
-	 * {@code unconfirmed} if the store did not confirm the release; {@code null} if there
-	 * is nothing to add
+	 * @param detail where the grant came from: {@code store}, {@code queue} or
+	 * {@code handed_over}; why the lock was lost or not acquired; or {@code unconfirmed}
+	 * if the store did not confirm the release; {@code null} if there is nothing to add
 	 */
 	public record EventDescriptor(long number, Instant at, String type, String name, String key, @Nullable Long token,
 			@Nullable Duration waited, @Nullable Duration held, @Nullable String detail) {

@@ -34,9 +34,6 @@ public final class LockSettingsMapper {
 		if (shutdownTimeout.isNegative()) {
 			throw invalid("shutdown-timeout", shutdownTimeout, "It must not be negative");
 		}
-		if (properties.lockDelay().isNegative()) {
-			throw invalid("lock-delay", properties.lockDelay(), "It must not be negative");
-		}
 		DistributedLockProperties.HandOver handOver = properties.handOver();
 		if (handOver.maxPasses() < 0 || handOver.maxPasses() > LockRegistryBuilder.MAX_PASSES) {
 			throw invalid("hand-over.max-passes", handOver.maxPasses(),
@@ -44,9 +41,6 @@ public final class LockSettingsMapper {
 		}
 		if (handOver.maxTime().isZero() || handOver.maxTime().isNegative()) {
 			throw invalid("hand-over.max-time", handOver.maxTime(), "It must be positive");
-		}
-		if (handOver.keepFor().isNegative() || handOver.keepFor().compareTo(LockRegistryBuilder.MAX_KEEP) > 0) {
-			throw invalid("hand-over.keep-for", handOver.keepFor(), "It must be between 0 and 1s");
 		}
 		LockSettings settings = new LockSettings(properties.defaults(), properties.locks());
 		checkConsistency("defaults", settings, properties.defaults());

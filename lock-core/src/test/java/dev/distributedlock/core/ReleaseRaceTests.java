@@ -20,12 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Races of two nodes with several threads each for one lock, with all combinations of the
- * ways to release it. Sections never overlap, tokens rise, and no caller waits
- * indefinitely.
+ * Races of two nodes with several threads each for one lock, with both ways to release
+ * it. Sections never overlap, tokens rise, and no caller waits indefinitely.
  */
 @Tag("merge")
-class LettingGoRaceTests {
+class ReleaseRaceTests {
 
 	private static final LockRequest ORDER = LockRequest.of("orders", 1).waitTime(Duration.ofMinutes(2));
 
@@ -44,9 +43,9 @@ class LettingGoRaceTests {
 	private long lastToken;
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7 })
-	void nobodyIsInsideTogetherAndNobodyWaitsForEver(int options) throws Exception {
-		List<DefaultLockRegistry> nodes = List.of(node(options), node(options));
+	@ValueSource(booleans = { false, true })
+	void nobodyIsInsideTogetherAndNobodyWaitsForEver(boolean asynchronous) throws Exception {
+		List<DefaultLockRegistry> nodes = List.of(node(asynchronous), node(asynchronous));
 		ExecutorService threads = Executors.newFixedThreadPool(2 * THREADS_PER_NODE);
 		try {
 			List<Future<?>> workers = new ArrayList<>();
@@ -86,12 +85,8 @@ class LettingGoRaceTests {
 		this.inside.set(false);
 	}
 
-	private DefaultLockRegistry node(int options) {
-		return DefaultLockRegistry.builder(this.store)
-			.keepFor(((options & 1) != 0) ? Duration.ofMillis(2) : Duration.ZERO)
-			.barging((options & 2) != 0)
-			.asynchronousRelease((options & 4) != 0)
-			.build();
+	private DefaultLockRegistry node(boolean asynchronous) {
+		return DefaultLockRegistry.builder(this.store).asynchronousRelease(asynchronous).build();
 	}
 
 }
