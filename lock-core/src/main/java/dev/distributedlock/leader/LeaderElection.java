@@ -17,7 +17,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
-import dev.distributedlock.backend.CallerStack;
+import dev.distributedlock.backend.DaemonThreads;
 import dev.distributedlock.backend.TimerThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -339,7 +339,7 @@ public final class LeaderElection implements AutoCloseable {
 			return;
 		}
 		try {
-			boolean returns = listening == null || !CallerStack.exits(listening);
+			boolean returns = listening == null || !DaemonThreads.isExiting(listening);
 			if (returns && !this.thread.await(held.released(), CLOSE_NANOS) && this.telling != null) {
 				logger.warn(
 						"A listener of election '{}' still works {} s after the end of this leadership:"

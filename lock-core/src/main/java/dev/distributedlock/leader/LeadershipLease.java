@@ -18,7 +18,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.backend.CallerStack;
+import dev.distributedlock.backend.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,9 @@ final class LeadershipLease implements LockLease {
 
 	/** Returns whether a thread works that can still end its call. */
 	boolean isUsedBeside(@Nullable Thread closing) {
-		return this.working.keySet().stream().anyMatch((worker) -> worker != closing && !CallerStack.exits(worker));
+		return this.working.keySet()
+			.stream()
+			.anyMatch((worker) -> worker != closing && !DaemonThreads.isExiting(worker));
 	}
 
 	@Override

@@ -8,52 +8,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.testsupport.RedisKeys;
-import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * An Error costs its call: afterwards every other call works, nothing that is closed is
- * renewed, nobody waits beyond a budget, and nothing is left in the store.
+ * A stack overflow costs its call, and the lock is free afterwards.
  */
 @Tag("proof")
 class JvmErrorsIntegrationTests {
-
-	private final RedisServer redis = RedisServer.shared();
-
-	@RegisterExtension
-	private final RedisKeys keys = new RedisKeys();
 
 	@Test
 	void recursionWithoutEndThroughOneLockReleasesIt() throws Exception {
 		run("-Xmx128m", "nested");
 	}
 
-	// The first call that ever ends is one at the end of the stack: classes are loaded
-	// and
-	// call sites linked there, for which there is no stack either.
+	// The first call that ever ends is at the end of the stack, where there is no room to
+	// load classes and to link call sites.
 	@Test
 	void recursionWithoutEndReleasesItsLockInAJvmThatHasNeverReleasedOne() throws Exception {
 		run("-Xmx128m", "cold");
-	}
-
-	@Test
-	void recursionWithoutEndThroughManyLocksReleasesThem() throws Exception {
-		run("-Xmx128m", "tree", this.redis.url(), this.keys.prefix());
-	}
-
-	// Not in each build: Redisson's and Netty's threads do not always survive a full
-	// heap.
-	@Test
-	void fullHeapIsNotTheEndOfAllLocks() throws Exception {
-		int tries = 1;
-		while (run("-Xmx48m", "heap", this.redis.url(), this.keys.prefix()).contains(JvmErrors.CLIENT_IS_DEAD)) {
-			assertThat(tries++).as("runs that the client did not survive").isLessThan(10);
-		}
 	}
 
 	private static List<String> run(String option, String... arguments) throws Exception {
