@@ -1,20 +1,20 @@
 package dev.distributedlock;
 
 /**
- * What happens to callers that wait for each other's locks, in one JVM or in several.
+ * What happens to callers of one instance that wait for each other's locks. A deadlock
+ * between several instances is not detected, and ends with a wait time.
  */
 public enum DeadlockDetection {
 
 	/** Nothing: they wait until one of their wait times has passed. */
 	OFF,
 
-	/** The log names all of them, after about four seconds. They keep waiting. */
+	/** The log names all of them, after two seconds. They keep waiting. */
 	REPORT,
 
 	/**
 	 * The log names all of them, and one of them receives a {@link LockDeadlockException}
-	 * so that the others can continue. This takes about ten seconds, because a call fails
-	 * only if its deadlock is certain.
+	 * so that the others can continue.
 	 */
 	FAIL
 

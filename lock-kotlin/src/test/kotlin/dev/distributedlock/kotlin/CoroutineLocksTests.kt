@@ -136,7 +136,7 @@ internal class CoroutineLocksTests {
 		val store = InMemoryLockBackend()
 		val registry = DefaultLockRegistry.builder(store)
 			.ticker(FastTime())
-			.deadlockDetection(DeadlockDetection.FAIL, store)
+			.deadlockDetection(DeadlockDetection.FAIL)
 			.build()
 		val held = listOf(CompletableDeferred<Unit>(), CompletableDeferred<Unit>())
 		suspend fun cross(first: Int, second: Int) = runCatching {

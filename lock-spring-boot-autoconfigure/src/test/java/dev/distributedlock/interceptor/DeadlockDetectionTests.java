@@ -93,8 +93,7 @@ class DeadlockDetectionTests {
 	void callsAreOnlyReportedByDefault() {
 		this.runner.run((context) -> {
 			List<CompletableFuture<String>> calls = cross(context.getBean(Accounts.class));
-			// A pause ends the notes of both, and what is found anew is reported anew.
-			await("the report").untilAtomic(this.reports, (count) -> assertThat(count).isPositive());
+			await("the report").untilAtomic(this.reports, (count) -> assertThat(count).isOne());
 			assertThat(calls).noneMatch(CompletableFuture::isDone);
 			this.threads.shutdownNow();
 			await("the end").until(() -> calls.stream().allMatch(CompletableFuture::isDone));

@@ -150,18 +150,18 @@ abstract class SeveralInstancesContract {
 
 	@Test
 	@Tag("proof")
-	void oneOfThreeCallsThatWaitForEachOtherFails() {
+	void oneOfThreeCallsOfAnInstanceThatWaitForEachOtherFails() {
 		assume(StoreFeature.HOLDER);
 		Buyers buyers = buyers();
 		List<CompletableFuture<HttpResponse<String>>> calls = List.of(
 				buyers.post(survivor().uri(), "/rehearsal/crossing?first=a&second=b", ""),
-				buyers.post(victim().uri(), "/rehearsal/crossing?first=b&second=c", ""),
+				buyers.post(survivor().uri(), "/rehearsal/crossing?first=b&second=c", ""),
 				buyers.post(survivor().uri(), "/rehearsal/crossing?first=c&second=a", ""));
 		List<String> answers = calls.stream().map((call) -> call.join().body()).toList();
 		assertThat(answers).as(answers.toString()).filteredOn(Rehearsal.NAME::equals).hasSize(2);
 		assertThat(answers).filteredOn((answer) -> !answer.equals(Rehearsal.NAME))
 			.singleElement()
-			.satisfies((message) -> assertThat(message.split(" holds 'rehearsal'", -1)).as(message).hasSize(4));
+			.satisfies((message) -> assertThat(message.split(", acquired by ", -1)).as(message).hasSize(4));
 	}
 
 	/** Starts the instance again that it has stopped, for the last test. */
