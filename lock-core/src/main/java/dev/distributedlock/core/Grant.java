@@ -82,11 +82,11 @@ final class Grant {
 	}
 
 	/** Returns whether enough is left of a grant from the store's queue to begin with. */
-	boolean isEnoughFor(Terms terms, long now) {
+	boolean isEnoughFor(LockCall call, long now) {
 		long part = Math.min(this.lease, this.promise);
 		// Nothing extends a whole lease that is not renewed.
-		boolean whole = !terms.renewed() && part >= terms.firstLease().toNanos();
-		return this.validUntil - now > Math.max(whole ? part / 10 * 9 : part / 4, terms.holdAtLeast().toNanos());
+		boolean whole = !call.renewed() && part >= call.firstLease().toNanos();
+		return this.validUntil - now > Math.max(whole ? part / 10 * 9 : part / 4, call.holdAtLeast().toNanos());
 	}
 
 	/** Records the lease of a renewal that is about to be sent. */

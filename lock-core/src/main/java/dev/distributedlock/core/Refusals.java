@@ -47,9 +47,9 @@ final class Refusals {
 	 * Returns the refusal if another holder kept the lock for the whole wait time.
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 */
-	Refused busy(Terms terms, @Nullable LockHolder holder, @Nullable String thread) {
-		LockRequest request = terms.request();
-		Duration waitTime = terms.waitTime();
+	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread) {
+		LockRequest request = call.request();
+		Duration waitTime = call.waitTime();
 		String tried = waitTime.isZero() ? "immediately" : "within " + Texts.duration(waitTime);
 		return new Refused(() -> new LockBusyException(
 				lock(request) + " not acquired " + tried + " (" + this.backend + Texts.heldBy(holder, thread) + ")",
@@ -60,7 +60,7 @@ final class Refusals {
 	 * Returns the refusal if the lock is busy and too many callers wait already.
 	 * @param reason which callers wait, and what to do about it
 	 */
-	Refused crowded(LockRequest request, String reason) {
+	Refused tooManyWaiters(LockRequest request, String reason) {
 		return new Refused(
 				() -> new TooManyWaitersException(lock(request) + " not acquired: " + reason, request.name()));
 	}
@@ -77,7 +77,7 @@ final class Refusals {
 	 * answer.
 	 */
 	Refused storeTrouble(Waiter waiter, long now, @Nullable Throwable cause) {
-		LockRequest request = waiter.terms.request();
+		LockRequest request = waiter.call.request();
 		boolean retryable = !(cause instanceof LockBackendException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
 		return new Refused(

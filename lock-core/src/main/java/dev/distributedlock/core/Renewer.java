@@ -39,7 +39,7 @@ final class Renewer {
 
 	private final Grant grant;
 
-	private final Terms terms;
+	private final LockCall call;
 
 	// Nested calls may raise these options.
 
@@ -56,14 +56,14 @@ final class Renewer {
 
 	private boolean ownerGoneLogged;
 
-	Renewer(Section section, Grant grant, Terms terms, long now) {
+	Renewer(Section section, Grant grant, LockCall call, long now) {
 		this.section = section;
 		this.grant = grant;
-		this.terms = terms;
-		this.leaseTime = terms.leaseTime().toNanos();
-		this.renewed = terms.renewed();
-		this.maxHold = terms.maxHold().toNanos();
-		long lease = terms.firstLease().toNanos();
+		this.call = call;
+		this.leaseTime = call.leaseTime().toNanos();
+		this.renewed = call.renewed();
+		this.maxHold = call.maxHold().toNanos();
+		long lease = call.firstLease().toNanos();
 		this.askedUntil = (grant.promise < lease) ? Grant.end(now, lease) : grant.validUntil;
 		plan(now, now);
 	}
@@ -72,9 +72,9 @@ final class Renewer {
 	 * Raises the options to those of a nested call.
 	 * @return the lease to request now, 0 for none
 	 */
-	long raise(Terms nested, long now) {
+	long raise(LockCall nested, long now) {
 		boolean before = this.renewed && renews(now);
-		if (nested.renewed() && !this.terms.renewed()) {
+		if (nested.renewed() && !this.call.renewed()) {
 			long limit = nested.maxHold().isZero() ? 0 : nested.maxHold().toNanos() + now - this.section.since;
 			boolean unlimited = limit == 0 || (this.renewed && this.maxHold == 0);
 			this.maxHold = unlimited ? 0 : Math.max(this.renewed ? this.maxHold : 0, limit);
@@ -88,7 +88,7 @@ final class Renewer {
 			}
 		}
 		// The minimum hold time cannot wait for a renewal: the holder may die before it.
-		long needed = ((nested.renewed() || this.terms.renewed()) ? nested.holdAtLeast() : nested.firstLease())
+		long needed = ((nested.renewed() || this.call.renewed()) ? nested.holdAtLeast() : nested.firstLease())
 			.toNanos();
 		return (Grant.end(now, needed) - this.grant.validUntil > 0) ? needed : 0;
 	}
@@ -111,7 +111,7 @@ final class Renewer {
 	}
 
 	private boolean isUnclaimed() {
-		return this.grant.lease < this.terms.firstLease().toNanos();
+		return this.grant.lease < this.call.firstLease().toNanos();
 	}
 
 	/** Returns the maximum hold time if that has ended the renewals. */
@@ -145,7 +145,7 @@ final class Renewer {
 			this.grant.dueAt = this.grant.validUntil;
 			return;
 		}
-		long wanted = claims ? this.terms.firstLease().toNanos() : Math.min(this.leaseTime, allowed(now));
+		long wanted = claims ? this.call.firstLease().toNanos() : Math.min(this.leaseTime, allowed(now));
 		long lease = Math.max(wanted, Math.max(SHORTEST_LEASE, this.section.keptUntil - now));
 		this.grant.requested(lease);
 		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil, claims));

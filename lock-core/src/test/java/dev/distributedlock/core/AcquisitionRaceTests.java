@@ -170,7 +170,7 @@ class AcquisitionRaceTests {
 		this.line.heal();
 		this.time.advance(Duration.ofSeconds(5));
 		assertThat(this.store.size()).isZero();
-		assertThat(Diagnostics.of(this.registry).debts()).isZero();
+		assertThat(Diagnostics.of(this.registry).pendingReleases()).isZero();
 	}
 
 }

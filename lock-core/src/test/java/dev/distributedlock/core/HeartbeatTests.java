@@ -133,9 +133,9 @@ class HeartbeatTests {
 		});
 		registry.acquire(ORDER).close();
 		this.time.advance(Duration.ofSeconds(50));
-		assertThat(Diagnostics.of(registry).debts()).isOne();
+		assertThat(Diagnostics.of(registry).pendingReleases()).isOne();
 		this.time.advance(Duration.ofSeconds(25));
-		assertThat(Diagnostics.of(registry).debts()).isZero();
+		assertThat(Diagnostics.of(registry).pendingReleases()).isZero();
 	}
 
 	@Test

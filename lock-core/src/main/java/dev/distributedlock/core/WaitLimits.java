@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the callers of this JVM that wait, and refuses those beyond a limit.
  */
-final class Crowd {
+final class WaitLimits {
 
 	/*-
 	 * Each blocked caller occupies a thread, and often a connection of the application's
@@ -28,8 +28,8 @@ final class Crowd {
 	 * @return {@code null}, or why it must not wait; then it is not counted
 	 */
 	@Nullable String enter(Waiter waiter, boolean forStore) {
-		int most = forStore ? 0 : waiter.terms.maxWaiting();
-		String name = waiter.terms.request().name();
+		int most = forStore ? 0 : waiter.call.maxWaiting();
+		String name = waiter.call.request().name();
 		if (!enter(name, (most != 0) ? most : Integer.MAX_VALUE)) {
 			return most + " callers of this instance already wait for locks of this name. Next step: do less under "
 					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
@@ -55,7 +55,7 @@ final class Crowd {
 
 	/** Removes a caller that was counted. */
 	void leave(Waiter waiter) {
-		leave(waiter.terms.request().name());
+		leave(waiter.call.request().name());
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
 		}

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests how many callers may wait at a time.
  */
-class CrowdTests {
+class WaitLimitsTests {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
@@ -39,7 +39,7 @@ class CrowdTests {
 	private final Registries registries = new Registries();
 
 	private final DefaultLockRegistry registry = this.registries
-		.create((builder) -> builder.settings(settings(MOST)).heldPools(CrowdTests::pool));
+		.create((builder) -> builder.settings(settings(MOST)).heldPools(WaitLimitsTests::pool));
 
 	private final DefaultLockRegistry elsewhere = this.registries.create(this.registries.store,
 			(builder) -> builder.instance("elsewhere"));

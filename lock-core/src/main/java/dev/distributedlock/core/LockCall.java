@@ -9,7 +9,7 @@ import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The complete terms of an acquisition.
+ * A call that wants a lock: its request, its complete options, and its thread.
  *
  * @param request what to lock
  * @param waitTime how long to wait for it, zero to try once
@@ -20,12 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param maxWaiting how many callers may wait for locks of its name, zero for no limit
  * @param thread the thread that will hold it, {@code null} for none
  */
-record Terms(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
+record LockCall(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
 		Duration holdAtLeast, int maxWaiting, @Nullable Thread thread) {
 
-	/** Returns the terms of a request with complete options. */
-	static Terms of(LockRequest request, LockOptions options, @Nullable Thread thread) {
-		return new Terms(request, Objects.requireNonNull(options.waitTime()),
+	/** Returns the call for a request whose options are complete. */
+	static LockCall of(LockRequest request, LockOptions options, @Nullable Thread thread) {
+		return new LockCall(request, Objects.requireNonNull(options.waitTime()),
 				Objects.requireNonNull(options.leaseTime()), Objects.requireNonNull(options.renew()),
 				Objects.requireNonNull(options.maxHold()),
 				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO),
