@@ -117,9 +117,7 @@ public interface LockLease extends AutoCloseable {
 
 	/**
 	 * Keeps the lock taken for at least a time from now, even if this lease is closed
-	 * earlier. Blocks for one round trip if the current lease is shorter. If the store
-	 * ends locks with the session of their instance, the lock is free when the instance
-	 * ends.
+	 * earlier. Blocks for one round trip if the current lease is shorter.
 	 * @param time the minimum time
 	 * @throws LockLostException if the lock is no longer held
 	 * @throws LockBackendException if the store did not confirm the time. Later renewals

@@ -33,9 +33,6 @@ final class Grant {
 	/** The longest lease that the store has confirmed. */
 	long lease;
 
-	/** How long the store has promised to keep its latest confirmation. */
-	long promise;
-
 	/** The number of hand-overs. */
 	int passes;
 
@@ -49,13 +46,12 @@ final class Grant {
 
 	private long nextToken;
 
-	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long promise, long now) {
+	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long now) {
 		this.bid = bid;
 		this.acquired = acquired;
 		this.grantedAt = now;
-		this.validUntil = end(sentAt, Math.min(lease, promise));
+		this.validUntil = end(sentAt, lease);
 		this.lease = lease;
-		this.promise = promise;
 		this.nextToken = acquired.token();
 	}
 
@@ -83,10 +79,11 @@ final class Grant {
 
 	/** Returns whether enough is left of a grant from the store's queue to begin with. */
 	boolean isEnoughFor(LockCall call, long now) {
-		long part = Math.min(this.lease, this.promise);
+
 		// Nothing extends a whole lease that is not renewed.
-		boolean whole = !call.renewed() && part >= call.firstLease().toNanos();
-		return this.validUntil - now > Math.max(whole ? part / 10 * 9 : part / 4, call.holdAtLeast().toNanos());
+		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
+		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
+				call.holdAtLeast().toNanos());
 	}
 
 	/** Records the lease of a renewal that is about to be sent. */
@@ -97,12 +94,11 @@ final class Grant {
 	/**
 	 * Records a renewal. An expired grant stays expired, as its holder may know of that.
 	 */
-	void confirmed(long sentAt, long lease, long promise, long now) {
+	void confirmed(long sentAt, long lease, long now) {
 		if (!isExpired(now)) {
-			long until = end(sentAt, Math.min(lease, promise));
+			long until = end(sentAt, lease);
 			this.validUntil = (until - this.validUntil > 0) ? until : this.validUntil;
 			this.lease = Math.max(this.lease, lease);
-			this.promise = promise;
 			this.suspect = false;
 		}
 	}

@@ -131,12 +131,6 @@ final class Refusals {
 				+ ", the longest lease of the store '" + this.backend + "', but was " + Texts.duration(lease));
 	}
 
-	/** Returns the failure if a store made a grant without a valid promise. */
-	static LockBackendException noPromise() {
-		return new LockBackendException("its session has ended, or is not confirmed yet", null,
-				/* retryable= */ true);
-	}
-
 	/** Returns the refusal if the registry is closed. */
 	Refused closed() {
 		return new Refused(() -> new LockShutdownException("The lock registry of '" + this.instance + "' is closed"));

@@ -49,11 +49,6 @@ final class Renewer {
 
 	private volatile long maxHold;
 
-	/**
-	 * Until then the store was asked to keep it, though it may promise less at a time.
-	 */
-	private long askedUntil;
-
 	private boolean ownerGoneLogged;
 
 	Renewer(Section section, Grant grant, LockCall call, long now) {
@@ -63,8 +58,6 @@ final class Renewer {
 		this.leaseTime = call.leaseTime().toNanos();
 		this.renewed = call.renewed();
 		this.maxHold = call.maxHold().toNanos();
-		long lease = call.firstLease().toNanos();
-		this.askedUntil = (grant.promise < lease) ? Grant.end(now, lease) : grant.validUntil;
 		plan(now, now);
 	}
 
@@ -73,7 +66,7 @@ final class Renewer {
 	 * @return the lease to request now, 0 for none
 	 */
 	long raise(LockCall nested, long now) {
-		boolean before = this.renewed && renews(now);
+		boolean before = renews(now);
 		if (nested.renewed() && !this.call.renewed()) {
 			long limit = nested.maxHold().isZero() ? 0 : nested.maxHold().toNanos() + now - this.section.since;
 			boolean unlimited = limit == 0 || (this.renewed && this.maxHold == 0);
@@ -95,19 +88,16 @@ final class Renewer {
 
 	/** Returns for how long from now renewals may keep the lock. */
 	private long allowed(long now) {
-		if (!this.renewed) {
-			return this.askedUntil - now;
-		}
 		return (this.maxHold == 0) ? Long.MAX_VALUE / 2 : this.maxHold - (now - this.section.since);
 	}
 
 	/** Returns the time that one renewal covers. */
 	private long covered() {
-		return Math.min(this.leaseTime, Math.min(this.grant.lease, this.grant.promise));
+		return Math.min(this.leaseTime, this.grant.lease);
 	}
 
 	private boolean renews(long now) {
-		return allowed(now) - this.section.remaining(now) > covered() / 24;
+		return this.renewed && allowed(now) - this.section.remaining(now) > covered() / 24;
 	}
 
 	private boolean isUnclaimed() {
@@ -165,15 +155,7 @@ final class Renewer {
 		return false;
 	}
 
-	/** Records that the store has confirmed a lease that the holder has asked for. */
-	void extended(long sentAt, long lease) {
-		this.askedUntil = Math.max(this.askedUntil, Grant.end(sentAt, lease));
-	}
-
 	private void confirmed(Renewal renewal, boolean again, long now, Queue<Runnable> then) {
-		if (!this.renewed) {
-			extended(renewal.sentAt, renewal.lease);
-		}
 		if (again) {
 			log(() -> Texts.renewedAgain(this.section), then);
 		}
@@ -212,8 +194,7 @@ final class Renewer {
 		/**
 		 * Processes the answer, which concerns the section that uses the grant by now.
 		 */
-		void answered(@Nullable Boolean held, @Nullable LockBackendException failure, long promise, long now,
-				Queue<Runnable> then) {
+		void answered(@Nullable Boolean held, @Nullable LockBackendException failure, long now, Queue<Runnable> then) {
 			LocalLock lock = this.grant.bid.lock;
 			Section user = lock.section;
 			if (user == null || user.grant != this.grant) {
@@ -224,7 +205,7 @@ final class Renewer {
 			}
 			else if (failure == null) {
 				boolean suspect = this.grant.suspect;
-				this.grant.confirmed(this.sentAt, this.lease, promise, now);
+				this.grant.confirmed(this.sentAt, this.lease, now);
 				user.renewer.confirmed(this, suspect && !this.grant.suspect, now, then);
 			}
 			else if (!this.claim) {

@@ -25,10 +25,9 @@ final class StoreMessages implements StoreListener {
 		if (!this.engine.isOwn(message.owner())) {
 			return;
 		}
-		long promise = this.engine.gateway.promise();
 		LocalLock lock = find(message.key(), message.owner());
 		if (lock != null) {
-			this.engine.happen(lock, (now, then) -> lock.pushed(message, promise, now, then));
+			this.engine.happen(lock, (now, then) -> lock.pushed(message, now, then));
 		}
 		else {
 			Queue<Runnable> then = new ArrayDeque<>(1);

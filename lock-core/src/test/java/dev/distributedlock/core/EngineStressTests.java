@@ -326,7 +326,7 @@ class EngineStressTests {
 		private AcquireCommand generous(AcquireCommand command) {
 			return (this.bug == Bug.ONE_HOLDER_TOO_MANY && command.maxHolders() == 2)
 					? new AcquireCommand(command.key(), command.owner(), command.instance(), command.lease(),
-							command.waiting(), command.tokens(), command.revocable(), 3)
+							command.waiting(), command.tokens(), /* revocable= */ false, 3)
 					: command;
 		}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -47,7 +48,7 @@ class StoreTraitsInTheEngineTests {
 
 	private final FaultyBackend line = this.registries.line;
 
-	private final SessionBackend backend = new SessionBackend(this.line, this.time, StoreTraits.UNLIMITED);
+	private final AdjustableBackend backend = new AdjustableBackend(this.line);
 
 	@Test
 	void lostGrantIsKnownBeforeTheNextRenewal() {
@@ -62,6 +63,19 @@ class StoreTraitsInTheEngineTests {
 		assertThat(loss).succeedsWithin(PATIENCE)
 			.extracting(LockLostEvent::reason)
 			.isEqualTo(LockLostEvent.Reason.NOT_HELD);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+	}
+
+	@Test
+	void pausedHolderIsInvalidBeforeAnyTimerHasRun() {
+		AtomicLong paused = new AtomicLong();
+		LockLease lease = this.registries
+			.create((builder) -> builder.ticker(this.time.with(() -> this.time.nanos() + paused.get())))
+			.acquire(ORDER);
+		paused.set(Duration.ofSeconds(20).toNanos());
+		assertThat(lease.isValid()).isFalse();
+		assertThat(lease.remaining()).isZero();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::ensureValid);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
 	}
 

@@ -19,13 +19,9 @@ import dev.distributedlock.backend.StoreTraits;
 import dev.distributedlock.backend.Ticker;
 
 /**
- * A store whose locks depend on the session of an instance, as that instance sees it.
- * Each answer confirms the session and promises no more than that. The test defines the
- * features of the store.
+ * A store whose features a test defines, and whose messages it can send.
  */
-final class SessionBackend extends DelegatingLockBackend {
-
-	private final Ticker ticker;
+final class AdjustableBackend extends DelegatingLockBackend {
 
 	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
 
@@ -33,27 +29,17 @@ final class SessionBackend extends DelegatingLockBackend {
 
 	private StoreTraits traits;
 
-	private Duration session;
-
 	private int mostTokens = Integer.MAX_VALUE;
-
-	private long confirmedAt;
 
 	private String lastOwner = "none";
 
-	SessionBackend(LockBackend store, Ticker ticker, Duration session) {
+	AdjustableBackend(LockBackend store) {
 		super(store);
-		this.ticker = ticker;
 		this.traits = store.traits();
-		this.session = session;
 	}
 
 	void traits(StoreTraits traits) {
 		this.traits = traits;
-	}
-
-	void session(Duration session) {
-		this.session = session;
 	}
 
 	void mostTokens(int mostTokens) {
@@ -80,27 +66,22 @@ final class SessionBackend extends DelegatingLockBackend {
 	}
 
 	@Override
-	public Duration promise() {
-		return this.session.minusNanos(this.ticker.nanos() - this.confirmedAt);
-	}
-
-	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		AcquireCommand asked = new AcquireCommand(command.key(), command.owner(), command.instance(), command.lease(),
 				command.waiting() && this.traits.has(StoreFeature.QUEUE), Math.min(command.tokens(), this.mostTokens),
 				/* revocable= */ false, command.maxHolders());
 		this.lastOwner = command.owner();
-		return confirmed("acquire", () -> super.acquire(asked));
+		return logged("acquire", () -> super.acquire(asked));
 	}
 
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		return confirmed("exchange", () -> super.exchange(previous, token, next));
+		return logged("exchange", () -> super.exchange(previous, token, next));
 	}
 
 	@Override
 	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
-		return confirmed("renew", () -> super.renew(key, owner, token, lease));
+		return logged("renew", () -> super.renew(key, owner, token, lease));
 	}
 
 	@Override
@@ -112,7 +93,7 @@ final class SessionBackend extends DelegatingLockBackend {
 
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		return confirmed("release", () -> super.release(key, owner, token));
+		return logged("release", () -> super.release(key, owner, token));
 	}
 
 	@Override
@@ -125,9 +106,8 @@ final class SessionBackend extends DelegatingLockBackend {
 		};
 	}
 
-	private <T> CompletionStage<T> confirmed(String name, Supplier<CompletionStage<T>> command) {
+	private <T> CompletionStage<T> logged(String name, Supplier<CompletionStage<T>> command) {
 		this.log.add(name);
-		this.confirmedAt = this.ticker.nanos();
 		return command.get();
 	}
 
