@@ -123,6 +123,23 @@ class BidTests {
 	}
 
 	@Test
+	void callerWhoseTimeEndsWhileItJoinsDoesNotWaitForACommandTimeout() {
+		DefaultLockRegistry slow = this.registries.create((builder) -> builder.listener(new LockListener() {
+
+			@Override
+			public void waitStarted(LockRequest request) {
+				BidTests.this.time.advance(Duration.ofMillis(20));
+			}
+
+		}));
+		try (LockLease holder = Registries.granted(acquire(slow, ORDER))) {
+			acquire(slow, ORDER.waitTime(Duration.ofMillis(10)));
+			this.time.advance(Duration.ZERO);
+			assertThat(slow.waiting()).isEmpty();
+		}
+	}
+
+	@Test
 	void instancesThatStartFromOneImageOfAJvmAreDifferentOwners() {
 		AtomicInteger ids = new AtomicInteger();
 		Engine model = this.here.engine();
