@@ -38,12 +38,9 @@ import org.jspecify.annotations.Nullable;
  * owner again if an attempt arrives late. That is a different grant, and renewals and
  * releases of the lost one do not affect it.
  * <p>
- * <strong>Expiry.</strong> Without further confirmation, a grant is valid for its lease
- * or for the {@linkplain #promise() promise}, whichever is shorter, counted from before
- * the command was sent. A store that expires {@linkplain StoreTraits.Expiry each lock
- * individually} frees it by its own clock when the lease has passed since the last grant
- * or renewal. A store with sessions frees the locks of a dead instance when its session
- * has ended, and a lock of a live instance when its lease has passed.
+ * <strong>Expiry.</strong> A grant is valid for its lease, counted from before the
+ * command was sent. The store frees the lock when the lease has passed since the last
+ * grant or renewal, and no earlier.
  */
 public interface LockBackend extends AutoCloseable {
 
@@ -130,6 +127,22 @@ public interface LockBackend extends AutoCloseable {
 	 */
 	default CompletionStage<Boolean> release(LockKey key, String owner) {
 		return release(key, owner, ANY_GRANT);
+	}
+
+	/**
+	 * Lets the grant of an owner end after a time from now, if it would last for longer.
+	 * The owner has finished its work, and the lock only stays taken for the rest of its
+	 * minimum hold time. The grant keeps its tokens, and the lock is not free at any
+	 * moment before that time. The owner still releases it afterwards, unless its
+	 * instance dies. By default nothing happens, and the lock of a dead instance is free
+	 * when its lease ends.
+	 * @param key the lock
+	 * @param owner the owner, which must hold it
+	 * @param rest the time, which a store must round up if it rounds
+	 * @return whether the owner holds the lock, and for no longer than that time
+	 */
+	default CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return CompletableFuture.completedStage(false);
 	}
 
 	/**
@@ -222,22 +235,9 @@ public interface LockBackend extends AutoCloseable {
 	}
 
 	/**
-	 * Returns how long the store's latest confirmation remains valid. A store that keeps
-	 * each lock for its lease returns {@link StoreTraits#UNLIMITED}. A store that ties
-	 * locks to a session returns the remaining time of that session, counted from when
-	 * the last command was sent whose answer confirmed the session, minus a margin for
-	 * different clock rates. Zero or less means that the session may have ended. Must be
-	 * cheap, as it is called for each answer.
-	 * @return the time, which may be longer than any lease
-	 */
-	default Duration promise() {
-		return StoreTraits.UNLIMITED;
-	}
-
-	/**
-	 * Releases the store's own resources: threads, subscriptions and the session. Locks
-	 * that are still held end like those of an instance that has died. Further calls have
-	 * no effect. Objects supplied by the application, such as a client, stay open.
+	 * Releases the store's own resources: threads and subscriptions. Locks that are still
+	 * held end like those of an instance that has died. Further calls have no effect.
+	 * Objects supplied by the application, such as a client, stay open.
 	 */
 	@Override
 	default void close() {

@@ -56,16 +56,13 @@ public enum StoreFeature {
 
 	/**
 	 * {@link StoreListener#lost} follows soon after a grant has ended without being
-	 * released by its owner. Without this feature, the next renewal detects the loss. In
-	 * both cases, the {@linkplain LockBackend#promise() promise} determines the validity
-	 * of a grant.
+	 * released by its owner. Without this feature, the next renewal detects the loss.
 	 */
 	LOSSES,
 
 	/**
 	 * A lease that is left in the store runs until its own end, whatever happens to the
-	 * instance. A store that removes an instance's locks with its session has this
-	 * feature only if it exempts such leases.
+	 * instance.
 	 */
 	HOLD_AT_LEAST,
 

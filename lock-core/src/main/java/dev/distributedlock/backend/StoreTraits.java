@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.Objects;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
@@ -13,19 +12,15 @@ import org.jspecify.annotations.Nullable;
  * The features and limits of a store. They are constant.
  *
  * @param features the supported features
- * @param expiry what ends a lock whose holder has died
  * @param shortestLease the shortest lease that can be acquired
  * @param longestLease the longest lease that can be acquired or renewed
  * @param defaultLease the lease of locks that specify none, {@code null} for that of the
  * library
- * @param lockDelay how long a lock stays taken after the lease of a grant that was not
- * released, so that the last commands of its holder can arrive; a holder that has lost
- * its grant therefore does not release it
  * @param commandTimeout the maximum time the store needs for an answer, {@code null} if
  * it specifies none; the application may override it
  */
-public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration shortestLease, Duration longestLease,
-		@Nullable Duration defaultLease, Duration lockDelay, @Nullable Duration commandTimeout) {
+public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Duration longestLease,
+		@Nullable Duration defaultLease, @Nullable Duration commandTimeout) {
 
 	/** Longer than any other duration. */
 	public static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE, 999_999_999);
@@ -35,13 +30,9 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 
 	public StoreTraits {
 		features = features.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(features));
-		Objects.requireNonNull(expiry, "'expiry' must not be null");
 		if (shortestLease.isNegative() || shortestLease.isZero() || shortestLease.compareTo(longestLease) > 0) {
 			throw new IllegalArgumentException("The shortest lease must be positive and at most the longest but was "
 					+ shortestLease + " with a longest lease of " + longestLease);
-		}
-		if (lockDelay.isNegative()) {
-			throw new IllegalArgumentException("'lockDelay' must not be negative but was " + lockDelay);
 		}
 		if (commandTimeout != null && (commandTimeout.isNegative() || commandTimeout.isZero())) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
@@ -72,13 +63,9 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		for (LockBackend part : parts) {
 			StoreTraits its = part.traits();
 			common.features.retainAll(its.features);
-			if (its.expiry == Expiry.PER_SESSION) {
-				common.expiry = Expiry.PER_SESSION;
-			}
 			common.shortestLease = max(common.shortestLease, its.shortestLease);
 			common.longestLease = (its.longestLease.compareTo(common.longestLease) < 0) ? its.longestLease
 					: common.longestLease;
-			common.lockDelay = max(common.lockDelay, its.lockDelay);
 			if (its.commandTimeout != null) {
 				common.commandTimeout = (common.commandTimeout != null) ? max(common.commandTimeout, its.commandTimeout)
 						: its.commandTimeout;
@@ -92,8 +79,7 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 	}
 
 	/**
-	 * Returns a builder that starts without features, with an expiry for each lock and
-	 * leases of any length.
+	 * Returns a builder that starts without features, with leases of any length.
 	 * @return the builder
 	 */
 	public static Builder builder() {
@@ -109,35 +95,16 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		return this.features.contains(feature);
 	}
 
-	/** What ends a lock whose holder has died. */
-	public enum Expiry {
-
-		/** Its lease: each lock expires individually, by the store's clock. */
-		PER_LOCK,
-
-		/**
-		 * The session of its instance: all locks of an instance are removed when the
-		 * store has not heard from it for some time. A lock of a live instance ends with
-		 * its lease.
-		 */
-		PER_SESSION
-
-	}
-
 	/** Builds {@link StoreTraits}. */
 	public static final class Builder {
 
 		private final Set<StoreFeature> features = EnumSet.noneOf(StoreFeature.class);
-
-		private Expiry expiry = Expiry.PER_LOCK;
 
 		private Duration shortestLease = Duration.ofMillis(1);
 
 		private Duration longestLease = UNLIMITED;
 
 		private @Nullable Duration defaultLease;
-
-		private Duration lockDelay = Duration.ZERO;
 
 		private @Nullable Duration commandTimeout;
 
@@ -151,16 +118,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		 */
 		public Builder with(StoreFeature... features) {
 			Collections.addAll(this.features, features);
-			return this;
-		}
-
-		/**
-		 * Sets what ends a lock whose holder has died. The default is its lease.
-		 * @param expiry what ends it
-		 * @return this
-		 */
-		public Builder expiry(Expiry expiry) {
-			this.expiry = expiry;
 			return this;
 		}
 
@@ -188,17 +145,6 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		}
 
 		/**
-		 * Sets how long a lock stays taken after the lease of a grant that was not
-		 * released. The default is zero.
-		 * @param lockDelay the time
-		 * @return this
-		 */
-		public Builder lockDelay(Duration lockDelay) {
-			this.lockDelay = lockDelay;
-			return this;
-		}
-
-		/**
 		 * Sets how long to wait for an answer unless the application specifies another
 		 * time.
 		 * @param commandTimeout the time
@@ -214,8 +160,8 @@ public record StoreTraits(Set<StoreFeature> features, Expiry expiry, Duration sh
 		 * @return the traits
 		 */
 		public StoreTraits build() {
-			return new StoreTraits(this.features, this.expiry, this.shortestLease, this.longestLease, this.defaultLease,
-					this.lockDelay, this.commandTimeout);
+			return new StoreTraits(this.features, this.shortestLease, this.longestLease, this.defaultLease,
+					this.commandTimeout);
 		}
 
 	}

@@ -13,7 +13,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.backend.StoreTraits;
-import dev.distributedlock.core.Outcome.Refused;
+import dev.distributedlock.core.Decision.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,9 +47,9 @@ final class Refusals {
 	 * Returns the refusal if another holder kept the lock for the whole wait time.
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 */
-	Refused busy(Terms terms, @Nullable LockHolder holder, @Nullable String thread) {
-		LockRequest request = terms.request();
-		Duration waitTime = terms.waitTime();
+	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread) {
+		LockRequest request = call.request();
+		Duration waitTime = call.waitTime();
 		String tried = waitTime.isZero() ? "immediately" : "within " + Texts.duration(waitTime);
 		return new Refused(() -> new LockBusyException(
 				lock(request) + " not acquired " + tried + " (" + this.backend + Texts.heldBy(holder, thread) + ")",
@@ -60,7 +60,7 @@ final class Refusals {
 	 * Returns the refusal if the lock is busy and too many callers wait already.
 	 * @param reason which callers wait, and what to do about it
 	 */
-	Refused crowded(LockRequest request, String reason) {
+	Refused tooManyWaiters(LockRequest request, String reason) {
 		return new Refused(
 				() -> new TooManyWaitersException(lock(request) + " not acquired: " + reason, request.name()));
 	}
@@ -77,7 +77,7 @@ final class Refusals {
 	 * answer.
 	 */
 	Refused storeTrouble(Waiter waiter, long now, @Nullable Throwable cause) {
-		LockRequest request = waiter.terms.request();
+		LockRequest request = waiter.call.request();
 		boolean retryable = !(cause instanceof LockBackendException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
 		return new Refused(
@@ -129,12 +129,6 @@ final class Refusals {
 	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
 		return new IllegalArgumentException("'leaseTime' must be at most " + Texts.duration(longest)
 				+ ", the longest lease of the store '" + this.backend + "', but was " + Texts.duration(lease));
-	}
-
-	/** Returns the failure if a store made a grant without a valid promise. */
-	static LockBackendException noPromise() {
-		return new LockBackendException("its session has ended, or is not confirmed yet", null,
-				/* retryable= */ true);
 	}
 
 	/** Returns the refusal if the registry is closed. */

@@ -47,7 +47,6 @@ class DelegatingLockBackendTests {
 	void traitsOfAStoreAreThoseOfItsDecorator() {
 		StoreTraits traits = StoreTraits.builder()
 			.with(StoreFeature.values())
-			.expiry(StoreTraits.Expiry.PER_SESSION)
 			.leases(Duration.ofSeconds(1), Duration.ofHours(1))
 			.commandTimeout(Duration.ofSeconds(7))
 			.build();

@@ -12,7 +12,6 @@ class StoreTraitsTests {
 	@Test
 	void plainStoreKeepsALeaseAndCanDoNothingElse() {
 		assertThat(StoreTraits.PLAIN.features()).containsExactly(StoreFeature.HOLD_AT_LEAST);
-		assertThat(StoreTraits.PLAIN.expiry()).isEqualTo(StoreTraits.Expiry.PER_LOCK);
 		assertThat(StoreTraits.PLAIN.longestLease()).isGreaterThan(Duration.ofDays(365_000));
 		assertThat(StoreTraits.PLAIN.commandTimeout()).isNull();
 	}
@@ -30,8 +29,6 @@ class StoreTraitsTests {
 			.isThrownBy(() -> StoreTraits.builder().leases(Duration.ZERO, Duration.ofSeconds(1)).build());
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> StoreTraits.builder().commandTimeout(Duration.ZERO).build());
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> StoreTraits.builder().lockDelay(Duration.ofSeconds(-1)).build());
 		assertThatIllegalArgumentException().isThrownBy(() -> StoreTraits.of(StoreFeature.PERMITS));
 	}
 

@@ -9,15 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
-import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.DelayedLockBackend;
-import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.FaultyBackend.Operation;
 import org.awaitility.Awaitility;
@@ -104,19 +100,6 @@ class CallerPauseTests {
 	}
 
 	@Test
-	void storeDoesNotDelayAfterAGrantThatNobodyGot() {
-		LockRequest order = ORDER.waitTime(LEASE.multipliedBy(2).plusSeconds(2));
-		DefaultLockRegistry delayed = this.registries.create(new DelayedLockBackend(this.store, Duration.ofMinutes(10)),
-				(builder) -> builder.ticker(this.time.with(this::nanos)));
-		this.moment = () -> Diagnostics.of(delayed).watched() == 1;
-		this.caller = Thread.currentThread();
-		try (LockLease lease = delayed.acquire(order)) {
-			assertThat(this.caller).as("the thread was paused").isNull();
-			assertThat(lease.isValid()).isTrue();
-		}
-	}
-
-	@Test
 	void grantThatWasHandedOnAndEndsBeforeItsReceiverWakesIsNotReturned() throws Exception {
 		LockLease first = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
 		AtomicReference<Duration> remaining = new AtomicReference<>();
@@ -157,53 +140,6 @@ class CallerPauseTests {
 			.havingCause()
 			.isInstanceOf(LockBusyException.class)
 			.withMessageContaining("its lease expired before the caller could run");
-	}
-
-	@Test
-	void grantOfALaterAttemptIsKeptAlthoughTheAttemptEndsWithAnError() throws Exception {
-		CompletableFuture<LockLease> delivered = new CompletableFuture<>();
-		AtomicReference<@Nullable Thread> failed = new AtomicReference<>();
-		DefaultLockRegistry failing = this.registries.create((builder) -> builder.ticker(new Timeline() {
-
-			@Override
-			public long nanos() {
-				return CallerPauseTests.this.nanos();
-			}
-
-			@Override
-			public Runnable after(long delayNanos, Runnable task) {
-				Thread thread = Thread.currentThread();
-				// The last step of an attempt is to watch it for deadlocks, after two
-				// seconds.
-				if (delayNanos == TimeUnit.SECONDS.toNanos(2)
-						&& thread.getName().startsWith("distributed-lock-future-")) {
-					delivered.orTimeout(10, TimeUnit.SECONDS).join();
-					failed.set(thread);
-					throw new OutOfMemoryError("planned by test");
-				}
-				return CallerPauseTests.this.time.after(delayNanos, task);
-			}
-
-		}).deadlockDetection(DeadlockDetection.REPORT, new InMemoryLockBackend(this.time)));
-		LockLease outer = failing.acquireAsync(LockRequest.of("outer").leaseTime(Duration.ofHours(1)))
-			.toCompletableFuture()
-			.join();
-		this.moment = () -> true;
-		this.asynchronous = true;
-		CompletableFuture<LockLease> call;
-		try (LockContext.Scope scope = LockContext.holdWhileWaiting(List.of(outer))) {
-			call = failing.acquireAsync(ORDER).toCompletableFuture();
-		}
-		LockLease lease = call.get(10, TimeUnit.SECONDS);
-		delivered.complete(lease);
-		Awaitility.await("the end of the attempt").until(() -> {
-			Thread thread = failed.get();
-			return thread != null && thread.getState() != Thread.State.RUNNABLE;
-		});
-		this.time.advance(Duration.ofSeconds(5));
-		assertThat(lease.isValid()).isTrue();
-		lease.close();
-		outer.close();
 	}
 
 	@Test

@@ -124,8 +124,6 @@ class EngineStressTests {
 					.instance("node-" + i)
 					.commandTimeout(Duration.ofMillis(250))
 					.shutdownTimeout(Duration.ofSeconds(1))
-					.keepFor(Duration.ofMillis(options.nextInt(10)))
-					.barging(options.nextBoolean())
 					.asynchronousRelease(options.nextBoolean())
 					.build());
 			}

@@ -174,7 +174,7 @@ class RecordLockBackendTests {
 	}
 
 	private void readAgainAndAgain(int number) {
-		this.one.acquire(new AcquireCommand(KEY, "reader-" + number, "", LEASE, false, 1, false, LockRequest.SHARED))
+		this.one.acquire(new AcquireCommand(KEY, "reader-" + number, "", LEASE, false, 1, LockRequest.SHARED))
 			.thenRun(() -> {
 				this.one.release(KEY, "reader-" + (number - 1));
 				readAgainAndAgain(number + 1);

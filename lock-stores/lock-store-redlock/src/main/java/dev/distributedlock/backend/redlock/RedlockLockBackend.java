@@ -227,21 +227,6 @@ public final class RedlockLockBackend implements LockBackend {
 			});
 	}
 
-	/**
-	 * Returns the promise of a majority of the stores, provided that each of them keeps
-	 * its own.
-	 */
-	@Override
-	public Duration promise() {
-		return this.quorum.members()
-			.stream()
-			.map((member) -> member.store().promise())
-			.sorted(Comparator.reverseOrder())
-			.skip(this.quorum.majority() - 1L)
-			.findFirst()
-			.orElse(Duration.ZERO);
-	}
-
 	/** Removes what has also expired in the stores. */
 	private void sweep() {
 		this.ballots.sweep(this.quorum.time().nanos() - SWEEP_NANOS);

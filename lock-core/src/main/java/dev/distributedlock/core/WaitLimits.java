@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts the callers of this JVM that wait, and refuses those beyond a limit.
  */
-final class Crowd {
+final class WaitLimits {
 
 	/*-
 	 * Each blocked caller occupies a thread, and often a connection of the application's
@@ -23,13 +23,13 @@ final class Crowd {
 
 	/**
 	 * Counts a caller that has to wait.
+	 * @param forStore whether it waits for a store that has failed, and not for a holder.
+	 * Such callers have no limit, or a short outage would refuse those of free locks
 	 * @return {@code null}, or why it must not wait; then it is not counted
 	 */
-	@Nullable String enter(Waiter waiter) {
-		// Callers of free locks wait only for the store, and would all be refused after a
-		// short outage.
-		int most = (waiter.trouble != null && !waiter.denied) ? 0 : waiter.terms.maxWaiting();
-		String name = waiter.terms.request().name();
+	@Nullable String enter(Waiter waiter, boolean forStore) {
+		int most = forStore ? 0 : waiter.call.maxWaiting();
+		String name = waiter.call.request().name();
 		if (!enter(name, (most != 0) ? most : Integer.MAX_VALUE)) {
 			return most + " callers of this instance already wait for locks of this name. Next step: do less under "
 					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
@@ -55,7 +55,7 @@ final class Crowd {
 
 	/** Removes a caller that was counted. */
 	void leave(Waiter waiter) {
-		leave(waiter.terms.request().name());
+		leave(waiter.call.request().name());
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
 		}
