@@ -134,8 +134,8 @@ public interface LockBackend extends AutoCloseable {
 	 * The owner has finished its work, and the lock only stays taken for the rest of its
 	 * minimum hold time. The grant keeps its tokens, and the lock is not free at any
 	 * moment before that time. The owner still releases it afterwards, unless its
-	 * instance dies. By default nothing happens, and the lock of a dead instance is free
-	 * when its lease ends.
+	 * instance dies. The default does nothing, which is safe, but fails the contract: the
+	 * lock of a dead instance is then free only when its lease ends.
 	 * @param key the lock
 	 * @param owner the owner, which must hold it
 	 * @param rest the time, which a store must round up if it rounds

@@ -57,7 +57,7 @@ final class PendingReleases {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
 		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.longestLease, bid.unanswered);
-		release.tooLong = grant.validUntil - notBefore > 0;
+		release.toShorten = notBefore - now > 0;
 		add(release, now, then);
 	}
 
@@ -112,8 +112,8 @@ final class PendingReleases {
 		/** Whether another release must follow the next confirmed one. */
 		private volatile boolean twice;
 
-		/** Whether the lease lasts for longer than the minimum hold time. */
-		private volatile boolean tooLong;
+		/** Whether the store has yet to learn that only the minimum hold time is left. */
+		private volatile boolean toShorten;
 
 		private volatile long dueAt;
 
@@ -134,7 +134,7 @@ final class PendingReleases {
 			this.notBefore = later(this.notBefore, known.notBefore);
 			this.leaseEnd = later(this.leaseEnd, known.leaseEnd);
 			this.twice |= known.twice;
-			this.tooLong |= known.tooLong;
+			this.toShorten |= known.toShorten;
 			return this;
 		}
 
@@ -148,7 +148,7 @@ final class PendingReleases {
 
 		/** Returns whether a shutdown has no reason to wait for it. */
 		boolean isSettled(long now) {
-			return (this.notBefore - now > 0) ? !this.tooLong || this.failure != null : this.leaseEnd - now <= 0;
+			return (this.notBefore - now > 0) ? !this.toShorten || this.failure != null : this.leaseEnd - now <= 0;
 		}
 
 		void send(long now) {
@@ -162,7 +162,7 @@ final class PendingReleases {
 				return;
 			}
 			dueIn(rest, now);
-			if (this.tooLong) {
+			if (this.toShorten) {
 				gateway.send(Command.RELEASE, (store) -> store.shorten(this.key, this.owner, Duration.ofNanos(rest)),
 						(held, failure) -> shortened(failure));
 			}
@@ -171,7 +171,7 @@ final class PendingReleases {
 		private void shortened(@Nullable LockBackendException failure) {
 			long now = PendingReleases.this.engine.now();
 			this.failure = failure;
-			this.tooLong = failure != null;
+			this.toShorten = failure != null;
 			if (failure != null && this.notBefore - now > 0) {
 				dueIn(Math.min(nextPause(), this.notBefore - now), now);
 			}

@@ -129,10 +129,8 @@ class StoreSupportCheckTests {
 
 		@Bean
 		LockBackend bounded() {
-			return new SimpleBackend(StoreTraits.builder()
-				.expiry(StoreTraits.Expiry.PER_SESSION)
-				.leases(Duration.ofSeconds(2), Duration.ofMinutes(5))
-				.build());
+			return new SimpleBackend(
+					StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(5)).build());
 		}
 
 	}

@@ -62,7 +62,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 
 	/**
 	 * How long before its next time the lock of a cron job ends, at most. Clocks differ,
-	 * and a store of records allows them a minute.
+	 * and in a store of records, an instance may see a lease a minute late.
 	 */
 	private static final Duration CLOCKS = Duration.ofMinutes(2);
 

@@ -19,6 +19,7 @@ import dev.distributedlock.backend.log.LogCommand.Read;
 import dev.distributedlock.backend.log.LogCommand.Release;
 import dev.distributedlock.backend.log.LogCommand.Renewals;
 import dev.distributedlock.backend.log.LogCommand.Revoke;
+import dev.distributedlock.backend.log.LogCommand.Shorten;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,8 @@ final class LogCodec {
 
 	private static final byte LIST_LOCKS = 9;
 
+	private static final byte SHORTEN = 10;
+
 	private LogCodec() {
 	}
 
@@ -88,6 +91,9 @@ final class LogCodec {
 		}
 		else if (command instanceof Release release) {
 			out.put(RELEASE).put(release.key().value()).put(release.owner()).put(release.token());
+		}
+		else if (command instanceof Shorten shorten) {
+			put(out.put(SHORTEN).put(shorten.key().value()).put(shorten.owner()), shorten.rest());
 		}
 		else if (command instanceof Read read) {
 			out.put(READ).put(read.key().value());
@@ -153,6 +159,7 @@ final class LogCodec {
 			case RENEWALS -> new Renewals(
 					in.list((from) -> new RenewCommand(key(from), from.text(), from.integer64(), lease(from))));
 			case RELEASE -> new Release(key(in), in.text(), in.integer64());
+			case SHORTEN -> new Shorten(key(in), in.text(), lease(in));
 			case READ -> new Read(key(in));
 			case REVOKE -> new Revoke(key(in), in.integer64());
 			case HELLO -> new Hello(in.integer32());

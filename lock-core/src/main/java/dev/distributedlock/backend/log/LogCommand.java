@@ -1,5 +1,6 @@
 package dev.distributedlock.backend.log;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
@@ -40,6 +41,10 @@ sealed interface LogCommand {
 
 	/** A release of a lock or of a place in the queue. */
 	record Release(LockKey key, String owner, long token) implements LogCommand {
+	}
+
+	/** Ends a lease earlier, because its owner has finished its work. */
+	record Shorten(LockKey key, String owner, Duration rest) implements LogCommand {
 	}
 
 	/** Reads the state at its position in the log without changing it. */

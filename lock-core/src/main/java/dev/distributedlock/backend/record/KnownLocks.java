@@ -17,6 +17,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.backend.StoreListeners;
 import dev.distributedlock.backend.TimerThread;
+import dev.distributedlock.backend.record.RecordCommand.Kind;
 import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
@@ -200,7 +201,7 @@ final class KnownLocks {
 			.thenAccept((values) -> observe(values).forEach((key, lock) -> {
 				if (lock.isFree(this.calls.now().micros())) {
 					// Any command removes a free record.
-					get(key).send(new RecordCommand<>(null, /* patient= */ true, (free, time) -> true));
+					get(key).send(new RecordCommand<>(Kind.ATTEMPT, "", (free, time) -> true));
 				}
 			}));
 	}

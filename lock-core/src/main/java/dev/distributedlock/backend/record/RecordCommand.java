@@ -15,11 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordCommand<T> {
 
-	/** The owner whose lease it confirms if that owner holds the lock. */
-	final @Nullable String owner;
+	final Kind kind;
 
-	/** Whether it yields to the writes of others, as an attempt does. */
-	final boolean patient;
+	/** The owner whose lease it sets, empty for none. */
+	final String owner;
 
 	private final BiFunction<LockRecord, RecordTime, T> decision;
 
@@ -27,9 +26,9 @@ final class RecordCommand<T> {
 
 	private @Nullable T result;
 
-	RecordCommand(@Nullable String owner, boolean patient, BiFunction<LockRecord, RecordTime, T> decision) {
+	RecordCommand(Kind kind, String owner, BiFunction<LockRecord, RecordTime, T> decision) {
+		this.kind = kind;
 		this.owner = owner;
-		this.patient = patient;
 		this.decision = decision;
 	}
 
@@ -48,6 +47,19 @@ final class RecordCommand<T> {
 
 	void fail(Throwable failure) {
 		this.answer.completeExceptionally(failure);
+	}
+
+	enum Kind {
+
+		/** Asks for a lock, and yields to the writes of others. */
+		ATTEMPT,
+
+		/** Keeps or frees a lock, which others may wait for. */
+		URGENT,
+
+		/** Leaves a lock to the store after its last section. */
+		SHORTENING
+
 	}
 
 	/**

@@ -25,6 +25,7 @@ import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.TimerThread;
 import dev.distributedlock.backend.record.RecordCommand.Decided;
+import dev.distributedlock.backend.record.RecordCommand.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +34,8 @@ import org.jspecify.annotations.Nullable;
  * released with another.
  * <p>
  * An instance counts a lease from when it first saw it, so wall clocks may differ by 15
- * minutes; with leases of more than a minute, by one minute. A holder learns of a
- * revocation at its next renewal. Once a minute, the instance removes records that dead
- * instances have left.
+ * minutes. A holder learns of a revocation at its next renewal. Once a minute, the
+ * instance removes records that dead instances have left.
  * <p>
  * Thread-safe.
  */
@@ -111,16 +111,16 @@ public class RecordLockBackend implements LockBackend {
 
 	@Override
 	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(attempt.owner(),
-				/* patient= */ true, (lock, time) -> lock.acquire(attempt, this.address, time));
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
+				(lock, time) -> lock.acquire(attempt, this.address, time));
 		return this.locks.use(attempt.key(),
 				(lock) -> lock.send(command).thenApply((decided) -> lock.answer(attempt, decided)));
 	}
 
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		RecordCommand<RecordDecision> command = new RecordCommand<>(next.owner(),
-				/* patient= */ false, (lock, time) -> lock.exchange(previous, token, next, this.address, time));
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
+				(lock, time) -> lock.exchange(previous, token, next, this.address, time));
 		return this.locks.use(next.key(), (lock) -> lock.send(command)
 			.thenApply((decided) -> new Exchange(decided.result().released(), lock.answer(next, decided))));
 	}
@@ -135,8 +135,7 @@ public class RecordLockBackend implements LockBackend {
 		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
 		List<CompletionStage<Boolean>> answers = new ArrayList<>(renewals.size());
 		for (RenewCommand renewal : renewals) {
-			RecordCommand<Boolean> command = new RecordCommand<>(renewal.owner(),
-					/* patient= */ false,
+			RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, renewal.owner(),
 					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
 			commands.add(Map.entry(renewal.key(), command));
 			answers.add(command.answer().thenApply(Decided::result));
@@ -146,8 +145,15 @@ public class RecordLockBackend implements LockBackend {
 	}
 
 	@Override
+	public final CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.SHORTENING, owner,
+				(lock, time) -> lock.shorten(owner, rest, time));
+		return this.locks.use(key, (lock) -> lock.send(command).thenApply(Decided::result));
+	}
+
+	@Override
 	public final CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		RecordCommand<Boolean> command = new RecordCommand<>(null, /* patient= */ false,
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, "",
 				(lock, time) -> lock.release(owner, token, time).released());
 		return this.locks.use(key,
 				(lock) -> lock.send(command)
@@ -157,7 +163,7 @@ public class RecordLockBackend implements LockBackend {
 
 	@Override
 	public final CompletionStage<Boolean> revoke(LockKey key, long token) {
-		RecordCommand<Boolean> command = new RecordCommand<>(null, /* patient= */ false,
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, "",
 				(lock, time) -> lock.revoke(token, time).released());
 		return this.locks.use(key, (lock) -> lock.send(command).thenApply(Decided::result));
 	}

@@ -1,14 +1,15 @@
 package dev.distributedlock.backend.record;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.record.RecordCommand.Kind;
 import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
@@ -124,11 +125,11 @@ final class RecordWriter {
 			Now now = RecordWriter.this.calls.now();
 			LockRecord lock = seen.lock();
 			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored()));
-			Set<String> confirmed = new HashSet<>();
+			Map<String, Kind> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
 				command.decide(lock, time);
-				if (command.owner != null && lock.isHeldBy(command.owner)) {
-					confirmed.add(command.owner);
+				if (lock.isHeldBy(command.owner)) {
+					confirmed.put(command.owner, command.kind);
 				}
 			}
 			if (lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock)) {
@@ -206,7 +207,7 @@ final class RecordWriter {
 						/* retryable= */ true);
 			}
 			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
-			if (pause > 0 && this.commands.stream().allMatch((command) -> command.patient)) {
+			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
 				// What is known now would lose again after the pause.
 				RecordWriter.this.calls.timeline().after(pause, this::read);
 			}

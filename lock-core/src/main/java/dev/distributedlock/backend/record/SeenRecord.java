@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockBackendException;
+import dev.distributedlock.backend.record.RecordCommand.Kind;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 
 /**
@@ -28,7 +29,8 @@ final class SeenRecord {
 	 *
 	 * An instance that has just started would thus wait a day for the lock of yesterday's
 	 * job, and a process that tries once would never get that of a dead holder. So a lease
-	 * also ends when the wall clock says that it ended long ago.
+	 * also ends when the wall clock says that it ended long ago. If no section uses the lock
+	 * any more, a wrong clock cannot admit two holders, and the wall clock counts exactly.
 	 *
 	 * Format. One line for the lock, each holder and each waiter; times in microseconds:
 	 *
@@ -42,8 +44,8 @@ final class SeenRecord {
 	/** By how much the wall clocks of instances may differ. */
 	private static final long SKEW = TimeUnit.MINUTES.toMicros(15);
 
-	/** The same for longer leases than this, which the next run of a job waits for. */
-	private static final long SKEW_OF_LONG_LEASES = TimeUnit.MINUTES.toMicros(1);
+	/** Ends the stamp of a lease that only serves a minimum hold time. */
+	private static final String UNUSED = "/unused";
 
 	private static final String FORMAT = "lock/1";
 
@@ -122,7 +124,9 @@ final class SeenRecord {
 		Stamp stamp = before.stamps.get(owner);
 		if (stamp == null || !stamp.text().equals(text)) {
 			long age = now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10);
-			long skew = (lease > SKEW_OF_LONG_LEASES) ? SKEW_OF_LONG_LEASES : SKEW;
+			// A holder gives its lease up a hundredth early, which covers some of the
+			// skew.
+			long skew = text.endsWith(UNUSED) ? 0 : Math.max(0, SKEW - lease / 100);
 			stamp = new Stamp(text, now.micros() - Math.max(0, age - skew));
 		}
 		this.stamps.put(owner, stamp);
@@ -131,18 +135,19 @@ final class SeenRecord {
 
 	/**
 	 * Returns what to store after decisions on a copy of this lock.
-	 * @param confirmed the owners whose leases the write confirms
+	 * @param confirmed the owners whose leases the write sets, and by which command
 	 */
-	String write(LockRecord lock, Set<String> confirmed, Now now) {
+	String write(LockRecord lock, Map<String, Kind> confirmed, Now now) {
 		Stamp fresh = new Stamp(now.wall() + "/" + Long.toHexString(ThreadLocalRandom.current().nextLong()),
 				now.micros());
 		Set<Record> unchanged = new HashSet<>(this.holders);
 		unchanged.addAll(this.waiters);
 		StringJoiner text = new StringJoiner("\n").add(FORMAT + ' ' + lock.lastToken());
 		for (RecordHolder holder : lock.holders()) {
-			Stamp stamp = (unchanged.contains(holder) && !confirmed.contains(holder.owner())) ? stamp(holder.owner())
-					: fresh;
-			text.add(line("holder", StoredNames.escape(holder.owner()), stamp.text(),
+			Kind command = confirmed.get(holder.owner());
+			Stamp stamp = (command == null && unchanged.contains(holder)) ? stamp(holder.owner()) : fresh;
+			String mark = (command == Kind.SHORTENING) ? UNUSED : "";
+			text.add(line("holder", StoredNames.escape(holder.owner()), stamp.text() + mark,
 					StoredNames.escape(holder.instance()), holder.address(), holder.maxHolders(), holder.first(),
 					holder.last(), stamp.at() - holder.since(), holder.until() - stamp.at()));
 		}

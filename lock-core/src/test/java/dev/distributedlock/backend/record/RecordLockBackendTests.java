@@ -84,7 +84,7 @@ class RecordLockBackendTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { -2_880, 15 })
+	@ValueSource(ints = { -2_880, 14 })
 	void shortLeaseLastsAndEndsAlthoughWallClocksDiffer(int minutesAhead) {
 		LockBackend wrong = this.world.instance(Duration.ofMinutes(minutesAhead));
 		attempt(this.one, "holder", LEASE);
@@ -95,14 +95,33 @@ class RecordLockBackendTests {
 		assertThat(attempt(wrong, "next", LEASE)).isInstanceOf(Acquired.class);
 	}
 
+	/** As after a crash during the run of a nightly job. */
 	@Test
-	void instanceThatHasJustStartedEndsALongLeaseAMinuteAfterItsEnd() {
+	void instanceThatHasJustStartedFindsALeaseOfADayOverAMinuteAfterItsEnd() {
 		attempt(this.one, "job", Duration.ofDays(1));
 		this.one.close();
 		this.other.close();
-		this.world.advance(Duration.ofDays(1).minusSeconds(1));
-		assertThat(attempt(this.world.instance(Duration.ofMinutes(1)), "early", LEASE)).isInstanceOf(Denied.class);
-		this.world.advance(Duration.ofSeconds(62));
+		// The holder gives it up now.
+		this.world.advance(Duration.ofDays(1).multipliedBy(99).dividedBy(100).minusSeconds(1));
+		LockBackend ahead = this.world.instance(Duration.ofMinutes(15));
+		assertThat(attempt(ahead, "early", LEASE)).isInstanceOf(Denied.class);
+		ahead.close();
+		this.world.advance(Duration.ofDays(1).dividedBy(100).plusMinutes(1));
+		assertThat(attempt(this.world.instance(Duration.ZERO), "next", LEASE)).isInstanceOf(Acquired.class);
+	}
+
+	/** As after a deployment between two runs of a job. */
+	@ParameterizedTest
+	@ValueSource(ints = { 5, 300 })
+	void instanceThatHasJustStartedFindsAMinimumHoldTimeOverAtItsEnd(int seconds) {
+		Duration rest = Duration.ofSeconds(seconds);
+		attempt(this.one, "job", rest.plus(LEASE));
+		this.world.await(this.one.shorten(KEY, "job", rest));
+		this.one.close();
+		this.other.close();
+		this.world.advance(rest.minusMillis(100));
+		assertThat(attempt(this.world.instance(Duration.ZERO), "early", LEASE)).isInstanceOf(Denied.class);
+		this.world.advance(Duration.ofMillis(200));
 		assertThat(attempt(this.world.instance(Duration.ZERO), "next", LEASE)).isInstanceOf(Acquired.class);
 	}
 

@@ -205,6 +205,11 @@ public final class JdbcLockBackend implements LockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.workers.call(Urgency.RELEASE, (connection) -> this.store.shorten(connection, key, owner, rest));
+	}
+
+	@Override
 	public Subscription subscribe(StoreListener listener, Ticker ticker) {
 		if (this.channel != null) {
 			// First: if there is no thread for it, the caller subscribes again.

@@ -3,6 +3,7 @@ package dev.distributedlock.backend.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -138,6 +139,10 @@ final class LockStore {
 			return true;
 		}
 		return end(connection, key, (lock, time) -> lock.release(owner, token, time)).released();
+	}
+
+	boolean shorten(Connection connection, LockKey key, String owner, Duration rest) throws SQLException {
+		return change(connection, key, false, (lock, time) -> lock.shorten(owner, rest, time), (held) -> List.of());
 	}
 
 	/** Renews several locks, and returns for each whether the grant is still held. */

@@ -180,6 +180,13 @@ public final class RedlockLockBackend implements LockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		Ballot ballot = this.ballots.of(owner, ANY_GRANT);
+		return (ballot != null) ? this.quorum.vote((store) -> this.quorum.store(store).shorten(key, ballot.id(), rest))
+				: CompletableFuture.completedStage(false);
+	}
+
+	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		Ballot ballot = this.ballots.of(owner, token);
 		if (ballot == null) {

@@ -164,6 +164,25 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 	}
 
 	@Test
+	void shortenedLeaseEndsAfterItsRestAndNoEarlier() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, LONG.multipliedBy(10));
+		assertThat(await(backend().shorten(key, newOwner(), shortLease()))).as("by another owner").isFalse();
+		assertThat(await(backend().shorten(key, owner, LONG.multipliedBy(20)))).isTrue();
+		isKeptForMoreThan(key, LONG);
+		isKeptForAtMost(key, LONG.multipliedBy(10));
+		long start = System.nanoTime();
+		assertThat(await(backend().shorten(key, owner, shortLease()))).isTrue();
+		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-2", LONG, false);
+		AcquireResult result = eventually("the end of the lease").until(() -> await(otherInstance().acquire(next)),
+				Acquired.class::isInstance);
+		shortLeaseMayHaveEnded(start);
+		assertThat(((Acquired) result).token()).isGreaterThan(token);
+		await(otherInstance().release(key, next.owner()));
+	}
+
+	@Test
 	void freeLockIsNeitherRenewedNorReleased() {
 		LockKey key = newKey();
 		assertThat(await(backend().renew(key, newOwner(), LockBackend.ANY_GRANT, LONG))).isFalse();

@@ -52,6 +52,22 @@ public interface SharedGrantsContract extends BackendSubject {
 	}
 
 	@Test
+	default void readerShortensOnlyItsOwnLease() {
+		LockKey key = newKey();
+		AcquireCommand done = tries(key, LockRequest.SHARED);
+		AcquireCommand reading = tries(key, LockRequest.SHARED);
+		AcquireCommand writer = tries(key, ALONE);
+		granted(backend(), done);
+		granted(otherInstance(), reading);
+		assertThat(await(backend().shorten(key, done.owner(), shortLease()))).isTrue();
+		eventually("the end of the lease").until(() -> !await(backend().shorten(key, done.owner(), LONG)));
+		denied(backend(), writer);
+		assertThat(await(otherInstance().release(key, reading.owner()))).isTrue();
+		eventually("the writer").until(() -> await(backend().acquire(writer)) instanceof Acquired);
+		await(backend().release(key, writer.owner()));
+	}
+
+	@Test
 	default void noMoreHoldPermitsThanThereAre() {
 		LockKey key = newKey();
 		List<AcquireCommand> holders = new ArrayList<>();

@@ -101,6 +101,21 @@ final class BuggyBackend implements LockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		synchronized (this.store) {
+			Entry held = live(name(key));
+			if (held == null || !held.is(owner, ANY_GRANT)) {
+				return CompletableFuture.completedStage(false);
+			}
+			if (held.remaining().compareTo(rest) > 0) {
+				this.store.locks.put(name(key),
+						held.until(end((this.bug == Bug.SHORTENING_FREES) ? Duration.ZERO : rest)));
+			}
+			return CompletableFuture.completedStage(true);
+		}
+	}
+
+	@Override
 	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 		synchronized (this.store) {
 			if (this.store.gone) {
@@ -481,6 +496,9 @@ final class BuggyBackend implements LockBackend {
 
 		/** The answers of a batch are not in the order of its commands. */
 		BATCH_ANSWERS_OUT_OF_ORDER("eachRenewalOfABatchHasItsOwnAnswer"),
+
+		/** A lock is free before its minimum hold time is over. */
+		SHORTENING_FREES("shortenedLeaseEndsAfterItsRestAndNoEarlier"),
 
 		/** Leases are cut to some seconds. */
 		LEASES_ARE_CUT("storeKeepsALockForTheLeaseThatWasAskedFor"),

@@ -235,6 +235,11 @@ class SharedGrantsContractFindsBugsTests {
 		}
 
 		@Override
+		public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+			return this.memory.shorten(key, owner, rest);
+		}
+
+		@Override
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 			if (this.bug == Bug.RENEWS_ALL) {
 				this.owners.get(key).forEach((other) -> this.memory.renew(key, other, LockBackend.ANY_GRANT, lease));
