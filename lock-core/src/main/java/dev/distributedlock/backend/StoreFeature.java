@@ -61,12 +61,6 @@ public enum StoreFeature {
 	LOSSES,
 
 	/**
-	 * A lease that is left in the store runs until its own end, whatever happens to the
-	 * instance.
-	 */
-	HOLD_AT_LEAST,
-
-	/**
 	 * Tokens can be raised from outside, by {@link AcquireCommand#tokenFloor()} and
 	 * {@link LockBackend#raiseTokens}. A quorum of stores needs this to make its tokens
 	 * rise.

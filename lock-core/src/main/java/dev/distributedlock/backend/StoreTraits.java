@@ -26,7 +26,7 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 	public static final Duration UNLIMITED = Duration.ofSeconds(Long.MAX_VALUE, 999_999_999);
 
 	/** A store that supports leases for each lock, without further features. */
-	public static final StoreTraits PLAIN = of(StoreFeature.HOLD_AT_LEAST);
+	public static final StoreTraits PLAIN = of();
 
 	public StoreTraits {
 		features = features.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(features));

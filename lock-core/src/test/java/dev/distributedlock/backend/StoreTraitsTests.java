@@ -11,7 +11,7 @@ class StoreTraitsTests {
 
 	@Test
 	void plainStoreKeepsALeaseAndCanDoNothingElse() {
-		assertThat(StoreTraits.PLAIN.features()).containsExactly(StoreFeature.HOLD_AT_LEAST);
+		assertThat(StoreTraits.PLAIN.features()).isEmpty();
 		assertThat(StoreTraits.PLAIN.longestLease()).isGreaterThan(Duration.ofDays(365_000));
 		assertThat(StoreTraits.PLAIN.commandTimeout()).isNull();
 	}

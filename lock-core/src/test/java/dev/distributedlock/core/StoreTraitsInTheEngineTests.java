@@ -179,10 +179,7 @@ class StoreTraitsInTheEngineTests {
 
 	@Test
 	void leaseThatTheStoreDoesNotGiveIsRefusedBeforeItIsAskedFor() {
-		this.backend.traits(StoreTraits.builder()
-			.with(StoreFeature.HOLD_AT_LEAST)
-			.leases(Duration.ofSeconds(2), Duration.ofMinutes(1))
-			.build());
+		this.backend.traits(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(1)).build());
 		DefaultLockRegistry registry = registry();
 		for (Duration lease : List.of(Duration.ofSeconds(1), Duration.ofMinutes(2))) {
 			assertThatExceptionOfType(UnsupportedOperationException.class)
@@ -205,8 +202,7 @@ class StoreTraitsInTheEngineTests {
 		this.backend.traits(StoreTraits.of(StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		registry.requireSupport(ORDER.shared());
-		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly(),
-				ORDER.holdAtLeast(Duration.ofSeconds(1)))) {
+		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly())) {
 			assertThatExceptionOfType(UnsupportedOperationException.class)
 				.isThrownBy(() -> registry.requireSupport(request));
 		}

@@ -15,7 +15,6 @@ import dev.distributedlock.LockTransactions;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.backend.DelegatingLockBackend;
 import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
 import dev.distributedlock.backend.StoreTraits;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.job.JobSchedules;
@@ -90,10 +89,7 @@ class ScheduledLockTests {
 		LockBackend store = new DelegatingLockBackend(new InMemoryLockBackend()) {
 			@Override
 			public StoreTraits traits() {
-				return StoreTraits.builder()
-					.with(StoreFeature.HOLD_AT_LEAST)
-					.leases(Duration.ofMillis(1), Duration.ofMinutes(1))
-					.build();
+				return StoreTraits.builder().leases(Duration.ofMillis(1), Duration.ofMinutes(1)).build();
 			}
 		};
 		this.runner.withBean("limited", LockBackend.class, () -> store, (bean) -> bean.setPrimary(true))

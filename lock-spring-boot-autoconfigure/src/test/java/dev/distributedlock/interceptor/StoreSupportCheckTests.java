@@ -48,13 +48,12 @@ class StoreSupportCheckTests {
 
 	@Test
 	void timesThatTheStoreCannotKeepStopTheStart() {
-		ApplicationContextRunner session = new ApplicationContextRunner().withUserConfiguration(BoundedStore.class)
+		ApplicationContextRunner bounded = new ApplicationContextRunner().withUserConfiguration(BoundedStore.class)
 			.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class,
 					DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
-		LockedBeans.startFails(session, Brief.class, "Brief.run()", "the lock 'brief'", "lease of 1s",
+		LockedBeans.startFails(bounded, Brief.class, "Brief.run()", "the lock 'brief'", "lease of 1s",
 				"at least 2s and at most 5m", "change its times");
-		LockedBeans.startFails(session, AtLeast.class, "AtLeast.run()", "minimum hold time", "change its times");
-		session.withBean(Plain.class).run((context) -> assertThat(context).hasNotFailed());
+		bounded.withBean(Plain.class).run((context) -> assertThat(context).hasNotFailed());
 		this.simple.withBean(Brief.class).run((context) -> assertThat(context).hasNotFailed());
 	}
 
@@ -75,14 +74,6 @@ class StoreSupportCheckTests {
 	static class Brief {
 
 		@DistributedLock(name = "brief", leaseTime = "1s")
-		public void run() {
-		}
-
-	}
-
-	static class AtLeast {
-
-		@DistributedLock(name = "at-least", holdAtLeast = "10s")
 		public void run() {
 		}
 

@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class StoreMatrix {
 
-	private static final Map<StoreFeature, String> OPTIONS = new EnumMap<>(Map.of(StoreFeature.SHARED, "SHARED",
-			StoreFeature.PERMITS, "permits", StoreFeature.QUEUE, "fair", StoreFeature.HOLD_AT_LEAST, "holdAtLeast"));
+	private static final Map<StoreFeature, String> OPTIONS = new EnumMap<>(
+			Map.of(StoreFeature.SHARED, "SHARED", StoreFeature.PERMITS, "permits", StoreFeature.QUEUE, "fair"));
 
 	private StoreMatrix() {
 	}

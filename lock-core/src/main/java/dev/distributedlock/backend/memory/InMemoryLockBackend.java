@@ -49,8 +49,8 @@ public final class InMemoryLockBackend implements LockBackend {
 	public static final String NAME = "in-memory";
 
 	private static final StoreTraits TRAITS = StoreTraits.of(StoreFeature.SHARED, StoreFeature.PERMITS,
-			StoreFeature.QUEUE, StoreFeature.REVOCATION, StoreFeature.HOLD_AT_LEAST, StoreFeature.KEY_PREFIX,
-			StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+			StoreFeature.QUEUE, StoreFeature.REVOCATION, StoreFeature.KEY_PREFIX, StoreFeature.HOLDER,
+			StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
 
 	private final Ticker ticker;
 

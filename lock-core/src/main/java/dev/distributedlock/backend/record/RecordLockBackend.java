@@ -90,8 +90,8 @@ public class RecordLockBackend implements LockBackend {
 		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
 		this.name = name;
 		this.traits = traits
-			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLD_AT_LEAST,
-					StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
+					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.commandTimeout(timeout)
 			.build();
 		this.calls = new RecordCalls(store, timeout, timeline, wall);

@@ -97,7 +97,7 @@ public final class SimulatedLog implements LockBackend {
 	public StoreTraits traits() {
 		return StoreTraits.builder()
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.LOSSES,
-					StoreFeature.HOLD_AT_LEAST, StoreFeature.HOLDER)
+					StoreFeature.HOLDER)
 			.build();
 	}
 

@@ -84,7 +84,7 @@ class KeyPrefixPropertyTests {
 
 		@Override
 		public StoreTraits traits() {
-			return StoreTraits.of(StoreFeature.HOLDER, StoreFeature.HOLD_AT_LEAST);
+			return StoreTraits.of(StoreFeature.HOLDER);
 		}
 
 		@Override

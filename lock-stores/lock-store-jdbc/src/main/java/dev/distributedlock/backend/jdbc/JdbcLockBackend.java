@@ -132,8 +132,8 @@ public final class JdbcLockBackend implements LockBackend {
 
 	private static StoreTraits traits(boolean messages) {
 		StoreTraits.Builder builder = StoreTraits.builder()
-			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLD_AT_LEAST,
-					StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
+					StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
 		return messages ? builder.with(StoreFeature.REVOCATION).build() : builder.build();
 	}
 

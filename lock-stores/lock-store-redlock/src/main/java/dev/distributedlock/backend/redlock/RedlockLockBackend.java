@@ -92,8 +92,8 @@ public final class RedlockLockBackend implements LockBackend {
 						+ "' cannot be a member of a quorum: it has no token floor, so tokens would not rise");
 			}
 		}
-		return StoreTraits.common(stores, StoreFeature.SHARED, StoreFeature.HOLD_AT_LEAST, StoreFeature.KEY_PREFIX,
-				StoreFeature.HOLDER, StoreFeature.PROBE);
+		return StoreTraits.common(stores, StoreFeature.SHARED, StoreFeature.KEY_PREFIX, StoreFeature.HOLDER,
+				StoreFeature.PROBE);
 	}
 
 	@Override

@@ -60,8 +60,8 @@ final class BuggyBackend implements LockBackend {
 
 	@Override
 	public StoreTraits traits() {
-		return StoreTraits.of(StoreFeature.QUEUE, StoreFeature.REVOCATION, StoreFeature.HOLD_AT_LEAST,
-				StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+		return StoreTraits.of(StoreFeature.QUEUE, StoreFeature.REVOCATION, StoreFeature.HOLDER,
+				StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
 	}
 
 	@Override
