@@ -196,6 +196,9 @@ final class KnownLocks {
 	private void sweep() {
 		this.locks.values().removeIf((lock) -> lock.isIdle() && !lock.recent);
 		this.locks.values().forEach((lock) -> lock.recent = false);
+		if (this.calls.store().expiresValues()) {
+			return;
+		}
 		// If it fails, the next sweep does the work.
 		CompletionStage<?> ignored = values(null, SWEPT_AT_MOST)
 			.thenAccept((values) -> observe(values).forEach((key, lock) -> {

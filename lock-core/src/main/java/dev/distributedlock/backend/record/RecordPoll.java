@@ -81,12 +81,14 @@ public final class RecordPoll {
 		this.polling = !this.watches.isEmpty();
 		if (this.polling) {
 			Map<String, Watch> asked = Map.copyOf(this.watches);
-			this.timeline.after(this.pause, () -> {
-				CompletionStage<?> ignored = CompletableFuture.completedStage(asked.keySet())
-					.thenCompose(this.query)
-					.whenComplete((found, failure) -> answered(asked, found));
-			});
+			this.timeline.after(this.pause, () -> poll(asked));
 		}
+	}
+
+	private void poll(Map<String, Watch> asked) {
+		CompletionStage<?> ignored = CompletableFuture.completedStage(asked.keySet())
+			.thenCompose(this.query)
+			.whenComplete((found, failure) -> answered(asked, found));
 	}
 
 	private synchronized void answered(Map<String, Watch> asked, @Nullable Map<String, Stored> found) {

@@ -78,6 +78,16 @@ public interface RecordStore extends AutoCloseable {
 		return CompletableFuture.completedStage(List.of());
 	}
 
+	/**
+	 * Returns whether the server removes a value by itself, more than a day after its
+	 * last write. Otherwise, each instance {@linkplain #list lists} values once a minute,
+	 * and removes what dead instances have left.
+	 * @return whether values expire; {@code false} by default
+	 */
+	default boolean expiresValues() {
+		return false;
+	}
+
 	/** Releases the resources of the store. A client of the application stays open. */
 	@Override
 	default void close() {

@@ -11,13 +11,10 @@ import java.util.regex.Pattern;
  * @param localDatacenter whether a quorum of the session's data center decides instead of
  * one of all data centers; instances in other data centers are not excluded then. Must be
  * the same for all instances
- * @param clockSkew by how much the clocks of the servers may differ; locks are kept
- * longer by this time
  * @param commandTimeout how long to wait for an answer; must be longer than the timeouts
  * of the servers
  */
-public record CassandraLockBackendOptions(String table, boolean localDatacenter, Duration clockSkew,
-		Duration commandTimeout) {
+public record CassandraLockBackendOptions(String table, boolean localDatacenter, Duration commandTimeout) {
 
 	/** The default table. */
 	public static final String DEFAULT_TABLE = "distributed_lock";
@@ -30,9 +27,6 @@ public record CassandraLockBackendOptions(String table, boolean localDatacenter,
 					"'table' must consist of letters, digits and '_', optionally after a keyspace and '.', but was "
 							+ "'" + table + "'");
 		}
-		if (clockSkew.isNegative()) {
-			throw new IllegalArgumentException("'clockSkew' must not be negative but was " + clockSkew);
-		}
 		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
 		}
@@ -40,12 +34,11 @@ public record CassandraLockBackendOptions(String table, boolean localDatacenter,
 
 	/**
 	 * Returns the default options: the table {@value #DEFAULT_TABLE} in the keyspace of
-	 * the session, a quorum of all data centers, a clock difference of at most 1 s, 5 s
-	 * for an answer.
+	 * the session, a quorum of all data centers, 5 s for an answer.
 	 * @return the options
 	 */
 	public static CassandraLockBackendOptions defaults() {
-		return new CassandraLockBackendOptions(DEFAULT_TABLE, false, Duration.ofSeconds(1), Duration.ofSeconds(5));
+		return new CassandraLockBackendOptions(DEFAULT_TABLE, false, Duration.ofSeconds(5));
 	}
 
 	/**
@@ -54,7 +47,7 @@ public record CassandraLockBackendOptions(String table, boolean localDatacenter,
 	 * @return the options
 	 */
 	public CassandraLockBackendOptions withTable(String table) {
-		return new CassandraLockBackendOptions(table, this.localDatacenter, this.clockSkew, this.commandTimeout);
+		return new CassandraLockBackendOptions(table, this.localDatacenter, this.commandTimeout);
 	}
 
 	/**
@@ -63,14 +56,7 @@ public record CassandraLockBackendOptions(String table, boolean localDatacenter,
 	 * @return the options
 	 */
 	public CassandraLockBackendOptions withLocalDatacenter(boolean localDatacenter) {
-		return new CassandraLockBackendOptions(this.table, localDatacenter, this.clockSkew, this.commandTimeout);
-	}
-
-	/**
-	 * Returns options with another clock difference.
-	 */
-	public CassandraLockBackendOptions withClockSkew(Duration clockSkew) {
-		return new CassandraLockBackendOptions(this.table, this.localDatacenter, clockSkew, this.commandTimeout);
+		return new CassandraLockBackendOptions(this.table, localDatacenter, this.commandTimeout);
 	}
 
 	/**
@@ -79,21 +65,7 @@ public record CassandraLockBackendOptions(String table, boolean localDatacenter,
 	 * @return the options
 	 */
 	public CassandraLockBackendOptions withCommandTimeout(Duration commandTimeout) {
-		return new CassandraLockBackendOptions(this.table, this.localDatacenter, this.clockSkew, commandTimeout);
-	}
-
-	/**
-	 * Returns the time to live of a grant in seconds. Cassandra counts whole seconds, and
-	 * the first of them may end immediately.
-	 */
-	int seconds(Duration lease) {
-		Duration least = lease.plus(this.clockSkew);
-		return Math.toIntExact(least.plusNanos(999_999_999).toSeconds() + 1);
-	}
-
-	/** Returns the maximum number of these seconds that exceed the lease. */
-	int margin() {
-		return seconds(Duration.ZERO);
+		return new CassandraLockBackendOptions(this.table, this.localDatacenter, commandTimeout);
 	}
 
 }

@@ -41,17 +41,25 @@ class CassandraClusterTests {
 
 	private static CqlSession two;
 
+	private static CassandraLockBackend first;
+
+	private static CassandraLockBackend second;
+
 	@BeforeAll
 	static void start() {
 		cluster = new CassandraCluster(3);
 		one = Sessions.open(cluster.urls());
-		new CassandraLockBackend(one).createTable();
+		first = new CassandraLockBackend(one);
+		first.createTable();
 		two = Sessions.connect(cluster.urls(), Sessions.KEYSPACE);
+		second = new CassandraLockBackend(two);
 	}
 
 	@AfterAll
 	static void stop() {
 		if (two != null) {
+			first.close();
+			second.close();
 			one.close();
 			two.close();
 		}
@@ -79,7 +87,7 @@ class CassandraClusterTests {
 	}
 
 	private static void runWhile(String what, Fault fault) throws Exception {
-		ContendedRun seen = ContendedRun.of(new CassandraLockBackend(one), new CassandraLockBackend(two), () -> {
+		ContendedRun seen = ContendedRun.of(first, second, () -> {
 			for (int member = 0; member < 3; member++) {
 				pause();
 				fault.happenTo(member);
@@ -100,22 +108,21 @@ class CassandraClusterTests {
 
 	@Test
 	void minorityGrantsNothingAndForgetsNothing() {
-		CassandraLockBackend store = new CassandraLockBackend(one);
 		LockKey kept = LockKey.of("minority");
 		long token = Awaitility.await("the first answer of new servers")
 			.atMost(PATIENCE)
 			.ignoreException(LockBackendException.class)
-			.until(() -> (Acquired) await(store.acquire(command(kept, "holder"))), (acquired) -> true)
+			.until(() -> (Acquired) await(first.acquire(command(kept, "holder"))), (acquired) -> true)
 			.token();
 		cluster.kill(0);
 		Awaitility.await("two of three go on")
 			.atMost(PATIENCE)
 			.ignoreException(LockBackendException.class)
-			.until(() -> await(store.renew(kept, "holder", token, LEASE)));
+			.until(() -> await(first.renew(kept, "holder", token, LEASE)));
 		cluster.kill(1);
 		for (int i = 0; i < 5; i++) {
 			LockKey free = LockKey.of("free", i);
-			assertThatThrownBy(() -> await(store.acquire(command(free, "late"))))
+			assertThatThrownBy(() -> await(first.acquire(command(free, "late"))))
 				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 		}
 		cluster.start(0);
@@ -124,13 +131,13 @@ class CassandraClusterTests {
 		AcquireResult other = Awaitility.await("the servers are back")
 			.atMost(PATIENCE)
 			.ignoreException(LockBackendException.class)
-			.until(() -> await(store.acquire(command(kept, "other"))), (result) -> true);
+			.until(() -> await(first.acquire(command(kept, "other"))), (result) -> true);
 		assertThat(other).isInstanceOf(Denied.class);
 		// A server that has just started may not know yet that the others are there.
 		Awaitility.await("the release by the holder")
 			.atMost(PATIENCE)
 			.ignoreException(LockBackendException.class)
-			.until(() -> await(store.release(kept, "holder", token)));
+			.until(() -> await(first.release(kept, "holder", token)));
 	}
 
 	private static AcquireCommand command(LockKey key, String owner) {

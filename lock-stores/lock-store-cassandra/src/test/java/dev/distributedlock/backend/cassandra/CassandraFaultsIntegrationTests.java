@@ -59,7 +59,9 @@ class CassandraFaultsIntegrationTests {
 	static void open() {
 		CassandraServer.SHARED.assumePresent();
 		session = Sessions.open(List.of(CassandraServer.SHARED.url()));
-		new CassandraLockBackend(session).createTable();
+		try (CassandraLockBackend store = new CassandraLockBackend(session)) {
+			store.createTable();
+		}
 	}
 
 	@BeforeEach
@@ -73,6 +75,8 @@ class CassandraFaultsIntegrationTests {
 
 	@AfterEach
 	void disconnect() {
+		this.store.close();
+		this.behindProxy.close();
 		this.proxied.close();
 		this.proxy.close();
 	}
@@ -105,9 +109,7 @@ class CassandraFaultsIntegrationTests {
 	@Test
 	void attemptWhoseAnswerWasLostIsRepeatedWithTheSameToken() {
 		loseTheAnswerTo("owner");
-		long token = session.execute("SELECT fence FROM distributed_lock WHERE name = ?", this.key.value())
-			.one()
-			.getLong(0);
+		long token = await(this.store.holder(this.key)).orElseThrow().token();
 		Acquired acquired = Awaitility.await("the connection is back")
 			.atMost(PATIENCE)
 			.ignoreExceptions()
@@ -141,21 +143,8 @@ class CassandraFaultsIntegrationTests {
 	}
 
 	@Test
-	void attemptThatArrivesAfterItsReleaseIsRefused() {
-		LockTable table = new LockTable(session, OPTIONS);
-		long until = System.nanoTime() + PATIENCE.toNanos();
-		assertThat(await(this.store.release(this.key, "late"))).isFalse();
-		assertThat(await(table.grant(command("late"), 1, 0, until)).isApplied()).isFalse();
-		long token = ((Acquired) attempt(this.store, "other")).token();
-		assertThat(await(this.store.release(this.key, "late"))).isFalse();
-		assertThat(await(this.store.release(this.key, "other", token))).isTrue();
-		assertThat(await(table.grant(command("late"), token + 1, token, until)).isApplied()).isFalse();
-	}
-
-	@Test
 	void attemptIsNotRepeatedAfterItsRelease() {
 		for (int i = 0; i < 50; i++) {
-			// The other store does not know this token, so its first attempt is refused.
 			long token = ((Acquired) attempt(this.behindProxy, "before-" + i)).token();
 			assertThat(await(this.behindProxy.release(this.key, "before-" + i, token))).isTrue();
 			CompletionStage<AcquireResult> late = this.store.acquire(command("late-" + i));
@@ -178,11 +167,11 @@ class CassandraFaultsIntegrationTests {
 	private void nothingIsLeft() {
 		Awaitility.await("nothing is left")
 			.atMost(PATIENCE)
-			.until(() -> session.execute("SELECT name, owner FROM distributed_lock")
+			.until(() -> session.execute("SELECT name, value FROM distributed_lock")
 				.all()
 				.stream()
 				.filter((row) -> row.getString("name").startsWith("run:"))
-				.allMatch((row) -> row.isNull("owner")));
+				.allMatch((row) -> row.isNull("value")));
 	}
 
 	private AcquireResult attempt(LockBackend store, String owner) {

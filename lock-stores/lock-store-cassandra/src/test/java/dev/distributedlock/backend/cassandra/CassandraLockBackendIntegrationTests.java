@@ -2,20 +2,11 @@ package dev.distributedlock.backend.cassandra;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.cql.Row;
-import dev.distributedlock.LockKey;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.tck.AdministrationContract;
-import dev.distributedlock.backend.tck.BackendProbeContract;
-import dev.distributedlock.backend.tck.HolderLookupContract;
-import dev.distributedlock.backend.tck.LockBackendContract;
-import dev.distributedlock.backend.tck.StoreView;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.CassandraServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,8 +16,7 @@ import org.junit.jupiter.api.Tag;
  * The contract of stores on a real server.
  */
 @Tag("proof")
-class CassandraLockBackendIntegrationTests extends LockBackendContract
-		implements HolderLookupContract, AdministrationContract, BackendProbeContract {
+class CassandraLockBackendIntegrationTests extends RecordStoreContract {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -38,19 +28,12 @@ class CassandraLockBackendIntegrationTests extends LockBackendContract
 
 	private static CqlSession closed;
 
-	private final LockBackend backend = new CassandraLockBackend(session, OPTIONS);
-
-	private final LockBackend other = new CassandraLockBackend(session, OPTIONS);
-
-	/** Leases of earlier tests that have not ended yet. */
-	private final Set<String> before = locks();
-
 	@BeforeAll
 	static void connect() {
 		CassandraServer.SHARED.assumePresent();
 		List<String> urls = List.of(CassandraServer.SHARED.url());
 		session = Sessions.open(urls);
-		new CassandraLockBackend(session).createTable();
+		session.execute(SimpleStatement.newInstance(CassandraLockBackend.schema(OPTIONS.table())).setTimeout(PATIENCE));
 		closed = Sessions.connect(urls, Sessions.KEYSPACE);
 		closed.close();
 	}
@@ -63,54 +46,22 @@ class CassandraLockBackendIntegrationTests extends LockBackendContract
 	}
 
 	@Override
-	public LockBackend backend() {
-		return this.backend;
-	}
-
-	@Override
-	public LockBackend otherInstance() {
-		return this.other;
-	}
-
-	@Override
-	public LockBackend unreachable() {
-		return new CassandraLockBackend(closed);
-	}
-
-	@Override
-	public Duration patience() {
-		return PATIENCE;
-	}
-
-	@Override
-	public StoreView store() {
-		return new Table();
-	}
-
-	private static Set<String> locks() {
-		return StreamSupport.stream(session.execute("SELECT name, owner FROM distributed_lock").spliterator(), false)
-			.filter((row) -> !row.isNull("owner"))
-			.map((row) -> row.getString("name"))
-			.collect(Collectors.toSet());
-	}
-
-	/** What is written for a lease is longer, by what the options say. */
-	private final class Table implements StoreView {
-
-		@Override
-		public Optional<Duration> remaining(LockKey key) {
-			Row row = session.execute("SELECT TTL(owner) FROM distributed_lock WHERE name = ?", key.value()).one();
-			return (row == null || row.isNull(0)) ? Optional.empty()
-					: Optional.of(Duration.ofSeconds(row.getInt(0) - OPTIONS.margin()));
+	protected RecordStore open(int instance) {
+		if (instance == 0) {
+			// Not TRUNCATE, which takes a second.
+			session.execute("SELECT name, value FROM distributed_lock")
+				.all()
+				.stream()
+				.filter((row) -> !row.isNull("value"))
+				.forEach((row) -> session.execute("DELETE FROM distributed_lock WHERE name = ? IF EXISTS",
+						row.getString("name")));
 		}
+		return new CassandraRecords(session, OPTIONS);
+	}
 
-		@Override
-		public Set<String> entries() {
-			Set<String> all = locks();
-			all.removeAll(CassandraLockBackendIntegrationTests.this.before);
-			return all;
-		}
-
+	@Override
+	protected RecordStore openUnreachable() {
+		return new CassandraRecords(closed, OPTIONS);
 	}
 
 }

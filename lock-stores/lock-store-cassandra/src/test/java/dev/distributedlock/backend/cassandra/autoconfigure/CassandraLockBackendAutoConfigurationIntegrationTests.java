@@ -81,7 +81,7 @@ class CassandraLockBackendAutoConfigurationIntegrationTests {
 			assertThat(context).hasNotFailed().hasSingleBean(CassandraLockBackend.class);
 			StoreMatrix.assertDescribes(context.getBean(LockBackend.class));
 			try (LockLease lease = acquire(context)) {
-				assertThat(operator.execute("SELECT fence FROM shop.distributed_lock WHERE name = 'order:1'")
+				assertThat(operator.execute("SELECT version * 1024 FROM shop.distributed_lock WHERE name = 'order:1'")
 					.one()
 					.getLong(0)).isEqualTo(lease.token());
 			}
