@@ -8,6 +8,7 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockLostException;
@@ -54,6 +55,7 @@ class FailingShop {
 			case "store-unavailable" -> new LockBackendException("'stock:secret': no answer", null, true, "stock");
 			case "lock-lost" -> new LockLostException("Lock 'stock:secret' was lost", null, "stock");
 			case "lock-lost-before" -> LockLostException.notBegun("Lock 'stock:secret' was lost", "stock");
+			case "deadlock" -> new LockDeadlockException("Lock 'stock:secret' would wait for itself");
 			case "invalid-key" -> new InvalidLockKeyException("Lock key \"#secret\" gave blank text");
 			default -> throw new IllegalArgumentException(how);
 		};

@@ -41,7 +41,7 @@ class LockProblemDetailsIntegrationTests {
 	private static final String TYPES = "urn:problem-type:distributed-lock:";
 
 	private static final Map<String, Integer> STATUS = Map.of("busy", 409, "stale-token", 409, "interrupted", 503,
-			"shutting-down", 503, "store-unavailable", 503, "lock-lost", 500, "invalid-key", 400);
+			"shutting-down", 503, "store-unavailable", 503, "lock-lost", 500, "deadlock", 500, "invalid-key", 400);
 
 	static Stream<Class<?>> applications() {
 		return Stream.of(Servlet.class, Reactive.class, ServletWithCatchAll.class, ReactiveWithCatchAll.class);
