@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.distributedlock.annotation.DistributedLock;
@@ -102,6 +103,12 @@ class IdempotencyAutoConfigurationTests {
 	@Test
 	void answerOfAControllerIsRefusedAtTheStart() {
 		refuses(Endpoint.class, "Endpoint.pay", "Return what it contains");
+	}
+
+	/** The annotation has no attribute that its user could remove. */
+	@Test
+	void futureIsRefusedAtTheStartWithoutNamingAnAttribute() {
+		refuses(Promises.class, "Promises.pay(String): the method ", "Return the value itself");
 	}
 
 	/** A repeated call would get a copy without the ignored columns, and save it. */
@@ -233,6 +240,16 @@ class IdempotencyAutoConfigurationTests {
 		@Idempotent(name = "endpoint", key = "#order")
 		ResponseEntity<String> pay(long order) {
 			return ResponseEntity.ok("paid");
+		}
+
+	}
+
+	static class Promises {
+
+		@Transactional
+		@Idempotent(name = "promises", key = "#p0")
+		public CompletableFuture<String> pay(String order) {
+			return CompletableFuture.completedFuture("paid");
 		}
 
 	}

@@ -61,9 +61,9 @@ final class LockOperationParser {
 					"Put the locks with a lease on a method that calls this one.");
 		}
 		if (style != ReturnStyle.VALUE) {
-			throw declaration.invalid("inTransaction", "true",
-					"requires a method whose work ends when it returns, as the transaction of its thread does",
-					"Remove the attribute, or return the value itself.");
+			throw declaration.invalid(
+					"may still work after it has returned, when the transaction that holds its lock has ended",
+					"Return the value itself.");
 		}
 		annotations.forEach((lock) -> refuseLease(lock, declaration));
 	}
