@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
@@ -97,6 +98,11 @@ final class SimulatedStore {
 	 */
 	boolean holds(LockKey key, String owner) {
 		return renew(key, owner, LockBackend.ANY_GRANT, Duration.ofNanos(1));
+	}
+
+	/** Returns for how long the store keeps an exclusive lock, in nanoseconds. */
+	long remaining(LockKey key) {
+		return now(this.store.holder(key)).map(LockHolder::remaining).orElse(Duration.ZERO).toNanos();
 	}
 
 	boolean isFree(LockKey key) {
