@@ -91,7 +91,7 @@ class LogCodecTests {
 				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, 3)))));
 		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718"
 				+ "01" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
-				+ "0000000000007530" + "01" + "00000002" + "00000003" + "50b872a6");
+				+ "0000000000007530" + "01" + "00000002" + "00000003" + "2b60bbef");
 	}
 
 	@Test

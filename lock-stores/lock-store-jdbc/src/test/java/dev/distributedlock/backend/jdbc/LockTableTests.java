@@ -38,7 +38,7 @@ class LockTableTests {
 		LockTable table = new LockTable(JdbcDialect.SQLSERVER, "locks", LEASE);
 		AcquireCommand command = new AcquireCommand(LockKey.of("orders", 42), "owner", "instance", LEASE, false);
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> table.grant(connection, command, Names.id(command.key()), null))
+			.isThrownBy(() -> table.grant(connection, command, Names.id(command.key())))
 			.withMessageContaining("log is full");
 	}
 
@@ -50,7 +50,7 @@ class LockTableTests {
 		given(connection.prepareStatement(anyString())).willReturn(statement);
 		LockTable table = new LockTable(JdbcDialect.POSTGRESQL, "locks", LEASE);
 		Message message = new Message(LockTable.NOWHERE, "granted");
-		table.write(connection, "id", new LockRow(1, null, null, null, 0, 0, 0, 0, null), List.of(message));
+		table.write(connection, "id", new LockRow(1, null, null, 0, 0, 0, 0, null), List.of(message));
 		table.tell(connection, message);
 		then(statement).should(never()).executeQuery();
 		then(statement).should(never()).execute();

@@ -78,7 +78,7 @@ class RowCodecTests {
 
 	@Test
 	void formatOfANewerVersionIsRefused() {
-		LockRow row = new LockRow(1, null, null, null, 0, 0, 0, 0, "2\nH\tone\n");
+		LockRow row = new LockRow(1, null, null, 0, 0, 0, 0, "2\nH\tone\n");
 		assertThatIllegalStateException().isThrownBy(() -> RowCodec.record(row)).withMessageContaining("format 2");
 	}
 

@@ -202,7 +202,7 @@ public abstract class LockBackendContract implements BatchRenewalsContract {
 	}
 
 	@Test
-	void leaseLastsAlthoughItsInstanceHasGone() {
+	public void leaseLastsAlthoughItsInstanceHasGone() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		acquire(key, owner, LONG);
