@@ -79,7 +79,6 @@ final class Grant {
 
 	/** Returns whether enough is left of a grant from the store's queue to begin with. */
 	boolean isEnoughFor(LockCall call, long now) {
-
 		// Nothing extends a whole lease that is not renewed.
 		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
 		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
@@ -126,8 +125,7 @@ final class Grant {
 		}
 		else {
 			// A holder that closes in time has not lost the lock, however late the
-			// release
-			// arrives. During a shutdown, a second release may have been faster.
+			// release arrives. During a shutdown, a second release may have been faster.
 			concludeLast(Outcome.RELEASED, then);
 		}
 	}

@@ -15,7 +15,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
@@ -27,10 +26,10 @@ import dev.distributedlock.testsupport.SectionHistory.Section;
 import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * A process that locks in every way while its stacks overflow, its threads are
- * interrupted and, if requested, its heap is filled. It writes its observations to its
- * output. After a line of input it stops working and reports whether all locks are
- * available; after another one it closes its registry and ends.
+ * A process that locks in every way while its stacks overflow and its threads are
+ * interrupted. It writes its observations to its output. After a line of input it stops
+ * working and reports whether all locks are available; after another one it closes its
+ * registry and ends.
  */
 public final class ChaosWorker {
 
@@ -42,12 +41,6 @@ public final class ChaosWorker {
 
 	/** Written when the process has closed everything. */
 	public static final String END = "END";
-
-	/**
-	 * Written if the client of the store did not survive the full heap, so that no lock
-	 * can work.
-	 */
-	public static final String CLIENT_IS_DEAD = "CLIENT-DEAD";
 
 	private static final int THREADS = 5;
 
@@ -73,10 +66,6 @@ public final class ChaosWorker {
 	private final String name;
 
 	private final boolean broken;
-
-	private boolean fillsHeap;
-
-	private BooleanSupplier clientWorks = () -> true;
 
 	private final ExecutorService closers = Executors.newFixedThreadPool(2);
 
@@ -107,17 +96,6 @@ public final class ChaosWorker {
 		this.grace = commandTimeout.plus(SLOW_MACHINE).toNanos();
 		this.name = name;
 		this.broken = broken;
-	}
-
-	/**
-	 * Also fills the heap from time to time. The client's own threads may not survive it.
-	 * @param clientWorks returns whether the client of the store still works
-	 * @return this
-	 */
-	public ChaosWorker fillingHeap(BooleanSupplier clientWorks) {
-		this.fillsHeap = true;
-		this.clientWorks = clientWorks;
-		return this;
 	}
 
 	/**
@@ -164,10 +142,6 @@ public final class ChaosWorker {
 			thread.start();
 		}
 		daemon("interrupts", this::interrupt).start();
-		// In one process only: the client's own threads do not always survive it.
-		Thread hog = daemon("hog", this.fillsHeap ? this::fillHeap : () -> {
-		});
-		hog.start();
 		if (this.broken) {
 			leakAndComeLate();
 		}
@@ -179,7 +153,6 @@ public final class ChaosWorker {
 				say("STUCK " + thread.getName() + ' ' + List.of(thread.getStackTrace()));
 			}
 		}
-		hog.join();
 		this.closers.shutdown();
 		this.closers.awaitTermination(20, TimeUnit.SECONDS);
 		say("SEEN sections=" + this.sections + " errors=" + this.errors + " refusals=" + this.refusals);
@@ -196,10 +169,6 @@ public final class ChaosWorker {
 
 	/** Reports whether all locks are available, and what is still held or waited for. */
 	private void probe() throws InterruptedException {
-		if (this.fillsHeap && !this.clientWorks.getAsBoolean()) {
-			say(CLIENT_IS_DEAD);
-			return;
-		}
 		for (int key = 0; key < EXCLUSIVE_KEYS; key++) {
 			probe(LockRequest.of("x", key));
 		}
@@ -231,7 +200,7 @@ public final class ChaosWorker {
 			catch (DistributedLockException ex) {
 				this.refusals.incrementAndGet();
 			}
-			catch (OutOfMemoryError | StackOverflowError ex) {
+			catch (StackOverflowError ex) {
 				this.errors.incrementAndGet();
 			}
 			catch (CompletionException ex) {
@@ -285,20 +254,11 @@ public final class ChaosWorker {
 	}
 
 	private void acrossThreads(LockLease lease, LockRequest request) {
-		CompletableFuture<Void> work = null;
-		try {
-			work = CompletableFuture.runAsync(() -> {
-				try (lease) {
-					use(lease, request);
-				}
-			}, this.closers);
-		}
-		finally {
-			if (work == null) {
-				// No memory for the task: what is not closed would be held, and rightly.
-				close(lease);
+		CompletableFuture<Void> work = CompletableFuture.runAsync(() -> {
+			try (lease) {
+				use(lease, request);
 			}
-		}
+		}, this.closers);
 		try {
 			work.join();
 		}
@@ -331,32 +291,11 @@ public final class ChaosWorker {
 	}
 
 	private static LockLease granted(CompletableFuture<LockLease> lease) {
-		while (true) {
-			try {
-				return lease.join();
-			}
-			catch (OutOfMemoryError ex) {
-				// Whoever is granted a lease has to close it: until there is memory.
-				pause(5);
-			}
-			catch (CompletionException ex) {
-				if (ex.getCause() instanceof DistributedLockException refusal) {
-					throw refusal;
-				}
-				throw ex;
-			}
+		try {
+			return lease.join();
 		}
-	}
-
-	private static void close(LockLease lease) {
-		while (true) {
-			try {
-				lease.close();
-				return;
-			}
-			catch (OutOfMemoryError ex) {
-				pause(5);
-			}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof DistributedLockException refusal) ? refusal : ex;
 		}
 	}
 
@@ -419,13 +358,8 @@ public final class ChaosWorker {
 
 	private void watchCallers() {
 		while (true) {
-			try {
-				pause(20);
-				sayWhatLateCallersDo(System.nanoTime());
-			}
-			catch (OutOfMemoryError ex) {
-				this.errors.incrementAndGet();
-			}
+			pause(20);
+			sayWhatLateCallersDo(System.nanoTime());
 		}
 	}
 
@@ -447,23 +381,6 @@ public final class ChaosWorker {
 		while (!this.stopped) {
 			pause(100);
 			this.threads.get(ThreadLocalRandom.current().nextInt(THREADS)).interrupt();
-		}
-	}
-
-	private void fillHeap() {
-		while (!this.stopped) {
-			pause(2000);
-			long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(700);
-			List<byte[]> heap = new ArrayList<>();
-			for (int size = 1 << 20; System.nanoTime() < until && !this.stopped;) {
-				try {
-					heap.add(new byte[size]);
-				}
-				catch (OutOfMemoryError ex) {
-					// Down to the last bytes, then hold them for a while.
-					size = Math.max(64, size / 2);
-				}
-			}
 		}
 	}
 

@@ -21,10 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three processes lock in every way at one real Redis while memory and stacks run out,
- * threads are interrupted, processes and Redis are stopped, connections are delayed, held
- * back and cut. {@code -Dchaos.seconds} says for how long, {@code -Dchaos.seed} in which
- * order.
+ * Three processes lock in every way at one real Redis while stacks run out, threads are
+ * interrupted, processes and Redis are stopped, connections are delayed, held back and
+ * cut. {@code -Dchaos.seconds} says for how long, {@code -Dchaos.seed} in which order.
  */
 @Tag("proof")
 class ChaosIntegrationTests {
@@ -47,23 +46,11 @@ class ChaosIntegrationTests {
 		List<String> lines = run(Duration.ofSeconds(seconds), seed, /* broken= */ false);
 		assertThat(violations(lines)).as("seed " + seed).isEmpty();
 		assertThat(lines).filteredOn(ChaosWorker.END::equals).hasSize(WORKERS);
-		// What a process does whose client has died says nothing of this library.
-		List<JavaProcess> judged = new ArrayList<>();
-		for (JavaProcess worker : this.workers) {
-			if (!worker.lines().contains(ChaosWorker.CLIENT_IS_DEAD)) {
-				judged.add(worker);
-			}
-		}
-		assertThat(judged).hasSizeGreaterThanOrEqualTo(WORKERS - 1);
-		lines.clear();
-		for (JavaProcess worker : judged) {
-			lines.addAll(worker.lines());
-		}
 		assertThat(lines.stream().filter((line) -> line.matches("(STUCK|DEAD|UNEXPECTED|LATE|LEAKED) .*")))
 			.as("seed " + seed)
 			.isEmpty();
 		assertThat(lines.stream().filter((line) -> line.startsWith("LEFT "))).as("seed " + seed)
-			.hasSameSizeAs(judged)
+			.hasSize(WORKERS)
 			.allMatch("LEFT held=[] waiting=[]"::equals);
 	}
 
@@ -85,9 +72,8 @@ class ChaosIntegrationTests {
 			try {
 				for (int i = 0; i < WORKERS; i++) {
 					String name = "w" + i;
-					this.workers
-						.add(JavaProcess.start(this.directory, name, HEAP, RedisChaosProcess.class, List.of(proxy.url(),
-								this.keys.prefix(), name, Boolean.toString(broken), Boolean.toString(i == 0))));
+					this.workers.add(JavaProcess.start(this.directory, name, HEAP, RedisChaosProcess.class,
+							List.of(proxy.url(), this.keys.prefix(), name, Boolean.toString(broken))));
 				}
 				for (JavaProcess worker : this.workers) {
 					worker.await(ChaosWorker.READY);

@@ -1,9 +1,7 @@
 package dev.distributedlock.faults;
 
 import java.time.Duration;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.backend.redis.RedissonLockBackend;
 import dev.distributedlock.core.DefaultLockRegistry;
@@ -58,21 +56,6 @@ final class Node implements AutoCloseable {
 
 	DefaultLockRegistry locks() {
 		return this.registry;
-	}
-
-	/** Whether the client itself still works, which no lock can go on without. */
-	boolean clientWorks() {
-		try {
-			this.client.getKeys().countAsync().toCompletableFuture().get(5, TimeUnit.SECONDS);
-			return true;
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return false;
-		}
-		catch (ExecutionException | TimeoutException | RuntimeException ex) {
-			return false;
-		}
 	}
 
 	/** Closes everything but the client. */

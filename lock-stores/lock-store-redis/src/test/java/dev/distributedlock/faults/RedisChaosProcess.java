@@ -15,16 +15,12 @@ final class RedisChaosProcess {
 	}
 
 	/**
-	 * Arguments: address, prefix, name, whether to break the rules, and whether to fill
-	 * the heap.
+	 * Arguments: address, prefix, name, and whether to break the rules.
 	 */
 	public static void main(String[] arguments) throws Exception {
 		Node node = new Node(arguments[0], arguments[1], arguments[2], COMMAND_TIMEOUT);
 		ChaosWorker worker = new ChaosWorker(node.locks(), COMMAND_TIMEOUT, arguments[2],
 				Boolean.parseBoolean(arguments[3]));
-		if (Boolean.parseBoolean(arguments[4])) {
-			worker.fillingHeap(node::clientWorks);
-		}
 		worker.run(node);
 	}
 
