@@ -184,9 +184,15 @@ final class PendingReleases {
 			if (failure == null && !this.twice) {
 				PendingReleases.this.releases.remove(this.owner, this);
 			}
+			else if (failure == null) {
+				// After a long outage, the second release would be obsolete before it is
+				// due.
+				this.leaseEnd = later(this.leaseEnd, now + 2 * engine.policy.timeout + Heartbeat.PERIOD);
+				this.twice = false;
+				dueIn(engine.policy.timeout, now);
+			}
 			else {
-				this.twice &= failure != null;
-				dueIn((failure != null) ? nextPause() : engine.policy.timeout, now);
+				dueIn(nextPause(), now);
 			}
 			LocalLock lock = engine.locks.get(this.key);
 			if (failure == null && lock != null) {

@@ -93,6 +93,22 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
+	void attemptThatOvertakesItsReleaseAfterAnOutageLongerThanItsLeaseHoldsNothing() {
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
+		this.line.always(Operation.RELEASE, Fault.REQUEST_LOST);
+		assertThat(registry().acquireAsync(ORDER.waitTime(Duration.ZERO))).failsWithin(PATIENCE);
+		this.time.advance(Duration.ofMinutes(1));
+		this.line.heal();
+		for (long releases = this.line.count(Operation.RELEASE); this.line.count(Operation.RELEASE) == releases;) {
+			this.time.advance(Duration.ofMillis(100));
+		}
+		this.line.deliver();
+		assertThat(this.store.size()).as("held for nobody").isOne();
+		this.time.advance(Duration.ofSeconds(5));
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
 	void attemptThatArrivesAfterItsCallerHasLeftHoldsNothing() {
 		this.backend.traits(StoreTraits.of());
 		stranger("stranger");
