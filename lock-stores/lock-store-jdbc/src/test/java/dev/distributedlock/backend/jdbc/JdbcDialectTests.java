@@ -50,8 +50,8 @@ class JdbcDialectTests {
 	void statementsHaveTheParametersThatAreSet(JdbcDialect dialect) {
 		int out = (dialect.answer() == JdbcDialect.GrantAnswer.OUT_PARAMETER) ? 1 : 0;
 		LockStatements statements = new LockStatements(dialect, "locks");
-		assertThat(parameters(statements.grant)).isEqualTo(((dialect == JdbcDialect.POSTGRESQL) ? 7 : 6) + out);
-		assertThat(parameters(statements.grantNew)).isEqualTo(7 + out);
+		assertThat(parameters(statements.grant)).isEqualTo(((dialect == JdbcDialect.POSTGRESQL) ? 6 : 5) + out);
+		assertThat(parameters(statements.grantNew)).isEqualTo(6 + out);
 		assertThat(parameters(statements.insertFree)).isEqualTo(2);
 		assertThat(parameters(statements.release)).isEqualTo(4);
 		assertThat(parameters(statements.renew)).isEqualTo(6);
@@ -59,8 +59,8 @@ class JdbcDialectTests {
 		assertThat(parameters(statements.readAll(4))).isEqualTo(4);
 		assertThat(parameters(statements.list(true, 10))).isZero();
 		assertThat(parameters(statements.list(false, 10))).isEqualTo(2);
-		assertThat(parameters(statements.write)).isEqualTo(10);
-		assertThat(parameters(statements.writeAndTell(2))).isEqualTo(14);
+		assertThat(parameters(statements.write)).isEqualTo(9);
+		assertThat(parameters(statements.writeAndTell(2))).isEqualTo(13);
 		assertThat(parameters(statements.rangeEnd(10))).isEqualTo(1);
 		assertThat(parameters(statements.purge(5))).isEqualTo(2);
 		assertThat(parameters(statements.probe)).isZero();
