@@ -12,6 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
@@ -221,7 +222,9 @@ abstract class BoundsContract {
 		Awaitility.await("what was given up is given back")
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(this.registries)
-				.allSatisfy((registry) -> assertThat(registry.engine().locks()).isEmpty()));
+				.allSatisfy((registry) -> assertThat(Stream.concat(registry.engine().locks.values().stream(),
+						registry.engine().pendingReleases.all().stream()))
+					.isEmpty()));
 	}
 
 	/** A load that must leave nothing behind. */

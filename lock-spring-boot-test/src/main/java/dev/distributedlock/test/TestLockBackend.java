@@ -77,6 +77,11 @@ final class TestLockBackend extends DelegatingLockBackend {
 	}
 
 	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.trouble.around(() -> delegate().shorten(key, owner, rest));
+	}
+
+	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		return this.trouble.around(() -> delegate().release(key, owner, token).thenApply((released) -> {
 			this.grants.ended(key, owner);
@@ -146,13 +151,6 @@ final class TestLockBackend extends DelegatingLockBackend {
 			if (!TestLockBackend.this.trouble.isCutOff()) {
 				TestLockBackend.this.grants.granted(grant.key(), grant.owner(), grant.acquired());
 				this.listener.granted(grant);
-			}
-		}
-
-		@Override
-		public void wanted(LockKey key) {
-			if (!TestLockBackend.this.trouble.isCutOff()) {
-				this.listener.wanted(key);
 			}
 		}
 

@@ -25,7 +25,9 @@ class RowCodecTests {
 
 	private void assertReadBack() {
 		LockRecord read = RowCodec.record(RowCodec.row(this.lock, 7));
-		assertThat(read.holders()).isEqualTo(this.lock.holders());
+		// Only waiters need an address.
+		assertThat(read.holders()).usingRecursiveFieldByFieldElementComparatorIgnoringFields("address")
+			.isEqualTo(this.lock.holders());
 		assertThat(read.waiters()).isEqualTo(this.lock.waiters());
 		assertThat(read.lastToken()).isEqualTo(this.lock.lastToken());
 	}
