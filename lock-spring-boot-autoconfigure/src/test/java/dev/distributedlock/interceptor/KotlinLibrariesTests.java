@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.distributedlock.annotation.DistributedLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for applications on class paths that really lack Kotlin libraries.
  */
+@Tag("merge")
 class KotlinLibrariesTests {
 
 	private static final String SUSPENDING = "dev.distributedlock.interceptor.CoroutinePayments";

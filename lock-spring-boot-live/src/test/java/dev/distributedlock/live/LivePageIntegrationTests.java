@@ -21,6 +21,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the live page in a browser, which is controlled through its debugging port.
  */
+@Tag("merge")
 class LivePageIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -11,6 +11,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.core.DefaultLockRegistry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * instance.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("merge")
 class LocksOfTheClusterTests {
 
 	private static final LockRequest ORDER = LockRequest.of("orders", "alice");

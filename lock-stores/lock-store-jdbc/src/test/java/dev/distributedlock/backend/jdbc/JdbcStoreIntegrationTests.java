@@ -32,6 +32,7 @@ import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.core.DefaultLockRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+@Tag("merge")
 class JdbcStoreIntegrationTests {
 
 	private static final LockKey KEY = LockKey.of("orders", 42);

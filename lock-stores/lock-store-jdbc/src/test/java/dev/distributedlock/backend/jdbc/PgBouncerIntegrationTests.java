@@ -16,6 +16,7 @@ import dev.distributedlock.core.DefaultLockRegistry;
 import dev.distributedlock.testsupport.PgBouncerServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The store behind a pooler that passes the sessions of the store on to the application.
  */
+@Tag("merge")
 class PgBouncerIntegrationTests {
 
 	private final String database = Database.newTable();

@@ -9,11 +9,13 @@ import io.lettuce.core.RedisURI;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The contract through Lettuce; the second instance is one with Redisson, as both must
  * exclude each other.
  */
+@Tag("merge")
 class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);

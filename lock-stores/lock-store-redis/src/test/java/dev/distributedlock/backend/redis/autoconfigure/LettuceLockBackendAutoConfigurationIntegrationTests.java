@@ -17,6 +17,7 @@ import dev.distributedlock.testsupport.TlsMaterial;
 import io.lettuce.core.internal.HostAndPort;
 import io.lettuce.core.resource.DnsResolvers;
 import io.lettuce.core.resource.MappingSocketAddressResolver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RedissonClient;
 
@@ -35,6 +36,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
+@Tag("merge")
 class LettuceLockBackendAutoConfigurationIntegrationTests {
 
 	private final RedisServer server = RedisServer.shared();

@@ -24,6 +24,7 @@ import dev.distributedlock.testsupport.RespClient;
 import dev.distributedlock.testsupport.TlsMaterial;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for locks on a real cluster, with real sentinels and with real replicas.
  */
+@Tag("merge")
 class RedisTopologyIntegrationTests {
 
 	private final List<RedisServer> servers = new ArrayList<>();
