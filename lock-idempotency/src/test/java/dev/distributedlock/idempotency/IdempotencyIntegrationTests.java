@@ -288,15 +288,18 @@ class IdempotencyIntegrationTests {
 		TcpProxy connections = proxy();
 		Payment payment = payment();
 		try (Pause pause = pause()) {
-			CompletableFuture<Receipt> first = call(() -> this.payments.pay(payment));
+			CompletableFuture<Receipt> first = call(() -> this.payments.payOnline(payment.order(), payment));
 			pause.await();
 			cut(connections);
 			this.course.meanwhile = () -> null;
-			assertThat(this.payments.pay(payment)).isEqualTo(new Receipt(payment.order(), 2));
+			// A call of the same instance asks the database when its wait time ends.
+			Awaitility.await("the end of the session")
+				.ignoreException(LockBusyException.class)
+				.until(() -> this.payments.payOnline(payment.order(), payment).run() == 2);
 			pause.close();
 			assertThat(first).failsWithin(1, TimeUnit.MINUTES);
 		}
-		assertThat(this.payments.pay(payment)).isEqualTo(new Receipt(payment.order(), 2));
+		assertThat(this.payments.payOnline(payment.order(), payment)).isEqualTo(new Receipt(payment.order(), 2));
 		assertThat(paid(payment)).isOne();
 	}
 
