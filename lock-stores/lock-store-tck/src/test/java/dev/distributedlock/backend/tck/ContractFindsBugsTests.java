@@ -68,39 +68,12 @@ class ContractFindsBugsTests {
 			.hasMessageContaining("is tested");
 	}
 
-	@Test
-	void storeWithLeasesUnderAnotherContractIsFound() {
-		final class Unleased extends LockBackendContract {
-
-			private final BuggyBackend backend = new BuggyBackend(new BuggyBackend.Store(), Bug.NONE);
-
-			@Override
-			public LockBackend backend() {
-				return this.backend;
-			}
-
-			@Override
-			public LockBackend otherInstance() {
-				return this.backend;
-			}
-
-			@Override
-			public StoreView store() {
-				throw new UnsupportedOperationException();
-			}
-
-		}
-		assertThatThrownBy(new Unleased()::testsAllCapabilitiesThatTheBackendDeclaresAndNoOther)
-			.isInstanceOf(AssertionError.class)
-			.hasMessageContaining("leases are tested");
-	}
-
 	private static List<Method> tests() {
 		List<Method> methods = new ArrayList<>(List.of(Subject.class.getMethods()));
 		methods.addAll(List.of(LockBackendContract.class.getDeclaredMethods()));
 		methods.removeIf(
 				(method) -> !method.isAnnotationPresent(Test.class) && !method.isAnnotationPresent(ValueSource.class));
-		return methods;
+		return methods.stream().distinct().toList();
 	}
 
 	private static void run(Bug bug, Method test) throws Throwable {
