@@ -37,6 +37,7 @@ class OperationsCostIntegrationTests {
 	@AfterEach
 	void close() {
 		this.registry.close();
+		this.store.close();
 		this.client.shutdown();
 		this.server.close();
 	}
