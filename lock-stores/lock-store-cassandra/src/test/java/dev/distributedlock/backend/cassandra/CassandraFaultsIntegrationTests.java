@@ -1,14 +1,18 @@
 package dev.distributedlock.backend.cassandra;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireCommand;
@@ -45,6 +49,8 @@ class CassandraFaultsIntegrationTests {
 
 	private final LockKey key = LockKey.of("faults", System.nanoTime());
 
+	private final AtomicBoolean loseNextWrite = new AtomicBoolean();
+
 	private static CqlSession session;
 
 	private CassandraLockBackend store;
@@ -70,7 +76,25 @@ class CassandraFaultsIntegrationTests {
 		this.store = new CassandraLockBackend(session, OPTIONS);
 		this.proxy = new TcpProxy(Integer.parseInt(url.substring(url.indexOf(':') + 1)));
 		this.proxied = Sessions.connect(List.of("127.0.0.1:" + this.proxy.port()), Sessions.KEYSPACE);
-		this.behindProxy = new CassandraLockBackend(this.proxied, OPTIONS);
+		this.behindProxy = new CassandraLockBackend(silentAtAWrite(this.proxied), OPTIONS);
+	}
+
+	/** An attempt reads before it writes, and needs that answer. */
+	private CqlSession silentAtAWrite(CqlSession real) {
+		return (CqlSession) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { CqlSession.class },
+				(self, method, arguments) -> {
+					if (arguments != null && arguments[0] instanceof BoundStatement statement
+							&& statement.getPreparedStatement().getQuery().startsWith("UPDATE")
+							&& this.loseNextWrite.getAndSet(false)) {
+						this.proxy.silent(true);
+					}
+					try {
+						return method.invoke(real, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getTargetException();
+					}
+				});
 	}
 
 	@AfterEach
@@ -132,7 +156,7 @@ class CassandraFaultsIntegrationTests {
 	private void loseTheAnswerTo(String owner) {
 		long before = ((Acquired) attempt(this.behindProxy, "before")).token();
 		assertThat(await(this.behindProxy.release(this.key, "before", before))).isTrue();
-		this.proxy.silent(true);
+		this.loseNextWrite.set(true);
 		CompletionStage<AcquireResult> answer = this.behindProxy.acquire(command(owner));
 		Awaitility.await("the attempt has arrived")
 			.atMost(PATIENCE)
