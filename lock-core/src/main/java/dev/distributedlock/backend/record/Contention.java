@@ -12,7 +12,8 @@ final class Contention {
 	/*-
 	 * The last writer knows the new version first, so it wins again. An instance that keeps
 	 * a lock busy would shut out the renewals and attempts of all others. After a streak of
-	 * writes, it therefore leaves a gap in which another one can read and write.
+	 * writes, it therefore leaves a gap in which another one can read and write. Refused writes
+	 * count, too: two instances that take turns would otherwise shut out a third.
 	 *
 	 * Losers must not all try again together. A holder repeats a refused write immediately,
 	 * because the others wait for it. An attempt does so twice, and then pauses for a random
@@ -33,8 +34,8 @@ final class Contention {
 
 	private long streakSince;
 
-	void answered(boolean written, long sentAt, long now) {
-		if (!written || sentAt - this.answeredAt >= gap() || this.roundTrip == 0) {
+	void answered(long sentAt, long now) {
+		if (sentAt - this.answeredAt >= gap() || this.roundTrip == 0) {
 			this.streakSince = sentAt;
 		}
 		this.roundTrip = now - sentAt;

@@ -49,11 +49,11 @@ final class KnownLock {
 	/** Whether it was used or seen since the last sweep. */
 	boolean recent;
 
-	KnownLock(LockKey key, RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
+	KnownLock(LockKey key, RecordCalls calls, RecordTokens tokens, Contention contention, StoreListeners listeners) {
 		this.key = key;
 		this.calls = calls;
 		this.listeners = listeners;
-		this.writer = new RecordWriter(key, calls, tokens, this::reportGrants);
+		this.writer = new RecordWriter(key, calls, tokens, contention, this::reportGrants);
 	}
 
 	boolean isIdle() {

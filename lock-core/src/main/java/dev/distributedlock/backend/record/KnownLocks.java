@@ -2,8 +2,10 @@ package dev.distributedlock.backend.record;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +47,15 @@ final class KnownLocks {
 	/** The limit of a transaction of Consul, the lowest of all servers. */
 	private static final int WRITTEN_TOGETHER = 64;
 
+	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
+
 	private final Map<LockKey, KnownLock> locks = new HashMap<>();
+
+	/**
+	 * The locks that were freed last, oldest first. A caller that takes a lock again as
+	 * soon as it has freed it must leave gaps for other instances, too.
+	 */
+	private final Map<LockKey, Contention> freed = new LinkedHashMap<>();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -83,8 +93,8 @@ final class KnownLocks {
 	}
 
 	private KnownLock get(LockKey key) {
-		KnownLock lock = this.locks.computeIfAbsent(key,
-				(unknown) -> new KnownLock(key, this.calls, this.tokens, this.listeners));
+		KnownLock lock = this.locks.computeIfAbsent(key, (unknown) -> new KnownLock(key, this.calls, this.tokens,
+				Objects.requireNonNullElseGet(this.freed.remove(key), Contention::new), this.listeners));
 		lock.recent = true;
 		return lock;
 	}
@@ -94,8 +104,11 @@ final class KnownLocks {
 			// A denial that was under way has begun it.
 			lock.endWatch();
 		}
-		if (lock.isIdle() && !lock.writer.knowsRecord()) {
-			this.locks.remove(key, lock);
+		if (lock.isIdle() && !lock.writer.knowsRecord() && this.locks.remove(key, lock)) {
+			this.freed.put(key, lock.writer.contention);
+			if (this.freed.size() > STREAKS_OF_FREE_LOCKS) {
+				this.freed.remove(this.freed.keySet().iterator().next());
+			}
 		}
 	}
 

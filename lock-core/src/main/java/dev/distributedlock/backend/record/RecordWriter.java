@@ -42,7 +42,7 @@ final class RecordWriter {
 
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
 
-	private final Contention contention = new Contention();
+	final Contention contention;
 
 	private SeenRecord seen = SeenRecord.NONE;
 
@@ -52,10 +52,12 @@ final class RecordWriter {
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
-	RecordWriter(LockKey key, RecordCalls calls, RecordTokens tokens, Consumer<LockRecord> listener) {
+	RecordWriter(LockKey key, RecordCalls calls, RecordTokens tokens, Contention contention,
+			Consumer<LockRecord> listener) {
 		this.key = key;
 		this.calls = calls;
 		this.tokens = tokens;
+		this.contention = contention;
 		this.listener = listener;
 	}
 
@@ -180,7 +182,7 @@ final class RecordWriter {
 		}
 
 		void answered(Outcome outcome) {
-			RecordWriter.this.contention.answered(outcome.written(), this.sentAt, nanos());
+			RecordWriter.this.contention.answered(this.sentAt, nanos());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
 				remember(outcome.stored());
