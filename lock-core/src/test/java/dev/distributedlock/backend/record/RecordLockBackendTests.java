@@ -60,6 +60,17 @@ class RecordLockBackendTests {
 	}
 
 	@Test
+	void instanceThatTakesALockAgainAndAgainLeavesGapsAlthoughItsRecordIsDeleted() {
+		this.world.delay = () -> Duration.ofMillis(50);
+		for (int i = 0; i < 20; i++) {
+			attempt(this.one, "holder-" + i, LEASE);
+			this.world.await(this.one.release(KEY, "holder-" + i));
+		}
+		Duration ofRequests = Duration.ofMillis(100).multipliedBy(this.world.requests);
+		assertThat(Duration.ofNanos(this.world.nanos()).minus(ofRequests)).isGreaterThan(Duration.ofSeconds(1));
+	}
+
+	@Test
 	void freeLockCostsOneRequestToAcquireAndOneToRelease() {
 		attempt(this.one, "holder", LEASE);
 		assertThat(this.world.await(this.one.release(KEY, "holder"))).isTrue();
