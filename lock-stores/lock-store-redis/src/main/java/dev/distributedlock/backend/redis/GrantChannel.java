@@ -25,6 +25,8 @@ final class GrantChannel {
 
 	private final RTopic topic;
 
+	private final String name;
+
 	private final FirstContact contact;
 
 	private final GrantListeners listeners;
@@ -37,6 +39,7 @@ final class GrantChannel {
 
 	GrantChannel(RedissonClient client, FirstContact contact, String name, GrantListeners listeners) {
 		this.topic = client.getTopic(name, StringCodec.INSTANCE);
+		this.name = this.topic.getChannelNames().get(0);
 		this.contact = contact;
 		this.listeners = listeners;
 	}
@@ -46,7 +49,7 @@ final class GrantChannel {
 	 * @return the name to publish to
 	 */
 	String name() {
-		return this.topic.getChannelNames().get(0);
+		return this.name;
 	}
 
 	/** Begins to deliver messages to a listener that was added. */
@@ -63,17 +66,8 @@ final class GrantChannel {
 	 */
 	void ensure() {
 		if (this.subscribed == this.listeners.isEmpty() && this.stepPending.compareAndSet(false, true)) {
-			boolean begun = false;
-			try {
-				// an unexpected failure of one step must not end the chain
-				this.steps = this.steps.exceptionally((ex) -> null).thenCompose((done) -> reconcile());
-				begun = true;
-			}
-			finally {
-				if (!begun) {
-					this.stepPending.set(false);
-				}
-			}
+			// an unexpected failure of one step must not end the chain
+			this.steps = this.steps.exceptionally((ex) -> null).thenCompose((done) -> reconcile());
 		}
 	}
 
@@ -84,20 +78,6 @@ final class GrantChannel {
 	}
 
 	private CompletionStage<Void> reconcile() {
-		boolean under = false;
-		try {
-			CompletionStage<Void> step = step();
-			under = true;
-			return step;
-		}
-		finally {
-			if (!under) {
-				this.stepPending.set(false);
-			}
-		}
-	}
-
-	private CompletionStage<Void> step() {
 		boolean wanted = !this.listeners.isEmpty();
 		CompletionStage<Void> step = CompletableFuture.completedStage(null);
 		try {

@@ -2,12 +2,11 @@
 -- lease: in ms. channel: of the waiting instance, empty if the owner does not wait. tokens: the
 -- number of tokens. key: the lock's key, for messages. trusted: '1' if the number of listeners to a
 -- channel is reliable, '2' if it was until the master changed. previous: the grant to release first,
--- or empty. The next argument is empty. maxHolders: the limit. floor: the
--- minimum for the first token of a new grant, or nothing.
+-- or empty. maxHolders: the limit. floor: the minimum for the first token of a new grant, or nothing.
 -- Returns 1, released, first token, last token, contested
 -- or 0, released, instance, token, held for in µs, remaining in ms, other holders, last token.
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local owner, lease, instance, channel, tokens, key, trusted, previous, _, maxHolders, floor = unpack(ARGV)
+local owner, lease, instance, channel, tokens, key, trusted, previous, maxHolders, floor = unpack(ARGV)
 -- include time
 -- include holding
 local released = 0

@@ -4,8 +4,8 @@
 -- wanted: '1' to request facts about the server.
 -- Returns the texts of INFO that the user may read.
 local queue, wanted = KEYS[3], ARGV[1]
-local function acquire(KEYS, ARGV)
-	-- include acquire
+local function take(KEYS, ARGV)
+	-- include take
 end
 local function release(KEYS, ARGV)
 	-- include release
@@ -17,10 +17,10 @@ redis.call('PEXPIRE', queue, '1000')
 redis.call('ZADD', queue, 'NX', '1', 'probe')
 redis.call('PEXPIRE', queue, '1000')
 redis.call('ZREM', queue, 'none')
-acquire(KEYS, {'probe', '1000', '', '', '1', 'probe', '0', '', '', '1', '0'})
+take(KEYS, {'probe', '1000', '1', '\n\n1', '\n0\nprobe'})
 redis.call('PEXPIRE', KEYS[2], '1000')
-acquire(KEYS, {'other', '1000', '', '', '1', 'probe', '0', '', '', '1', '0'})
-release(KEYS, {'probe\n', 'probe', '0', ''})
+take(KEYS, {'other', '1000', '1', '\n\n1', '\n0\nprobe'})
+release(KEYS, {'probe\n', '0\nprobe\n'})
 redis.call('DEL', KEYS[2])
 local facts = {}
 if wanted == '1' then

@@ -1,11 +1,10 @@
 -- Releases a grant and grants the lock to the queue.
--- granted: the grant. key: the lock's key, for messages. trusted: whether the number of listeners to
--- a channel is reliable, as in 'acquire'. place: the owner's place in the queue, empty if it is
--- unknown.
+-- granted: the grant. waiting: what only a lock with a queue needs, as lines: whether the number of
+-- listeners to a channel is reliable, as in 'acquire'; the lock's key, for messages; the owner's place
+-- in the queue, or nothing if it is unknown.
 -- Returns 1, or 0 if the grant was not held. A failed grant to the queue must not undo the release;
 -- the waiting instances try again.
-local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
-local granted, key, trusted, place = unpack(ARGV)
+local lock, queue, granted = KEYS[1], KEYS[3], ARGV[1]
 local held = redis.pcall('GET', lock)
 local alone = type(held) == 'string' and string.sub(held, 1, #granted) == granted
 if alone then
@@ -14,6 +13,8 @@ if alone then
 		return 1
 	end
 end
+local counter, notes = KEYS[2], KEYS[4]
+local trusted, key, place = string.match(ARGV[2], '^(%d)\n([^\n]*)\n(.*)$')
 -- include time
 -- include holding
 -- include state

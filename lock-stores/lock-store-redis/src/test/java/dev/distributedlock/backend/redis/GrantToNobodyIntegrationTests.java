@@ -32,7 +32,7 @@ class GrantToNobodyIntegrationTests {
 			acquire(master, "first", "");
 			acquire(master, "second", "grants");
 			assertThat(master.send("EVAL", LockScript.RELEASE.text(), "4", "lock", "token", "queue", "asked", "first\n",
-					"key", "1"))
+					"1\nkey\n"))
 				.isEqualTo(1L);
 			assertThat(master.send("EXISTS", "lock")).as("nobody holds it").isEqualTo(0L);
 			subscriber.readTimeout(1000);
@@ -42,7 +42,7 @@ class GrantToNobodyIntegrationTests {
 
 	private static void acquire(RedisServer server, String owner, String channel) {
 		server.send("EVAL", LockScript.ACQUIRE.text(), "4", "lock", "token", "queue", "asked", owner, "30000", "test",
-				channel, "1", "key", "1", "", "", "1");
+				channel, "1", "key", "1", "", "1");
 	}
 
 }

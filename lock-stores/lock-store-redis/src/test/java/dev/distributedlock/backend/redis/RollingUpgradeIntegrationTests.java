@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * The contract between an instance whose scripts are those of the first release and one
- * of today, as in a rolling upgrade. Never change the scripts below {@code format-1}:
- * they run in production.
+ * of today, as in a rolling upgrade. Never change the scripts below {@code format-1},
+ * which run in production, but only the two that adapt their arguments.
  */
 @Tag("proof")
 class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {

@@ -153,7 +153,7 @@ class SharedGrantsHistoryIntegrationTests {
 		long sent = System.nanoTime();
 		@SuppressWarnings("unchecked")
 		List<Object> reply = (List<Object>) call(LockScript.ACQUIRE, keys(), owner.id, Long.toString(owner.lease),
-				"test", owner.waits ? "alive" : "", Integer.toString(owner.tokens), KEY.value(), trusted, previous, "",
+				"test", owner.waits ? "alive" : "", Integer.toString(owner.tokens), KEY.value(), trusted, previous,
 				Integer.toString(owner.limit));
 		long received = System.nanoTime();
 		note("acquire " + owner + " previous " + previous + " -> " + reply);
@@ -205,7 +205,7 @@ class SharedGrantsHistoryIntegrationTests {
 		String other = RedissonLockBackend.grant(grant.owner.id, grant.token + 1);
 		List<?> renewed = (List<?>) call(LockScript.RENEW, List.of(this.keys.lock(KEY)), other, Long.toString(LONG));
 		long sent = System.nanoTime();
-		Object released = call(LockScript.RELEASE, keys(), other, KEY.value(), trusted, "");
+		Object released = call(LockScript.RELEASE, keys(), other, trusted + "\n" + KEY + "\n");
 		long received = System.nanoTime();
 		note("ask for another grant of " + grant.owner + " -> " + renewed + " " + released);
 		this.waiting.remove(grant.owner.id);
@@ -218,8 +218,8 @@ class SharedGrantsHistoryIntegrationTests {
 		Grant known = this.grants.get(owner);
 		long sent = System.nanoTime();
 		Object reply = call(LockScript.RELEASE, keys(),
-				(known != null) ? known.id() : RedissonLockBackend.grant(owner, LockBackend.ANY_GRANT), KEY.value(),
-				trusted, "");
+				(known != null) ? known.id() : RedissonLockBackend.grant(owner, LockBackend.ANY_GRANT),
+				trusted + "\n" + KEY + "\n");
 		long received = System.nanoTime();
 		note("release " + owner + " -> " + reply);
 		Grant grant = this.grants.remove(owner);

@@ -206,7 +206,7 @@ class SharedGrantsIntegrationTests {
 			assertThat(attempt("reader-" + i, "somebody", LockRequest.SHARED)).startsWith(0L);
 		}
 		assertThat(this.server.send("EVAL", LockScript.RELEASE.text(), "4", keys.lock(KEY), keys.token(KEY),
-				keys.queue(KEY), keys.asked(KEY), "holder\n", KEY.value(), "1", ""))
+				keys.queue(KEY), keys.asked(KEY), "holder\n", "1\n" + KEY + "\n"))
 			.isEqualTo(1L);
 		assertThat(this.server.send("HLEN", keys.lock(KEY))).as("with the summary").isEqualTo(501L);
 		assertThat(attempt("reader-899", "somebody", LockRequest.SHARED)).as("who asks brings it on").startsWith(1L);
@@ -220,7 +220,7 @@ class SharedGrantsIntegrationTests {
 		@SuppressWarnings("unchecked")
 		List<Object> reply = (List<Object>) this.server.send("EVAL", LockScript.ACQUIRE.text(), "4", keys.lock(KEY),
 				keys.token(KEY), keys.queue(KEY), keys.asked(KEY), owner, "30000", "test", channel, "1", KEY.value(),
-				"1", "", "", Integer.toString(maxHolders));
+				"1", "", Integer.toString(maxHolders));
 		return reply;
 	}
 

@@ -254,7 +254,7 @@ class SilentWaitersIntegrationTests {
 	private List<Object> acquire(String owner, String channel, int maxHolders, String trusted) {
 		return (List<Object>) this.server.send("EVAL", LockScript.ACQUIRE.text(), "4", this.keys.lock(KEY),
 				this.keys.token(KEY), this.keys.queue(KEY), this.keys.asked(KEY), owner,
-				Long.toString(TimeUnit.MINUTES.toMillis(1)), "test", channel, "1", KEY.value(), trusted, "", "",
+				Long.toString(TimeUnit.MINUTES.toMillis(1)), "test", channel, "1", KEY.value(), trusted, "",
 				Integer.toString(maxHolders));
 	}
 
@@ -264,7 +264,7 @@ class SilentWaitersIntegrationTests {
 
 	private Object release(String owner, String trusted) {
 		return this.server.send("EVAL", LockScript.RELEASE.text(), "4", this.keys.lock(KEY), this.keys.token(KEY),
-				this.keys.queue(KEY), this.keys.asked(KEY), owner + "\n", KEY.value(), trusted, "");
+				this.keys.queue(KEY), this.keys.asked(KEY), owner + "\n", trusted + "\n" + KEY + "\n");
 	}
 
 }
