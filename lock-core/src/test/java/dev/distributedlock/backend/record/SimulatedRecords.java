@@ -46,6 +46,9 @@ final class SimulatedRecords implements Timeline {
 	/** Whether watches that begin now report nothing. */
 	boolean deaf;
 
+	/** Whether a refusal lacks the current value, so that the client has to read it. */
+	boolean terse;
+
 	int requests;
 
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
@@ -150,7 +153,9 @@ final class SimulatedRecords implements Timeline {
 
 		@Override
 		public CompletionStage<Outcome> swap(Swap swap) {
-			return request(() -> isUnchanged(swap) ? write(swap) : Outcome.refused(stored(swap.key())));
+			return request(() -> isUnchanged(swap) ? write(swap) : Outcome.refused(stored(swap.key())))
+				.thenCompose((outcome) -> (SimulatedRecords.this.terse && !outcome.written())
+						? read(swap.key()).thenApply(Outcome::refused) : CompletableFuture.completedStage(outcome));
 		}
 
 		@Override
