@@ -1,5 +1,6 @@
 package dev.distributedlock;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
@@ -80,7 +81,7 @@ public final class LockKey {
 			throw new InvalidLockKeyException("A text of " + value.length()
 					+ " characters is not a lock key: it must not be blank or contain braces or control characters");
 		}
-		return checked(value);
+		return checked(wellFormed(value));
 	}
 
 	/**
@@ -93,9 +94,7 @@ public final class LockKey {
 	 * @throws InvalidLockKeyException if a part cannot identify a lock
 	 */
 	public static String digest(Object first, Object... more) {
-		String value = joined(first, more);
-		checkWellFormed(utf8Length(value));
-		return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(value));
+		return Base64.getUrlEncoder().withoutPadding().encodeToString(Sha256.of(joined(first, more)));
 	}
 
 	/**
@@ -139,18 +138,18 @@ public final class LockKey {
 	}
 
 	private static String escape(String part) {
-		for (int i = 0; i < part.length(); i++) {
-			if (needsEscape(part.charAt(i))) {
-				return escapeFrom(part, i);
+		for (char c : part.toCharArray()) {
+			// Most parts have only characters that need no second look.
+			if (c < ' ' || c > 'z' || c == '%' || c == ':') {
+				return escapeAll(wellFormed(part));
 			}
 		}
 		return part;
 	}
 
-	private static String escapeFrom(String part, int start) {
-		StringBuilder escaped = new StringBuilder(part.length() + 8).append(part, 0, start);
-		for (int i = start; i < part.length(); i++) {
-			char c = part.charAt(i);
+	private static String escapeAll(String part) {
+		StringBuilder escaped = new StringBuilder(part.length() + 8);
+		for (char c : part.toCharArray()) {
 			if (needsEscape(c)) {
 				escaped.append('%')
 					.append(Character.toUpperCase(Character.forDigit(c >> 4, 16)))
@@ -168,8 +167,8 @@ public final class LockKey {
 	}
 
 	private static LockKey checked(String value) {
-		int bytes = utf8Length(value);
-		checkWellFormed(bytes);
+		// A character has at most three bytes.
+		int bytes = (value.length() > MAX_BYTES / 3) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
 		if (bytes > MAX_BYTES) {
 			throw new InvalidLockKeyException("A lock key of " + bytes + " bytes in UTF-8 is too long: the limit is "
 					+ MAX_BYTES + ". LockKey.digest shortens a part");
@@ -177,37 +176,11 @@ public final class LockKey {
 		return new LockKey(value);
 	}
 
-	private static void checkWellFormed(int bytes) {
-		if (bytes < 0) {
+	private static String wellFormed(String text) {
+		if (text.codePoints().anyMatch((c) -> Character.getType(c) == Character.SURROGATE)) {
 			throw new InvalidLockKeyException("A lock key must not contain malformed UTF-16 (an unpaired surrogate)");
 		}
-	}
-
-	/**
-	 * Counts the bytes of the UTF-8 form without allocating the buffers of an encoder,
-	 * because keys are created for each call.
-	 * @return the number of bytes, negative if the text is malformed
-	 */
-	private static int utf8Length(String value) {
-		int bytes = value.length();
-		for (int i = 0; i < value.length(); i++) {
-			char c = value.charAt(i);
-			if (c >= 0x80) {
-				if (!Character.isSurrogate(c)) {
-					bytes += (c < 0x800) ? 1 : 2;
-				}
-				else if (Character.isHighSurrogate(c) && i + 1 < value.length()
-						&& Character.isLowSurrogate(value.charAt(i + 1))) {
-					// Four bytes for two characters.
-					bytes += 2;
-					i++;
-				}
-				else {
-					return -1;
-				}
-			}
-		}
-		return bytes;
+		return text;
 	}
 
 	@Override

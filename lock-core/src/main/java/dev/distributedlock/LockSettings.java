@@ -71,7 +71,11 @@ public final class LockSettings {
 	 */
 	public static String uniform(String lockName) {
 		StringBuilder letters = new StringBuilder(lockName.length());
-		lockName.toLowerCase(Locale.ROOT).chars().filter(Character::isLetterOrDigit).forEach(letters::appendCodePoint);
+		for (char c : lockName.toLowerCase(Locale.ROOT).toCharArray()) {
+			if (Character.isLetterOrDigit(c)) {
+				letters.append(c);
+			}
+		}
 		return letters.toString();
 	}
 

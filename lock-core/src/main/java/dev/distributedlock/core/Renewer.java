@@ -41,6 +41,8 @@ final class Renewer {
 
 	private final LockCall call;
 
+	private final long firstLease;
+
 	// Nested calls may raise these options.
 
 	volatile long leaseTime;
@@ -55,6 +57,7 @@ final class Renewer {
 		this.section = section;
 		this.grant = grant;
 		this.call = call;
+		this.firstLease = call.firstLease().toNanos();
 		this.leaseTime = call.leaseTime().toNanos();
 		this.renewed = call.renewed();
 		this.maxHold = call.maxHold().toNanos();
@@ -101,7 +104,7 @@ final class Renewer {
 	}
 
 	private boolean isUnclaimed() {
-		return this.grant.lease < this.call.firstLease().toNanos();
+		return this.grant.lease < this.firstLease;
 	}
 
 	/** Returns the maximum hold time if that has ended the renewals. */
@@ -122,6 +125,11 @@ final class Renewer {
 		this.grant.dueAt = now + ((isUnclaimed() || renews(now)) ? Math.min(regular - now, latest) : left);
 	}
 
+	/** Returns whether no renewal is due within the given time, not even nearly. */
+	boolean canWait(long nanos, long now) {
+		return this.grant.dueAt - now > nanos + covered() / 24;
+	}
+
 	/**
 	 * Adds a renewal to those that are sent together, if it is due.
 	 * @param early whether it is enough that it is nearly due
@@ -135,7 +143,7 @@ final class Renewer {
 			this.grant.dueAt = this.grant.validUntil;
 			return;
 		}
-		long wanted = claims ? this.call.firstLease().toNanos() : Math.min(this.leaseTime, allowed(now));
+		long wanted = claims ? this.firstLease : Math.min(this.leaseTime, allowed(now));
 		long lease = Math.max(wanted, Math.max(SHORTEST_LEASE, this.section.keptUntil - now));
 		this.grant.requested(lease);
 		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil, claims));

@@ -45,6 +45,10 @@ final class Places {
 	/** Returns the place of an owner, or an empty string if it is not known. */
 	String of(String owner) {
 		Generation generation = this.current;
+		if (generation.young.isEmpty() && generation.old.isEmpty()) {
+			// No attempt of this instance has ever been denied.
+			return "";
+		}
 		String place = generation.young.get(owner);
 		return (place != null) ? place : generation.old.getOrDefault(owner, "");
 	}
