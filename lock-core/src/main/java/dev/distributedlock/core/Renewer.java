@@ -153,7 +153,8 @@ final class Renewer {
 	/** Returns whether there is a caller that will close the section. */
 	private boolean isAttended(long now, Queue<Runnable> then) {
 		Thread thread = this.section.thread();
-		if (thread == null || !this.section.ownerIsGone()) {
+		// A closed lease also counts as gone, and its holder may have closed it just now.
+		if (thread == null || !this.section.ownerIsGone() || this.section.allClosed()) {
 			return this.section.delivered || now - this.section.since < this.leaseTime;
 		}
 		if (!this.ownerGoneLogged) {

@@ -19,9 +19,13 @@ import dev.distributedlock.core.FaultyBackend.Fault;
 import dev.distributedlock.core.FaultyBackend.Operation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -61,6 +65,23 @@ class HeartbeatTests {
 	private DefaultLockRegistry registry(LockBackend backend) {
 		return this.registries.create(backend,
 				(builder) -> builder.ticker(this.time.with(this.ticker)).commandTimeout(Duration.ofMillis(100)));
+	}
+
+	// A lease counts as closed before its lock learns of that, and a heartbeat may be
+	// under way.
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void holderThatIsClosingItsLeaseHasNotEnded(CapturedOutput output) {
+		DefaultLockRegistry registry = registry();
+		HeldLease lease = (HeldLease) registry.acquire(ORDER);
+		Section section = lease.section();
+		this.stepsToTheError.set(0);
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
+		section.grant.dueAt = this.time.nanos();
+		registry.engine()
+			.happen(section.lock, (now, then) -> section.renewer.collect(new ArrayList<>(), false, now, then));
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(output).doesNotContain("has ended without");
 	}
 
 	@Test
