@@ -34,7 +34,7 @@ public final class Benchmarks {
 			case "contended" -> new ContendedBenchmark(report).run();
 			case "jvms" -> new JvmsBenchmark(report).run();
 			case "drain" -> new DrainBenchmark(report).run();
-			case "renewal" -> new RenewalBenchmark(report, 10_000).run();
+			case "renewal" -> new RenewalBenchmark(report).run();
 			case "stores" -> new StoresBenchmark(report).run();
 			case "advice" -> new AdviceReport(report).run();
 			case "behavior" -> new BehaviorTable(report).run();

@@ -37,6 +37,7 @@ final class OurApplication implements AutoCloseable {
 	OurApplication(String url, @Nullable RedissonClient client, Map<String, Object> properties) {
 		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.properties("spring.data.redis.url=" + url, "spring.main.banner-mode=off",
+					"distributed-lock.redis.client=redisson",
 					// Every waiting thread must get the lock eventually.
 					"distributed-lock.defaults.wait-time=10m", "distributed-lock.defaults.max-waiting=0")
 			.properties(Settings.ofOurs())

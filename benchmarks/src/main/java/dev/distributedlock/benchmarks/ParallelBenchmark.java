@@ -2,6 +2,7 @@ package dev.distributedlock.benchmarks;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -21,7 +22,7 @@ final class ParallelBenchmark {
 
 	private static final int WARM_UP = 20;
 
-	private static final String RATE = "per second";
+	static final String RATE = "per second";
 
 	private static final String REDIS_CPU = "Redis CPU";
 
@@ -50,20 +51,25 @@ final class ParallelBenchmark {
 	}
 
 	private void run(Rivals rivals, RedisMeter meter, int threads) throws InterruptedException {
+		Figures figures = measure(rivals.all(), threads, WARM_UP, this.rounds, meter);
+		this.report.title("Locks acquired and released per second, " + threads + " threads, distinct keys, "
+				+ this.rounds + " rounds (smallest / **median** / largest over rounds)");
+		this.report.header("rival", "client", "rate to RLock", "rate to two PINGs on the same client", "per second",
+				"Redis CPU each to RLock", "Redis CPU each, µs");
+		for (Rival rival : rivals.all()) {
+			this.report.row(rival.name(), rival.client().toString(), figures.ratio(RATE, rival, rivals.find("RLock")),
+					figures.ratio(RATE, rival, rivals.floor(rival)), figures.spread(RATE, rival, 0),
+					figures.ratio(REDIS_CPU, rival, rivals.find("RLock")), figures.median(REDIS_CPU, rival));
+		}
+	}
+
+	Figures measure(List<Rival> rivals, int threads, int warmUp, int rounds, RedisMeter meter)
+			throws InterruptedException {
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try {
-			Figures.warmUp(rivals.all(), WARM_UP, (rival) -> turn(rival, executor, threads, meter));
-			Figures figures = Figures.take(rivals.all(), this.rounds, (rival) -> turn(rival, executor, threads, meter));
-			this.report.title("Locks acquired and released per second, " + threads + " threads, distinct keys, "
-					+ this.rounds + " rounds (smallest / **median** / largest over rounds)");
-			this.report.header("rival", "client", "rate to RLock", "rate to two PINGs on the same client", "per second",
-					"Redis CPU each to RLock", "Redis CPU each, µs");
-			for (Rival rival : rivals.all()) {
-				this.report.row(rival.name(), rival.client().toString(),
-						figures.ratio(RATE, rival, rivals.find("RLock")),
-						figures.ratio(RATE, rival, rivals.floor(rival)), figures.spread(RATE, rival, 0),
-						figures.ratio(REDIS_CPU, rival, rivals.find("RLock")), figures.median(REDIS_CPU, rival));
-			}
+			Figures.Turn turn = (rival) -> turn(rival, executor, threads, meter);
+			Figures.warmUp(rivals, warmUp, turn);
+			return Figures.take(rivals, rounds, turn);
 		}
 		finally {
 			executor.shutdown();

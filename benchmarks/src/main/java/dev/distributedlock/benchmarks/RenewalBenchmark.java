@@ -1,6 +1,7 @@
 package dev.distributedlock.benchmarks;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class RenewalBenchmark {
 
 	private static final int HOLDERS = 8;
 
-	static final String SENT = "sent";
+	private static final String SENT = "sent";
 
 	private static final String EXECUTED = "executed";
 
@@ -37,9 +38,13 @@ final class RenewalBenchmark {
 
 	private static final String LOST = "lost";
 
+	private static final String HEAP = "heap";
+
+	private static final String RELEASING = "releasing";
+
 	private final int rounds = Settings.number("rounds", 3);
 
-	private final int locks;
+	private final int locks = Settings.number("locks", 10_000);
 
 	private final Duration window = Settings.duration("window", "30s");
 
@@ -47,14 +52,8 @@ final class RenewalBenchmark {
 
 	private int keys;
 
-	/**
-	 * Creates a benchmark.
-	 * @param report the report to print to
-	 * @param locks how many locks are held, unless the user specifies it
-	 */
-	RenewalBenchmark(Report report, int locks) {
+	RenewalBenchmark(Report report) {
 		this.report = report;
-		this.locks = Settings.number("locks", locks);
 	}
 
 	void run() throws InterruptedException {
@@ -63,28 +62,21 @@ final class RenewalBenchmark {
 				Rivals rivals = Rivals.open(redis.url(), RIVALS)) {
 			this.report.circumstances(redis.describe());
 			Figures.warmUp(rivals.all(), 1, (rival) -> turn(rival, redis, meter));
-			Figures figures = measure(rivals.all(), this.rounds, redis, meter);
+			Figures figures = Figures.take(rivals.all(), this.rounds, (rival) -> turn(rival, redis, meter));
 			this.report.title(this.locks + " locks held and renewed, " + this.rounds + " rounds, windows of "
 					+ this.window.toSeconds() + " s (smallest / **median** / largest over rounds)");
 			this.report.header("rival", "client", "commands sent per second", "executed per second",
-					"Redis CPU to RLock", "Redis CPU ms/s", "JVM CPU to RLock", "JVM CPU ms/s", "lost");
+					"Redis CPU to RLock", "Redis CPU ms/s", "JVM CPU to RLock", "JVM CPU ms/s", "bytes of heap each",
+					"released in, s", "lost");
 			for (Rival rival : rivals.all()) {
 				this.report.row(rival.name(), rival.client().toString(), figures.spread(SENT, rival, 1),
 						figures.median(EXECUTED, rival), figures.ratio(REDIS_CPU, rival, rivals.find("RLock")),
 						figures.median(REDIS_CPU, rival), figures.ratio(JVM_CPU, rival, rivals.find("RLock")),
-						figures.median(JVM_CPU, rival), Report.number(figures.sum(LOST, rival)));
+						figures.median(JVM_CPU, rival), figures.median(HEAP, rival), figures.median(RELEASING, rival),
+						Report.number(figures.sum(LOST, rival)));
 			}
 			this.report.circumstances("at the end");
 		}
-	}
-
-	Figures measure(List<Rival> rivals, int rounds, RedisUnderTest redis, RedisMeter meter)
-			throws InterruptedException {
-		return Figures.take(rivals, rounds, (rival) -> turn(rival, redis, meter));
-	}
-
-	int locks() {
-		return this.locks;
 	}
 
 	private Map<String, Double> turn(Rival rival, RedisUnderTest redis, RedisMeter meter) throws InterruptedException {
@@ -92,6 +84,7 @@ final class RenewalBenchmark {
 		// thread.
 		List<Holder> holders = IntStream.range(0, HOLDERS).mapToObj((i) -> new Holder()).toList();
 		try {
+			long heapBefore = usedHeap();
 			int from = this.keys;
 			this.keys += this.locks;
 			for (Future<?> acquired : IntStream.range(0, HOLDERS)
@@ -99,6 +92,7 @@ final class RenewalBenchmark {
 				.toList()) {
 				get(acquired);
 			}
+			double heap = (double) (usedHeap() - heapBefore) / this.locks;
 			double seconds = this.window.toNanos() / 1e9;
 			RedisMeter.Reading before = meter.read();
 			double jvmBefore = jvmCpuMicros();
@@ -107,11 +101,13 @@ final class RenewalBenchmark {
 			double redisCpu = meter.read().since(before).cpuMicros();
 			CommandMonitor.Count commands = count(redis);
 			long lost = 0;
+			long start = System.nanoTime();
 			for (Future<Long> released : holders.stream().map((holder) -> holder.submit(holder::releaseAll)).toList()) {
 				lost += get(released);
 			}
 			return Map.of(SENT, commands.sentPer(seconds), EXECUTED, commands.executedPer(seconds), REDIS_CPU,
-					redisCpu / 1000 / seconds, JVM_CPU, jvmCpu / 1000 / seconds, LOST, (double) lost);
+					redisCpu / 1000 / seconds, JVM_CPU, jvmCpu / 1000 / seconds, LOST, (double) lost, HEAP, heap,
+					RELEASING, (System.nanoTime() - start) / 1e9);
 		}
 		finally {
 			holders.forEach(Holder::end);
@@ -130,6 +126,12 @@ final class RenewalBenchmark {
 			TimeUnit.NANOSECONDS.sleep(this.window.toNanos());
 			return monitor.stop();
 		}
+	}
+
+	private static long usedHeap() {
+		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+		memory.gc();
+		return memory.getHeapMemoryUsage().getUsed();
 	}
 
 	private static double jvmCpuMicros() {

@@ -22,14 +22,15 @@ final class SummaryBenchmark {
 	private static final String LOCAL = "ReentrantLock";
 
 	/** The rivals that need no polls to hand a lock over to another instance. */
-	private static final String HANDED_OVER = "ours,RLock,SI-pubsub";
+	private static final String HANDED_OVER = "ours,ours-lettuce,RLock,SI-pubsub";
 
 	private static final String RIVALS = HANDED_OVER + ",ShedLock,lock4j,Lettuce," + PINGS + "," + LOCAL;
 
 	private static final Map<String, String> TITLES = new LinkedHashMap<>();
 
 	static {
-		TITLES.put("ours", "this library");
+		TITLES.put("ours", "this library, Redisson");
+		TITLES.put("ours-lettuce", "this library, Lettuce");
 		TITLES.put("RLock", "Redisson `RLock`");
 		TITLES.put("SI-pubsub", "Spring Integration");
 		TITLES.put("ShedLock", "ShedLock");
@@ -45,9 +46,15 @@ final class SummaryBenchmark {
 
 	private static final int THREADS = 16;
 
-	private static final int WARM_UP = 20;
+	private static final int THREADS_WITH_OWN_KEYS = 64;
 
-	private static final int LOCKS = 100_000;
+	private static final int WARM_UP = 10;
+
+	/**
+	 * The pairs of each round in a young JVM. After five rounds, a method that runs once
+	 * for each lock has been compiled only once.
+	 */
+	private static final int YOUNG_PAIRS = 400;
 
 	/** Until the next holder waits for the lock. */
 	private static final long WAIT_MILLIS = 20;
@@ -72,12 +79,16 @@ final class SummaryBenchmark {
 				RedisMeter meter = new RedisMeter(redis);
 				Rivals rivals = Rivals.open(redis.url(), RIVALS)) {
 			this.report.circumstances(redis.describe());
-			Figures free = free(without(rivals, LOCAL));
+			// First, while the JVM is young.
+			Figures young = free(without(rivals, LOCAL), YOUNG_PAIRS, 1);
+			Figures parallel = new ParallelBenchmark(this.report).measure(
+					TITLES.keySet().stream().map((name) -> find(rivals, name)).toList(), THREADS_WITH_OWN_KEYS, WARM_UP,
+					this.rounds, meter);
+			Figures free = free(without(rivals, LOCAL), this.pairs, Settings.number("warmup", WARM_UP));
 			Figures busy = busy(without(rivals, PINGS), meter);
 			Figures far = far(redis, rivals);
-			compare(rivals, free, busy, far);
-			RenewalBenchmark renewal = new RenewalBenchmark(this.report, LOCKS);
-			Figures held = renewal.measure(List.of(find(rivals, "ours"), find(rivals, "RLock")), 1, redis, meter);
+			compareFree(rivals, young, free, parallel);
+			compareBusy(rivals, busy, far);
 			this.report.title("Beside the least that each step can cost");
 			this.report.header("", "this library", "the least", "ratio");
 			limit("free lock: acquire and release, µs", free, "p50", find(rivals, "ours"), find(rivals, PINGS),
@@ -86,8 +97,6 @@ final class SummaryBenchmark {
 					find(rivals, LOCAL), "fair `ReentrantLock` of one JVM");
 			limit("hand-over to another instance, µs", far, HAND_OVER, find(rivals, "ours"), MESSAGE,
 					"one message, `RPUSH` to `BLPOP`");
-			limit(renewal.locks() + " held locks: commands a second", held, RenewalBenchmark.SENT, find(rivals, "ours"),
-					find(rivals, "RLock"), "`RLock`");
 			this.report.circumstances("at the end");
 			exclusive = without(rivals, PINGS).stream()
 				.allMatch((rival) -> busy.sum(ContentionTable.OVERLAPS, rival) == 0);
@@ -95,9 +104,9 @@ final class SummaryBenchmark {
 		ContentionTable.exitUnless(exclusive);
 	}
 
-	private Figures free(List<Rival> rivals) throws InterruptedException {
-		Pairs measured = new Pairs(this.pairs);
-		measured.measure(rivals, 1);
+	private Figures free(List<Rival> rivals, int pairs, int warmUp) throws InterruptedException {
+		Pairs measured = new Pairs(pairs);
+		measured.measure(rivals, warmUp);
 		return measured.measure(rivals, this.rounds);
 	}
 
@@ -144,17 +153,27 @@ final class SummaryBenchmark {
 		};
 	}
 
-	private void compare(Rivals rivals, Figures free, Figures busy, Figures far) {
+	private void compareFree(Rivals rivals, Figures young, Figures warm, Figures parallel) {
 		Rival base = find(rivals, "RLock");
-		this.report.title("To Redisson's `RLock`, medians of " + this.rounds + " rounds");
-		this.report.header("", "free lock: time", THREADS + " threads, one key: rate", "p99 of their waits",
-				"hand-over to another instance: time");
+		this.report
+			.title("Free locks, to Redisson's `RLock` (smallest / **median** / largest of " + this.rounds + " rounds)");
+		this.report.header("", "time, young JVM", "time, warm JVM", THREADS_WITH_OWN_KEYS + " threads: rate");
 		TITLES.forEach((name, title) -> {
 			Rival rival = find(rivals, name);
-			this.report.row(title, free.medianRatio("p50", rival, base),
-					busy.medianRatio(ContentionTable.RATE, rival, base),
+			this.report.row(title, young.ratio("p50", rival, base), warm.ratio("p50", rival, base),
+					parallel.ratio(ParallelBenchmark.RATE, rival, base));
+		});
+	}
+
+	private void compareBusy(Rivals rivals, Figures busy, Figures far) {
+		Rival base = find(rivals, "RLock");
+		this.report.title("One busy lock, to Redisson's `RLock`");
+		this.report.header("", THREADS + " threads: rate", "p99 of their waits", "hand-over to another instance: time");
+		TITLES.forEach((name, title) -> {
+			Rival rival = find(rivals, name);
+			this.report.row(title, busy.ratio(ContentionTable.RATE, rival, base),
 					busy.medianRatio(ContentionTable.WAIT_P99, rival, base),
-					HANDED_OVER.contains(name) ? far.medianRatio(HAND_OVER, rival, base) : "-");
+					HANDED_OVER.contains(name) ? far.ratio(HAND_OVER, rival, base) : "-");
 		});
 	}
 

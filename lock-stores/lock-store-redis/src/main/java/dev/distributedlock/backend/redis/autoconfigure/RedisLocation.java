@@ -4,6 +4,7 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
@@ -15,6 +16,15 @@ import org.springframework.boot.ssl.SslBundle;
  * @param bundle the certificates, {@code null} for those of the JVM
  */
 record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bundle) {
+
+	/**
+	 * Returns whether Spring Boot has defined a connection factory, from its properties.
+	 */
+	static boolean isOfSpringBoot(String factory, ConfigurableListableBeanFactory beans) {
+		String origin = beans.containsBeanDefinition(factory) ? beans.getBeanDefinition(factory).getFactoryBeanName()
+				: null;
+		return origin != null && origin.startsWith("org.springframework.boot.");
+	}
 
 	/**
 	 * The servers by the way in which they work together.

@@ -19,6 +19,8 @@ import io.lettuce.core.resource.DnsResolvers;
 import io.lettuce.core.resource.MappingSocketAddressResolver;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.api.RedissonClient;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -69,9 +71,29 @@ class LettuceLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void redissonIsTheDefault() {
-		this.runner.run((context) -> assertThat(context).doesNotHaveBean(LettuceLockBackend.class)
-			.hasSingleBean(RedissonLockBackend.class));
+	void isPreferredIfSpringBootConnectsThroughIt() {
+		assertUses(this.runner, LettuceLockBackend.class);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "distributed-lock.redis.client=redisson", "distributed-lock.redis.replicas=1",
+			"spring.data.redis.cluster.nodes[0]=127.0.0.1:1", "spring.data.redis.masterreplica.nodes=127.0.0.1:1" })
+	void redissonIsUsedIfItIsChosenOrNeeded(String property) {
+		assertUses(this.runner.withPropertyValues(property), RedissonLockBackend.class);
+	}
+
+	@Test
+	void redissonIsUsedIfTheClientsCouldLeadToDifferentServers() {
+		assertUses(this.runner.withBean(RedissonClient.class, () -> mock(RedissonClient.class)),
+				RedissonLockBackend.class);
+		assertUses(this.runner.withBean("own", LettuceConnectionFactory.class, this::factory),
+				RedissonLockBackend.class);
+	}
+
+	/** With a registry of the application, nothing connects. */
+	private static void assertUses(ApplicationContextRunner runner, Class<?> store) {
+		runner.withBean(LockRegistry.class, () -> mock(LockRegistry.class))
+			.run((context) -> assertThat(context.getType("dev.distributedlock.backend")).isEqualTo(store));
 	}
 
 	@Test
