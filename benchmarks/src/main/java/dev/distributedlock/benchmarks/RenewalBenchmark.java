@@ -26,7 +26,8 @@ final class RenewalBenchmark {
 	/** The rivals; 'none' shows the cost of idle clients. */
 	private static final String RIVALS = "ours,ours-default,RLock,none";
 
-	private static final int HOLDERS = 8;
+	/** A thread looks through its locks whenever it acquires another one. */
+	private static final int LOCKS_OF_A_HOLDER = 100;
 
 	private static final String SENT = "sent";
 
@@ -67,7 +68,7 @@ final class RenewalBenchmark {
 					+ this.window.toSeconds() + " s (smallest / **median** / largest over rounds)");
 			this.report.header("rival", "client", "commands sent per second", "executed per second",
 					"Redis CPU to RLock", "Redis CPU ms/s", "JVM CPU to RLock", "JVM CPU ms/s", "bytes of heap each",
-					"released in, s", "lost");
+					"released one after another in, s", "lost");
 			for (Rival rival : rivals.all()) {
 				this.report.row(rival.name(), rival.client().toString(), figures.spread(SENT, rival, 1),
 						figures.median(EXECUTED, rival), figures.ratio(REDIS_CPU, rival, rivals.find("RLock")),
@@ -82,15 +83,17 @@ final class RenewalBenchmark {
 	private Map<String, Double> turn(Rival rival, RedisUnderTest redis, RedisMeter meter) throws InterruptedException {
 		// Holders live until the end of the turn, because a lock is renewed for its
 		// thread.
-		List<Holder> holders = IntStream.range(0, HOLDERS).mapToObj((i) -> new Holder()).toList();
+		List<Holder> holders = IntStream.range(0, this.locks / LOCKS_OF_A_HOLDER)
+			.mapToObj((i) -> new Holder())
+			.toList();
 		try {
 			long heapBefore = usedHeap();
 			int from = this.keys;
 			this.keys += this.locks;
-			for (Future<?> acquired : IntStream.range(0, HOLDERS)
-				.mapToObj((i) -> holders.get(i).submit(() -> acquire(rival, holders.get(i), from + i)))
-				.toList()) {
-				get(acquired);
+			for (int i = 0; i < holders.size(); i++) {
+				Holder holder = holders.get(i);
+				int first = from + i * LOCKS_OF_A_HOLDER;
+				get(holder.submit(() -> acquire(rival, holder, first)));
 			}
 			double heap = (double) (usedHeap() - heapBefore) / this.locks;
 			double seconds = this.window.toNanos() / 1e9;
@@ -102,8 +105,8 @@ final class RenewalBenchmark {
 			CommandMonitor.Count commands = count(redis);
 			long lost = 0;
 			long start = System.nanoTime();
-			for (Future<Long> released : holders.stream().map((holder) -> holder.submit(holder::releaseAll)).toList()) {
-				lost += get(released);
+			for (Holder holder : holders) {
+				lost += get(holder.submit(holder::releaseAll));
 			}
 			return Map.of(SENT, commands.sentPer(seconds), EXECUTED, commands.executedPer(seconds), REDIS_CPU,
 					redisCpu / 1000 / seconds, JVM_CPU, jvmCpu / 1000 / seconds, LOST, (double) lost, HEAP, heap,
@@ -115,7 +118,7 @@ final class RenewalBenchmark {
 	}
 
 	private int acquire(Rival rival, Holder holder, int first) throws InterruptedException {
-		for (int i = 0; i < this.locks; i += HOLDERS) {
+		for (int i = 0; i < LOCKS_OF_A_HOLDER; i++) {
 			holder.holds.add(rival.lock().acquire("held-" + (first + i)));
 		}
 		return holder.holds.size();
