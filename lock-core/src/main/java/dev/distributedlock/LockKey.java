@@ -137,6 +137,9 @@ public final class LockKey {
 		return (part instanceof LockKey key) ? key.value : escape(KeyPart.text(part));
 	}
 
+	// Until code is fully compiled, a copy takes less time than a call for each
+	// character.
+	@SuppressWarnings("LoopOverCharArray")
 	private static String escape(String part) {
 		for (char c : part.toCharArray()) {
 			// Most parts have only characters that need no second look.
@@ -149,7 +152,8 @@ public final class LockKey {
 
 	private static String escapeAll(String part) {
 		StringBuilder escaped = new StringBuilder(part.length() + 8);
-		for (char c : part.toCharArray()) {
+		for (int i = 0; i < part.length(); i++) {
+			char c = part.charAt(i);
 			if (needsEscape(c)) {
 				escaped.append('%')
 					.append(Character.toUpperCase(Character.forDigit(c >> 4, 16)))
