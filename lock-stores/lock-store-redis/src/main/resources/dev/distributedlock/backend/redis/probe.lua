@@ -14,6 +14,10 @@ end
 -- the other commands fail.
 redis.call('SET', KEYS[2], '1', 'PX', '1000')
 redis.call('PEXPIRE', queue, '1000')
+-- A free lock needs other commands than one with a queue.
+take(KEYS, {'free', '1000', '1', '\n\n1', '\n0\nprobe'})
+redis.call('PEXPIRE', KEYS[2], '1000')
+release(KEYS, {'free\n', '0\nprobe\n'})
 redis.call('ZADD', queue, 'NX', '1', 'probe')
 redis.call('PEXPIRE', queue, '1000')
 redis.call('ZREM', queue, 'none')

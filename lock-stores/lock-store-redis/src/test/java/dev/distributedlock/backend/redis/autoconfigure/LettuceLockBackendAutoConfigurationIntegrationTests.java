@@ -1,6 +1,9 @@
 package dev.distributedlock.backend.redis.autoconfigure;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
@@ -94,6 +97,26 @@ class LettuceLockBackendAutoConfigurationIntegrationTests {
 	private static void assertUses(ApplicationContextRunner runner, Class<?> store) {
 		runner.withBean(LockRegistry.class, () -> mock(LockRegistry.class))
 			.run((context) -> assertThat(context.getType("dev.distributedlock.backend")).isEqualTo(store));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lettuce", "redisson" })
+	void permissionsOfThePageAreEnoughAndAMissingOneStopsTheStart(String client) throws IOException {
+		String command = Files.readAllLines(Path.of("../../docs/stores/redis.md"))
+			.stream()
+			.filter((line) -> line.startsWith("ACL SETUSER"))
+			.findFirst()
+			.orElseThrow();
+		try (RedisServer own = RedisServer.start()) {
+			own.send(command.split(" "));
+			ApplicationContextRunner limited = this.runner.withPropertyValues("distributed-lock.redis.client=" + client,
+					"spring.data.redis.port=" + own.port(), "spring.data.redis.username=app",
+					"spring.data.redis.password=secret");
+			limited.run((context) -> locks(context.getBean(LockRegistry.class)));
+			own.send("ACL", "SETUSER", "app", "-getset");
+			limited.run((context) -> assertThat(context.getStartupFailure())
+				.hasStackTraceContaining("grant the Redis user"));
+		}
 	}
 
 	@Test
