@@ -175,7 +175,7 @@ public final class LockSequence {
 		try {
 			return held.lostBeforeUse();
 		}
-		// There may be no memory for the check.
+		// An open lease would be renewed for as long as this thread lives.
 		catch (RuntimeException | Error ex) {
 			held.rollBack(ex);
 			throw ex;

@@ -90,7 +90,7 @@ public final class LockTemplate implements LockOperations {
 				throw lost;
 			}
 		}
-		// There may be no memory for the check or the result.
+		// An open lease would be renewed for as long as this thread lives.
 		catch (Error ex) {
 			try (lease) {
 				throw ex;

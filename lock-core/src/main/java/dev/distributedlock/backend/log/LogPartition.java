@@ -225,7 +225,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		catch (RuntimeException | Error ex) {
 			// The state is complete: owners ask again if an answer or a message is
 			// missing, and the next snapshot replaces this one.
-			warn(ex);
+			logger.warn("An answer, a message or a snapshot of partition {} was lost", this.number, ex);
 		}
 	}
 
@@ -240,15 +240,6 @@ final class LogPartition implements ReplicatedLog.Follower {
 				logger.info("Snapshots of partition {} are stored again", this.number);
 			}
 			this.unkept = 0;
-		}
-	}
-
-	private void warn(Throwable failure) {
-		try {
-			logger.warn("An answer, a message or a snapshot of partition {} was lost", this.number, failure);
-		}
-		catch (Error ex) {
-			// There may be no memory for logging.
 		}
 	}
 

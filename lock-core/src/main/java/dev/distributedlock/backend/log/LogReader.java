@@ -71,7 +71,7 @@ public final class LogReader implements AutoCloseable {
 					// A lack of memory, for example, or an undeclared exception, as in
 					// Kotlin, must not end this thread: the store would be unusable until
 					// the next restart.
-					warn(ex);
+					logger.warn("Reading the log of locks in {} failed and starts over", this.log, ex);
 				}
 				if (pause > 0 && this.closed.await(pause, TimeUnit.MILLISECONDS)) {
 					return;
@@ -80,15 +80,6 @@ public final class LogReader implements AutoCloseable {
 		}
 		catch (InterruptedException ex) {
 			// The reader was closed.
-		}
-	}
-
-	private void warn(Throwable failure) {
-		try {
-			logger.warn("Reading the log of locks in {} failed and starts over", this.log, failure);
-		}
-		catch (Error ex) {
-			// There may be no memory for logging.
 		}
 	}
 

@@ -111,7 +111,7 @@ public final class RecordSender<T> implements AutoCloseable {
 				}
 				catch (Error ex) {
 					// A lack of memory, for example, costs only this record its answer.
-					warn(ex);
+					logger.warn("A record for {} was not sent", this.log, ex);
 				}
 			}
 		}
@@ -129,15 +129,6 @@ public final class RecordSender<T> implements AutoCloseable {
 		Outgoing<T> next = this.queue.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
 		if (next != null && awaitOpen(next)) {
 			send(next);
-		}
-	}
-
-	private void warn(Error failure) {
-		try {
-			logger.warn("A record for {} was not sent", this.log, failure);
-		}
-		catch (Error ex) {
-			// There may be no memory for logging.
 		}
 	}
 
