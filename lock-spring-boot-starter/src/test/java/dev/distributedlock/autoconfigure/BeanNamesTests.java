@@ -64,7 +64,7 @@ class BeanNamesTests {
 			for (String store : KnownStores.names()) {
 				added.addAll(names(kind.get(), "distributed-lock.backend=" + store));
 			}
-			added.addAll(names(kind.get(), "distributed-lock.redis.client=lettuce"));
+			added.addAll(names(kind.get(), "distributed-lock.redis.client=redisson"));
 			added.addAll(names(kind.get(), "distributed-lock.enabled=false"));
 			added.removeAll(names(kind.get(), "spring.autoconfigure.exclude=" + String.join(",", library)));
 		}

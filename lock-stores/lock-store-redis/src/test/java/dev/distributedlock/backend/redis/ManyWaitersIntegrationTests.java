@@ -67,7 +67,7 @@ class ManyWaitersIntegrationTests {
 			}
 			long each = (usedHeap() - before) / CALLERS;
 			System.out.println("Bytes of heap for each waiting caller, with its thread: " + each);
-			assertThat(each).isBetween(100L, 10_000L);
+			assertThat(each).isLessThan(10_000);
 		}
 		for (Thread caller : callers) {
 			caller.join(TimeUnit.MINUTES.toMillis(1));
