@@ -11,8 +11,8 @@ import dev.distributedlock.backend.Ticker;
 /**
  * Repeats the latest releases when the subscription to grants becomes active again, which
  * may be at another master. That master may have a grant but not its release, and would
- * then refuse the lock to everybody until the lease has ended. A release names the owner
- * and the token of its grant, so repeating it affects no other grant.
+ * then refuse the lock to everybody until the lease has ended. No later acquisition has
+ * the same owner, so repeating a release affects no other one.
  */
 final class RecentReleases implements StoreListener {
 
