@@ -48,11 +48,12 @@ final class OnLettuceCondition extends SpringBootCondition implements Configurat
 			.noneMatch((name) -> RedisLocation.isOfSpringBoot(name, beans))) {
 			return ConditionOutcome.noMatch("Spring Boot has not defined a LettuceConnectionFactory");
 		}
-		// In a cluster, Lettuce keeps a connection that has gone silent.
+		// In a cluster, Lettuce keeps a connection that has gone silent. With Sentinel,
+		// it stays with a master that was replaced.
 		boolean needsRedisson = binder.bind("distributed-lock.redis.replicas", Integer.class).orElse(0) != 0
-				|| hasNodes(binder, "cluster") || hasNodes(binder, "masterreplica");
+				|| hasNodes(binder, "cluster") || hasNodes(binder, "masterreplica") || hasNodes(binder, "sentinel");
 		return new ConditionOutcome(!needsRedisson,
-				needsRedisson ? "replicas or a cluster are configured" : "the application uses Lettuce");
+				needsRedisson ? "replicas, Sentinel or a cluster are configured" : "the application uses Lettuce");
 	}
 
 	private static Stream<String> names(ConfigurableListableBeanFactory beans, Class<?> type) {

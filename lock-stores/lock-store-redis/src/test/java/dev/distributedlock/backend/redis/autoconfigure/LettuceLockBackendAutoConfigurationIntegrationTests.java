@@ -86,6 +86,12 @@ class LettuceLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	void redissonIsUsedWithSentinel() {
+		assertUses(this.runner.withPropertyValues("spring.data.redis.sentinel.master=main",
+				"spring.data.redis.sentinel.nodes=127.0.0.1:1"), RedissonLockBackend.class);
+	}
+
+	@Test
 	void redissonIsUsedIfTheClientsCouldLeadToDifferentServers() {
 		assertUses(this.runner.withBean(RedissonClient.class, () -> mock(RedissonClient.class)),
 				RedissonLockBackend.class);
