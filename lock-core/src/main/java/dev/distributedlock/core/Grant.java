@@ -6,6 +6,7 @@ import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.core.Admission.Ticket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,20 @@ final class Grant {
 			this.lease = Math.max(this.lease, lease);
 			this.suspect = false;
 		}
+	}
+
+	/** Sends its release after it has waited for admission, unless it has timed out. */
+	void takeTurn(Ticket ticket, boolean admitted) {
+		LocalLock lock = this.bid.lock;
+		Engine engine = lock.engine;
+		engine.happen(lock, (now, then) -> {
+			if (admitted && lock.releasing == this) {
+				then.add(() -> engine.release(this, ticket, now));
+			}
+			else {
+				engine.admission.leave(ticket, now, then);
+			}
+		});
 	}
 
 	/**

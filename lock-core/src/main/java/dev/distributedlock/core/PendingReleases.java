@@ -1,9 +1,13 @@
 package dev.distributedlock.core;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Queue;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
@@ -11,12 +15,15 @@ import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.StoreListener;
+import dev.distributedlock.core.Admission.Kind;
+import dev.distributedlock.core.Admission.Ticket;
 import dev.distributedlock.core.StoreState.Command;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The owners that no caller uses any more, although the store may still have a grant or a
  * place in its queue for them. Releases each of them until the store confirms it.
+ * Thread-safe.
  */
 final class PendingReleases {
 
@@ -28,14 +35,36 @@ final class PendingReleases {
 	 * A lock with a minimum hold time is released when that time is over. Until then, the
 	 * store alone keeps it, under the same owner and token. Its lease is shortened to the rest
 	 * of the time, so that the lock is also free then if this instance dies.
+	 *
+	 * The first command for an owner is ordinary traffic, and passes the admission control.
+	 * Repetitions pile up during an outage, and would keep a slow store overloaded after it.
+	 * Only a few of them are in flight, and those of known grants come first.
 	 */
 
 	private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
-	/** Limits the memory that failed attempts take during an outage. */
+	/** How long an attempt without a response may still reach the store. */
 	private static final long LONGEST_OUTAGE = TimeUnit.MINUTES.toNanos(10);
 
+	private static final int MAX_REPETITIONS_IN_FLIGHT = 4;
+
+	/** Beyond it, the oldest are dropped. What they have locked ends with its lease. */
+	private static final int MAX_DOUBTFUL = 10_000;
+
 	private final Map<String, Release> releases = new ConcurrentHashMap<>();
+
+	/** All releases that are not waiting in one of the two queues. */
+	private final NavigableSet<Release> schedule = new TreeSet<>((one, other) -> (one.dueAt != other.dueAt)
+			? Long.signum(one.dueAt - other.dueAt) : one.owner.compareTo(other.owner));
+
+	/** The due repetitions for owners that are known to hold a lock. */
+	private final Queue<Release> held = new ArrayDeque<>();
+
+	/** The other due repetitions. */
+	private final Queue<Release> doubtful = new ArrayDeque<>();
+
+	/** The repetitions in flight, each with the time until which it counts. */
+	private final Map<Release, Long> inFlight = new HashMap<>();
 
 	private final Engine engine;
 
@@ -49,7 +78,9 @@ final class PendingReleases {
 
 	/** Releases a bid. */
 	void add(Bid bid, long now, Queue<Runnable> then) {
-		add(new Release(bid.lock.key, bid.owner(), now, now + bid.longestLease, bid.unanswered), now, then);
+		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.longestLease, bid.unanswered);
+		release.granted = bid.wasGranted();
+		add(release, now, then);
 	}
 
 	/** Releases a grant, but not before the given time. */
@@ -57,6 +88,7 @@ final class PendingReleases {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
 		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.longestLease, bid.unanswered);
+		release.granted = true;
 		release.toShorten = notBefore - now > 0;
 		add(release, now, then);
 	}
@@ -67,27 +99,89 @@ final class PendingReleases {
 				/* twice= */ true), now, then);
 	}
 
-	private void add(Release release, long now, Queue<Runnable> then) {
-		// A release that is under way may have been sent too early, so it is replaced.
-		this.releases.merge(release.owner, release, (known, next) -> next.replacing(known));
-		then.add(() -> {
-			this.engine.heartbeat.start();
-			release.send(now);
+	private synchronized void add(Release release, long now, Queue<Runnable> then) {
+		// A release that is in flight may have been sent too early, so it is replaced.
+		Release known = this.releases.put(release.owner, release);
+		if (known != null) {
+			this.schedule.remove(known);
+			release.replace(known);
+		}
+		release.start(now, then);
+		then.add(this.engine.heartbeat::start);
+		long pause = pause(now);
+		then.add(() -> this.engine.heartbeat.lookWithin(pause, now));
+	}
+
+	/** Sends what is due. */
+	void sendDue() {
+		dispatch((now, then) -> {
+			while (!this.schedule.isEmpty() && this.schedule.first().dueAt - now <= 0) {
+				Release release = this.schedule.first();
+				if (release.isObsolete(now)) {
+					release.forget();
+				}
+				else {
+					release.start(now, then);
+				}
+			}
 		});
 	}
 
-	/** Sends what is due, and returns the time until something else is. */
-	long sendDue(long now) {
-		long pause = Long.MAX_VALUE;
-		for (Release release : all()) {
-			if (release.dueAt - now > 0) {
-				pause = Math.min(pause, release.dueAt - now);
+	/** Sends everything once more, without the limit for repetitions. */
+	void sendAll() {
+		dispatch((now, then) -> {
+			this.held.clear();
+			this.doubtful.clear();
+			for (Release release : all()) {
+				release.repeated = false;
+				release.start(now, then);
 			}
-			else if (release.isObsolete(now)) {
-				this.releases.remove(release.owner, release);
+		});
+	}
+
+	/** Runs an event under the monitor, and then its effects. */
+	private void dispatch(Engine.Event event) {
+		Queue<Runnable> then = new ArrayDeque<>();
+		long now;
+		long pause;
+		synchronized (this) {
+			now = this.engine.now();
+			event.happen(now, then);
+			sendRepetitions(now, then);
+			pause = pause(now);
+		}
+		try {
+			this.engine.heartbeat.lookWithin(pause, now);
+		}
+		finally {
+			this.engine.perform(then);
+		}
+	}
+
+	private void sendRepetitions(long now, Queue<Runnable> then) {
+		this.inFlight.values().removeIf((until) -> until - now <= 0);
+		while (this.inFlight.size() < MAX_REPETITIONS_IN_FLIGHT && hasRepetitions()) {
+			Release release = (this.held.isEmpty() ? this.doubtful : this.held).remove();
+			if (release.isObsolete(now)) {
+				release.forget();
 			}
-			else {
-				release.send(now);
+			else if (release.isCurrent()) {
+				this.inFlight.put(release, now + this.engine.policy.timeout);
+				release.send(/* ticket= */ null, now, then);
+			}
+		}
+	}
+
+	private boolean hasRepetitions() {
+		return !this.held.isEmpty() || !this.doubtful.isEmpty();
+	}
+
+	/** Returns the time until something is due. */
+	private long pause(long now) {
+		long pause = this.schedule.isEmpty() ? Long.MAX_VALUE : this.schedule.first().dueAt - now;
+		if (hasRepetitions()) {
+			for (long until : this.inFlight.values()) {
+				pause = Math.min(pause, until - now);
 			}
 		}
 		return pause;
@@ -97,7 +191,7 @@ final class PendingReleases {
 		return (one - other > 0) ? one : other;
 	}
 
-	/** The release of one owner. It has at most one command under way. */
+	/** The release of one owner. Changed under the monitor of all releases. */
 	final class Release {
 
 		final String owner;
@@ -110,14 +204,20 @@ final class PendingReleases {
 		private volatile long leaseEnd;
 
 		/** Whether another release must follow the next confirmed one. */
-		private volatile boolean twice;
+		private boolean twice;
 
 		/** Whether the store has yet to learn that only the minimum hold time is left. */
 		private volatile boolean toShorten;
 
-		private volatile long dueAt;
+		/** Whether the store has granted the lock, and has confirmed no release. */
+		private boolean granted;
 
-		private volatile long pause = FIRST_PAUSE;
+		/** Whether the next command repeats an earlier one. */
+		private boolean repeated;
+
+		private long dueAt;
+
+		private long pause = FIRST_PAUSE;
 
 		volatile @Nullable LockBackendException failure;
 
@@ -127,21 +227,21 @@ final class PendingReleases {
 			this.notBefore = notBefore;
 			this.leaseEnd = leaseEnd;
 			this.twice = twice;
-			this.dueAt = notBefore + Gateway.SILENCE;
 		}
 
-		private Release replacing(Release known) {
+		private void replace(Release known) {
 			this.notBefore = later(this.notBefore, known.notBefore);
 			this.leaseEnd = later(this.leaseEnd, known.leaseEnd);
 			this.twice |= known.twice;
 			this.toShorten |= known.toShorten;
-			return this;
+			this.granted |= known.granted;
 		}
 
-		/**
-		 * An attempt without an answer may still be executed when a silent store
-		 * continues.
-		 */
+		private boolean isCurrent() {
+			return PendingReleases.this.releases.get(this.owner) == this;
+		}
+
+		/** An attempt may still be executed when a silent store continues. */
 		private boolean isObsolete(long now) {
 			return this.leaseEnd + (this.twice ? LONGEST_OUTAGE : 0) - now <= 0;
 		}
@@ -151,64 +251,116 @@ final class PendingReleases {
 			return (this.notBefore - now > 0) ? !this.toShorten || this.failure != null : this.leaseEnd - now <= 0;
 		}
 
-		void send(long now) {
-			Gateway gateway = PendingReleases.this.engine.gateway;
-			long rest = this.notBefore - now;
-			this.failure = null;
-			if (rest <= 0) {
-				this.dueAt = now + Gateway.SILENCE;
-				gateway.send(Command.RELEASE, (store) -> store.release(this.key, this.owner, LockBackend.ANY_GRANT),
-						(held, failure) -> released(failure));
+		private void start(long now, Queue<Runnable> then) {
+			awaitResponse(now);
+			if (this.notBefore - now > 0 && !this.toShorten) {
 				return;
 			}
-			dueIn(rest, now);
-			if (this.toShorten) {
-				gateway.send(Command.RELEASE, (store) -> store.shorten(this.key, this.owner, Duration.ofNanos(rest)),
-						(held, failure) -> shortened(failure));
+			if (this.repeated) {
+				queueRepetition();
+				return;
+			}
+			this.failure = null;
+			Ticket ticket = new Ticket(Kind.RELEASE, this::takeTurn);
+			if (PendingReleases.this.engine.admit(ticket, now, then)) {
+				send(ticket, now, then);
 			}
 		}
 
-		private void shortened(@Nullable LockBackendException failure) {
-			long now = PendingReleases.this.engine.now();
-			this.failure = failure;
-			this.toShorten = failure != null;
-			if (failure != null && this.notBefore - now > 0) {
-				dueIn(Math.min(nextPause(), this.notBefore - now), now);
+		private void queueRepetition() {
+			Queue<Release> doubtful = PendingReleases.this.doubtful;
+			PendingReleases.this.schedule.remove(this);
+			(this.granted ? PendingReleases.this.held : doubtful).add(this);
+			if (doubtful.size() > MAX_DOUBTFUL) {
+				doubtful.remove().forget();
 			}
 		}
 
-		private void released(@Nullable LockBackendException failure) {
+		private void takeTurn(Ticket ticket, boolean admitted) {
 			Engine engine = PendingReleases.this.engine;
-			long now = engine.now();
-			this.failure = failure;
-			if (failure == null && !this.twice) {
-				PendingReleases.this.releases.remove(this.owner, this);
+			dispatch((now, then) -> {
+				if (admitted && isCurrent()) {
+					send(ticket, now, then);
+				}
+				else {
+					engine.admission.leave(ticket, now, then);
+					failed(engine.policy.refusals.noAnswer(), now);
+				}
+			});
+		}
+
+		private void send(@Nullable Ticket ticket, long now, Queue<Runnable> then) {
+			Engine engine = PendingReleases.this.engine;
+			long rest = this.notBefore - now;
+			awaitResponse(now);
+			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(now, null),
+					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
+							: store.release(this.key, this.owner, LockBackend.ANY_GRANT),
+					(done, ex) -> dispatch((at, effects) -> answered(ticket, rest > 0, ex, at, effects))));
+		}
+
+		private void answered(@Nullable Ticket ticket, boolean shortening, @Nullable LockBackendException failure,
+				long now, Queue<Runnable> then) {
+			if (ticket != null) {
+				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, then);
 			}
-			else if (failure == null) {
+			// The pause keeps a store that fails immediately from being flooded.
+			PendingReleases.this.inFlight.replace(this, (failure != null) ? now + FIRST_PAUSE : now);
+			this.failure = failure;
+			if (failure != null) {
+				failed(failure, now);
+			}
+			else if (shortening) {
+				this.toShorten = false;
+				this.repeated = false;
+			}
+			else {
+				released(now, then);
+			}
+		}
+
+		private void failed(LockBackendException failure, long now) {
+			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
+			this.failure = failure;
+			this.repeated = true;
+			this.pause = 2 * current;
+			dueAt(now + ((this.notBefore - now > 0) ? Math.min(current, this.notBefore - now) : current));
+		}
+
+		private void released(long now, Queue<Runnable> then) {
+			Engine engine = PendingReleases.this.engine;
+			if (this.twice) {
 				// After a long outage, the second release would be obsolete before it is
 				// due.
 				this.leaseEnd = later(this.leaseEnd, now + 2 * engine.policy.timeout + Heartbeat.PERIOD);
 				this.twice = false;
-				dueIn(engine.policy.timeout, now);
+				this.granted = false;
+				this.repeated = true;
+				dueAt(now + engine.policy.timeout);
 			}
 			else {
-				dueIn(nextPause(), now);
+				forget();
 			}
-			LocalLock lock = engine.locks.get(this.key);
-			if (failure == null && lock != null) {
-				engine.happen(lock, lock::wake);
+			then.add(() -> engine.wake(this.key));
+		}
+
+		/** Plans the release after the minimum hold time, or else a repetition. */
+		private void awaitResponse(long now) {
+			dueAt((this.notBefore - now > 0) ? this.notBefore : now + Gateway.SILENCE);
+		}
+
+		private void dueAt(long time) {
+			if (isCurrent()) {
+				PendingReleases.this.schedule.remove(this);
+				this.dueAt = time;
+				PendingReleases.this.schedule.add(this);
 			}
 		}
 
-		private long nextPause() {
-			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
-			this.pause = 2 * current;
-			return current;
-		}
-
-		private void dueIn(long nanos, long now) {
-			this.dueAt = now + nanos;
-			PendingReleases.this.engine.heartbeat.lookWithin(nanos, now);
+		private void forget() {
+			if (PendingReleases.this.releases.remove(this.owner, this)) {
+				PendingReleases.this.schedule.remove(this);
+			}
 		}
 
 	}

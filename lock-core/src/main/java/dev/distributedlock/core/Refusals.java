@@ -143,6 +143,14 @@ final class Refusals {
 				/* retryable= */ true);
 	}
 
+	/** Returns the failure of an attempt that could not be sent in time. */
+	LockBackendException overloaded() {
+		return new LockBackendException(
+				"The store '" + this.backend + "' is overloaded: it responds more slowly than "
+						+ "locks are requested, so the request was not sent",
+				null, /* retryable= */ true);
+	}
+
 	/** Returns the description of a lock for use in a sentence. */
 	String describe(String name, LockKey key) {
 		return this.keys.describe(name, key);

@@ -14,6 +14,7 @@ import java.util.function.Function;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.record.RecordStore.Stored;
@@ -47,8 +48,16 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 					() -> answer.completeExceptionally(new LockBackendException(
 							"The store did not answer within " + this.timeout.toMillis() + "ms", new TimeoutException(),
 							/* retryable= */ true)));
+		CommandDeadline deadline = new CommandDeadline() {
+
+			@Override
+			public boolean hasPassed() {
+				return answer.isDone();
+			}
+
+		};
 		CompletionStage<?> ignored = CompletableFuture.completedStage(this.store)
-			.thenCompose(request)
+			.thenCompose((open) -> deadline.applyTo(() -> request.apply(open)))
 			.handleAsync((value, failure) -> {
 				endOfLimit.run();
 				return (failure != null) ? answer.completeExceptionally(failure) : answer.complete(value);
