@@ -26,7 +26,7 @@ final class Contention {
 
 	private static final int ROUND_TRIPS_OF_A_GAP = 3;
 
-	private static final int EAGER_WRITES = 3;
+	static final int EAGER_WRITES = 3;
 
 	private long roundTrip;
 

@@ -34,7 +34,7 @@ final class KnownLock {
 
 	final RecordWriter writer;
 
-	private final LockKey key;
+	final LockKey key;
 
 	private final RecordCalls calls;
 
@@ -46,8 +46,14 @@ final class KnownLock {
 
 	private Runnable endOfLinger = Timeline.NO_TASK;
 
-	/** Whether it was used or seen since the last sweep. */
+	/** Whether it was used or seen since locks were last forgotten. */
 	boolean recent;
+
+	/** The last pass of the {@link Sweeper} that has listed it. */
+	long listedInPass;
+
+	/** The last token that had been issued when a caller was last denied. */
+	private long deniedToken;
 
 	KnownLock(LockKey key, RecordCalls calls, RecordTokens tokens, Contention contention, StoreListeners listeners) {
 		this.key = key;
@@ -58,6 +64,11 @@ final class KnownLock {
 
 	boolean isIdle() {
 		return !this.writer.isBusy() && this.watch == null;
+	}
+
+	/** Returns whether a holder because of which a caller was denied is still there. */
+	boolean isFollowed() {
+		return this.deniedToken != 0 && this.writer.seen().hasHolderUpTo(this.deniedToken);
 	}
 
 	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command) {
@@ -71,6 +82,9 @@ final class KnownLock {
 	/** Returns the answer to an attempt, and watches for the grant after a denial. */
 	AcquireResult answer(AcquireCommand attempt, Decided<RecordDecision> decided) {
 		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.version());
+		if (result instanceof Denied denied) {
+			this.deniedToken = denied.lastToken();
+		}
 		if (result instanceof Denied && attempt.waiting()) {
 			this.waiting.add(attempt.owner());
 		}

@@ -2,6 +2,7 @@ package dev.distributedlock.backend.record;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.backend.StoreListeners;
 import dev.distributedlock.backend.TimerThread;
-import dev.distributedlock.backend.record.RecordCommand.Kind;
 import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
@@ -33,16 +33,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownLocks {
 
-	/*-
-	 * The sweep lists records, and removes those whose leases have ended. The first sweep
-	 * after a crash sees a record, and the second one removes it. Without it, the record of
-	 * a key that is never used again would stay, and the next caller would wait one lease
-	 * even days later.
-	 */
+	/** A lock is forgotten when it has not been used for one to two of these periods. */
+	private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final long SWEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-	private static final int SWEPT_AT_MOST = 1_000;
+	/** Limits the unused locks that are remembered for the {@link Sweeper}. */
+	private static final int MAX_OBSERVED = 10_000;
 
 	/** The limit of a transaction of Consul, the lowest of all servers. */
 	private static final int WRITTEN_TOGETHER = 64;
@@ -65,13 +60,17 @@ final class KnownLocks {
 
 	private final StoreListeners listeners;
 
-	private final Runnable endOfSweeps;
+	private final Sweeper sweeper;
+
+	private final List<Runnable> timers;
 
 	KnownLocks(RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
 		this.calls = calls;
 		this.tokens = tokens;
 		this.listeners = listeners;
-		this.endOfSweeps = calls.timeline().every(SWEEP_NANOS, this::sweep);
+		this.sweeper = new Sweeper(calls, this::get);
+		this.timers = List.of(calls.timeline().every(Sweeper.PERIOD, () -> this.sweeper.sweep(this.locks.values())),
+				calls.timeline().every(FORGET_NANOS, this::forgetUnused));
 	}
 
 	<T> CompletionStage<T> whileOpen(Supplier<CompletionStage<T>> call) {
@@ -206,26 +205,22 @@ final class KnownLocks {
 		return found;
 	}
 
-	private void sweep() {
-		this.locks.values().removeIf((lock) -> lock.isIdle() && !lock.recent);
-		this.locks.values().forEach((lock) -> lock.recent = false);
-		if (this.calls.store().expiresValues()) {
-			return;
+	private void forgetUnused() {
+		int observed = 0;
+		for (Iterator<KnownLock> all = this.locks.values().iterator(); all.hasNext();) {
+			KnownLock lock = all.next();
+			if (lock.isIdle() && !lock.recent && (!this.sweeper.needs(lock) || ++observed > MAX_OBSERVED)) {
+				all.remove();
+			}
+			lock.recent = false;
 		}
-		// If it fails, the next sweep does the work.
-		CompletionStage<?> ignored = values(null, SWEPT_AT_MOST)
-			.thenAccept((values) -> observe(values).forEach((key, lock) -> {
-				if (lock.isFree(this.calls.now().micros())) {
-					// Any command removes a free record.
-					get(key).send(new RecordCommand<>(Kind.ATTEMPT, "", (free, time) -> true));
-				}
-			}));
 	}
 
 	void close() {
 		if (this.closed.compareAndSet(false, true)) {
-			this.endOfSweeps.run();
+			this.timers.forEach(Runnable::run);
 			this.calls.execute(() -> {
+				this.sweeper.close();
 				this.locks.values().forEach(KnownLock::endWatch);
 				this.calls.store().close();
 			});

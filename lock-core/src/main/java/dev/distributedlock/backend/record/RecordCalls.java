@@ -28,8 +28,10 @@ import dev.distributedlock.backend.record.SeenRecord.Now;
  * @param timeout how long to wait for an answer
  * @param timeline the clock and the thread
  * @param wall the wall clock
+ * @param clocks compares the wall clock with those of other instances
  */
-record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall) implements Executor {
+record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
+		WallClocks clocks) implements Executor {
 
 	@Override
 	public void execute(Runnable task) {

@@ -3,6 +3,7 @@ package dev.distributedlock.backend.record;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * released with another.
  * <p>
  * An instance counts a lease from when it first saw it, so wall clocks may differ by 15
- * minutes. A holder learns of a revocation at its next renewal. Once a minute, the
- * instance removes records that dead instances have left.
+ * minutes. A holder detects a revocation at its next renewal. In the background, the
+ * instance observes the records of other instances, removes those of dead ones, and logs
+ * a warning if their clocks disagree with its own.
  * <p>
  * Thread-safe.
  */
@@ -94,7 +96,7 @@ public class RecordLockBackend implements LockBackend {
 					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.commandTimeout(timeout)
 			.build();
-		this.calls = new RecordCalls(store, timeout, timeline, wall);
+		this.calls = new RecordCalls(store, timeout, timeline, wall, new WallClocks());
 		this.listeners = new StoreListeners(timeline);
 		this.locks = new KnownLocks(this.calls, tokens, this.listeners);
 	}
@@ -180,7 +182,16 @@ public class RecordLockBackend implements LockBackend {
 
 	@Override
 	public final CompletionStage<Map<String, Object>> probe() {
-		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe));
+		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe).thenApply(this::withClockSkew));
+	}
+
+	private Map<String, Object> withClockSkew(Map<String, Object> details) {
+		String skew = this.calls.clocks().skew(this.calls.now());
+		Map<String, Object> all = new LinkedHashMap<>(details);
+		if (skew != null) {
+			all.put("clockSkew", skew);
+		}
+		return all;
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend.Subscription;
@@ -30,6 +31,10 @@ public interface RecordStore extends AutoCloseable {
 	/**
 	 * Creates, replaces or removes a value, provided that it is still the one that was
 	 * seen. A confirmed write must survive whatever the store promises to survive.
+	 * <p>
+	 * A refusal means that this call has written nothing. If a reply is lost, the stage
+	 * must fail: a driver that repeats the write is refused because of its first attempt,
+	 * and a released lock would be reported as lost.
 	 * @param swap what to write
 	 * @return whether it was written, and what is stored
 	 */
@@ -63,6 +68,27 @@ public interface RecordStore extends AutoCloseable {
 	CompletionStage<Map<String, Stored>> list(String start, int limit);
 
 	/**
+	 * Lists one page of values, in the order of their keys, so that all of them are
+	 * observed in turn. The default cuts the page out of up to 100 000 values of
+	 * {@link #list}; override it if the server can do that.
+	 * @param after the key after which the page begins, empty for the first page
+	 * @param limit the size of a page; a smaller page is the last one
+	 * @return the values by the text of their keys
+	 */
+	default CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		int most = 100_000;
+		return list("", after.isEmpty() ? limit : most)
+			.thenCompose((found) -> (after.isEmpty() && found.size() >= limit) ? list("", most)
+					: CompletableFuture.completedStage(found))
+			.thenApply((found) -> found.keySet()
+				.stream()
+				.filter((key) -> key.compareTo(after) > 0)
+				.sorted()
+				.limit(limit)
+				.collect(Collectors.toMap((key) -> key, (key) -> found.getOrDefault(key, Stored.NONE))));
+	}
+
+	/**
 	 * Checks whether values can be written now.
 	 * @return details for operators, without secrets
 	 */
@@ -80,8 +106,8 @@ public interface RecordStore extends AutoCloseable {
 
 	/**
 	 * Returns whether the server removes a value by itself, more than a day after its
-	 * last write. Otherwise, each instance {@linkplain #list lists} values once a minute,
-	 * and removes what dead instances have left.
+	 * last write. Otherwise, each instance {@linkplain #listAfter lists} values every 5
+	 * to 60 seconds, and removes what dead instances have left.
 	 * @return whether values expire; {@code false} by default
 	 */
 	default boolean expiresValues() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockBackendException;
@@ -69,6 +70,28 @@ final class RecordWriter {
 		return this.seen.stored().exists();
 	}
 
+	SeenRecord seen() {
+		return this.seen;
+	}
+
+	/** Records that there was no value at a time, which bounds the age of its stamps. */
+	void wasAbsentAt(long micros) {
+		if (!knowsRecord()) {
+			this.seen = SeenRecord.absentAt(micros);
+		}
+	}
+
+	/** Returns the write that clears the record if it is abandoned, or {@code null}. */
+	@Nullable Swap removal() {
+		Now now = this.calls.now();
+		if (this.busy || !this.seen.isAbandoned(now, this.calls.clocks())) {
+			return null;
+		}
+		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
+		return new Swap(this.key, this.seen.stored(), this.tokens.allowRemoval(this.seen.stored(), free) ? null
+				: this.seen.write(free, Map.of(), now, this.calls.clocks()));
+	}
+
 	/** Returns the lock in a value that was read, listed or reported outside a round. */
 	LockRecord observe(Stored stored) {
 		LockRecord lock = remember(stored).lock();
@@ -78,8 +101,8 @@ final class RecordWriter {
 
 	/** Remembers a value unless a later one is known. */
 	private SeenRecord remember(Stored stored) {
-		SeenRecord shown = this.seen.then(stored, this.calls.now());
-		if (!stored.exists() || stored.version() > this.seen.stored().version()) {
+		SeenRecord shown = this.seen.then(stored, this.calls.now(), this.calls.clocks());
+		if (!stored.exists() || stored.version() >= this.seen.stored().version()) {
 			this.seen = shown;
 		}
 		return shown;
@@ -137,8 +160,8 @@ final class RecordWriter {
 			if (lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock)) {
 				return new Swap(RecordWriter.this.key, seen.stored(), null);
 			}
-			return (lock.isChanged() || !confirmed.isEmpty())
-					? new Swap(RecordWriter.this.key, seen.stored(), seen.write(lock, confirmed, now)) : null;
+			return (lock.isChanged() || !confirmed.isEmpty()) ? new Swap(RecordWriter.this.key, seen.stored(),
+					seen.write(lock, confirmed, now, RecordWriter.this.calls.clocks())) : null;
 		}
 
 		/** Sends the commands, unless other instances should have a turn first. */
@@ -195,7 +218,8 @@ final class RecordWriter {
 
 		/** Takes what is stored, and ends the round if its commands do not change it. */
 		private boolean endIfUnchanged(Stored stored) {
-			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now());
+			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
+					RecordWriter.this.calls.clocks());
 			boolean ends = decide() == null;
 			if (ends) {
 				confirm(stored);
@@ -205,8 +229,7 @@ final class RecordWriter {
 
 		private void retry() {
 			if (nanos() - this.deadline > 0) {
-				throw new LockBackendException("Other instances kept changing the lock", null,
-						/* retryable= */ true);
+				throw new LockBackendException(describeTimeout(), null, /* retryable= */ true);
 			}
 			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
@@ -216,6 +239,14 @@ final class RecordWriter {
 			else {
 				send();
 			}
+		}
+
+		/** A few refusals are normal: what was seen last is often outdated. */
+		private String describeTimeout() {
+			return (this.refusals >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
+					: "The store is too slow: its last response took "
+							+ TimeUnit.NANOSECONDS.toMillis(nanos() - this.sentAt) + "ms, and the command did not "
+							+ "complete within " + RecordWriter.this.calls.timeout().toMillis() + "ms";
 		}
 
 		private void confirm(Stored stored) {

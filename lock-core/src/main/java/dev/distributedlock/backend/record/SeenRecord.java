@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockBackendException;
@@ -31,6 +30,8 @@ final class SeenRecord {
 	 * job, and a process that tries once would never get that of a dead holder. So a lease
 	 * also ends when the wall clock says that it ended long ago. If no section uses the lock
 	 * any more, a wrong clock cannot admit two holders, and the wall clock counts exactly.
+	 * Both apply only to a lock that this instance asks for, and the first one only while it
+	 * has observed no clock skew.
 	 *
 	 * Format. One line for the lock, each holder and each waiter; times in microseconds:
 	 *
@@ -39,10 +40,18 @@ final class SeenRecord {
 	 *   waiter <owner> <stamp> <instance> <address> <max holders> <tokens> <lease>
 	 */
 
-	static final SeenRecord NONE = new SeenRecord(Stored.NONE);
+	private static final long UNKNOWN = Long.MIN_VALUE;
+
+	static final SeenRecord NONE = absentAt(UNKNOWN);
 
 	/** By how much the wall clocks of instances may differ. */
 	private static final long SKEW = TimeUnit.MINUTES.toMicros(15);
+
+	/** More than any wrong time zone causes. */
+	private static final long LONG_AGO = TimeUnit.HOURS.toMicros(27);
+
+	/** How long a lease that ended long ago is observed before its record is removed. */
+	private static final long MIN_OBSERVATION = TimeUnit.MINUTES.toMicros(10);
 
 	/** Ends the stamp of a lease that only serves a minimum hold time. */
 	private static final String UNUSED = "/unused";
@@ -59,8 +68,54 @@ final class SeenRecord {
 
 	private long lastToken;
 
-	private SeenRecord(Stored stored) {
+	/** The time at which the store showed it, by the monotonic clock. */
+	private final long readAt;
+
+	private SeenRecord(Stored stored, long readAt) {
 		this.stored = stored;
+		this.readAt = readAt;
+	}
+
+	static SeenRecord absentAt(long micros) {
+		return new SeenRecord(Stored.NONE, micros);
+	}
+
+	long readAt() {
+		return this.readAt;
+	}
+
+	/** Returns for how long the latest stamp had been known when it was last read. */
+	long unchangedFor() {
+		return this.stamps.values().stream().mapToLong((stamp) -> this.readAt - stamp.seenAt()).min().orElse(0);
+	}
+
+	boolean hasHolderUpTo(long token) {
+		return this.holders.stream().anyMatch((holder) -> holder.first() <= token);
+	}
+
+	/** Returns whether its leases only serve minimum hold times that are not over. */
+	boolean isOnlyKept(Now now) {
+		return !this.holders.isEmpty() && this.holders.stream()
+			.allMatch((holder) -> stamp(holder.owner()).text().endsWith(UNUSED) && !holder.isOver(now.micros()));
+	}
+
+	/**
+	 * Returns whether an instance that did not ask for the lock may remove the record:
+	 * whether each lease has been observed to its end, whatever the wall clocks say.
+	 */
+	boolean isAbandoned(Now now, WallClocks clocks) {
+		return this.stored.exists() && this.holders.stream().allMatch((holder) -> isAbandoned(holder, now, clocks))
+				&& this.waiters.stream()
+					.allMatch((waiter) -> now.micros() - stamp(waiter.owner()).seenAt() > RecordQueue.FORGET_AFTER);
+	}
+
+	/** The exception is for leases that are longer than the uptime of any instance. */
+	private boolean isAbandoned(RecordHolder holder, Now now, WallClocks clocks) {
+		Stamp stamp = stamp(holder.owner());
+		long lease = holder.until() - stamp.at();
+		long observed = now.micros() - stamp.seenAt();
+		return observed >= lease
+				|| (observed >= MIN_OBSERVATION && stamp.age() - lease > LONG_AGO && clocks.isConfirmed(now));
 	}
 
 	Stored stored() {
@@ -76,15 +131,15 @@ final class SeenRecord {
 	 * Returns what is known after the store has shown a value.
 	 * @throws LockBackendException if the value has another format
 	 */
-	SeenRecord then(Stored next, Now now) {
+	SeenRecord then(Stored next, Now now, WallClocks clocks) {
 		String text = next.value();
 		if (text == null) {
 			return NONE;
 		}
-		SeenRecord seen = new SeenRecord(next);
+		SeenRecord seen = new SeenRecord(next, now.micros());
 		try {
 			for (String line : text.split("\n", -1)) {
-				seen.read(line.split(" ", -1), this, now);
+				seen.read(line.split(" ", -1), this, now, clocks);
 			}
 			return seen;
 		}
@@ -97,19 +152,19 @@ final class SeenRecord {
 		}
 	}
 
-	private void read(String[] words, SeenRecord before, Now now) {
+	private void read(String[] words, SeenRecord before, Now now, WallClocks clocks) {
 		switch (words[0]) {
 			case FORMAT -> this.lastToken = token(words[1]);
 			case "holder" -> {
 				long lease = Long.parseLong(words[9]);
-				long at = place(words[1], words[2], lease, before, now);
+				long at = place(words, lease, before, now, clocks);
 				this.holders.add(new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
 						words[4], token(words[6]), token(words[7]), at - Long.parseLong(words[8]), at + lease,
 						Integer.parseInt(words[5])));
 			}
 			case "waiter" -> this.waiters.add(new RecordWaiter(StoredNames.unescape(words[1]),
 					StoredNames.unescape(words[3]), words[4], Long.parseLong(words[7]), Integer.parseInt(words[6]),
-					Integer.parseInt(words[5]), place(words[1], words[2], 0, before, now)));
+					Integer.parseInt(words[5]), place(words, 0, before, now, clocks)));
 			default -> throw new IllegalArgumentException();
 		}
 	}
@@ -119,27 +174,36 @@ final class SeenRecord {
 	}
 
 	/** Returns the moment of a stamp by the clock of this instance, and remembers it. */
-	private long place(String name, String text, long lease, SeenRecord before, Now now) {
-		String owner = StoredNames.unescape(name);
+	private long place(String[] words, long lease, SeenRecord before, Now now, WallClocks clocks) {
+		String owner = StoredNames.unescape(words[1]);
+		String text = words[2];
 		Stamp stamp = before.stamps.get(owner);
 		if (stamp == null || !stamp.text().equals(text)) {
-			long age = now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10);
-			// A holder gives its lease up a hundredth early, which covers some of the
-			// skew.
-			long skew = text.endsWith(UNUSED) ? 0 : Math.max(0, SKEW - lease / 100);
-			stamp = new Stamp(text, now.micros() - Math.max(0, age - skew));
+			stamp = new Stamp(text, now.micros(), now.micros(),
+					now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10));
+			boolean newer = before.readAt != UNKNOWN && this.stored.version() > before.stored.version();
+			clocks.check(text, StoredNames.unescape(words[3]), stamp.age(),
+					newer ? now.micros() - before.readAt : Long.MAX_VALUE, now);
 		}
-		this.stamps.put(owner, stamp);
-		return stamp.at();
+		long elapsed = 0;
+		if (text.endsWith(UNUSED)) {
+			elapsed = stamp.age();
+		}
+		else if (clocks.skew(now) == null) {
+			// A holder gives its lease up a hundredth early, which covers some skew.
+			elapsed = stamp.age() - Math.max(0, SKEW - lease / 100);
+		}
+		long at = stamp.seenAt() - Math.max(0, elapsed);
+		this.stamps.put(owner, new Stamp(text, at, stamp.seenAt(), stamp.age()));
+		return at;
 	}
 
 	/**
 	 * Returns what to store after decisions on a copy of this lock.
 	 * @param confirmed the owners whose leases the write sets, and by which command
 	 */
-	String write(LockRecord lock, Map<String, Kind> confirmed, Now now) {
-		Stamp fresh = new Stamp(now.wall() + "/" + Long.toHexString(ThreadLocalRandom.current().nextLong()),
-				now.micros());
+	String write(LockRecord lock, Map<String, Kind> confirmed, Now now, WallClocks clocks) {
+		Stamp fresh = new Stamp(clocks.stamp(now), now.micros(), now.micros(), 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
 		unchanged.addAll(this.waiters);
 		StringJoiner text = new StringJoiner("\n").add(FORMAT + ' ' + lock.lastToken());
@@ -186,8 +250,10 @@ final class SeenRecord {
 	 *
 	 * @param text the wall clock of its writer, and a random number
 	 * @param at the moment by the monotonic clock of this instance
+	 * @param seenAt when this instance first saw it, by the same clock
+	 * @param age its age at that time, by the wall clock
 	 */
-	private record Stamp(String text, long at) {
+	private record Stamp(String text, long at, long seenAt, long age) {
 	}
 
 }

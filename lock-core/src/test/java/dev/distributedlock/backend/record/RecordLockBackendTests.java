@@ -62,6 +62,7 @@ class RecordLockBackendTests {
 	@Test
 	void instanceThatTakesALockAgainAndAgainLeavesGapsAlthoughItsRecordIsDeleted() {
 		this.world.delay = () -> Duration.ofMillis(50);
+		this.world.expires = true;
 		for (int i = 0; i < 20; i++) {
 			attempt(this.one, "holder-" + i, LEASE);
 			this.world.await(this.one.release(KEY, "holder-" + i));
@@ -257,6 +258,18 @@ class RecordLockBackendTests {
 			.withMessageContaining("2000ms");
 		this.world.losses = 0;
 		assertThat(attempt(this.one, "holder", LEASE)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void slowStoreIsNotReportedAsContention() {
+		attempt(this.one, "holder", LEASE);
+		enlist(this.other, "waiter");
+		this.world.delay = () -> Duration.ofMillis(700);
+		this.world.after(Duration.ofMillis(1_000).toNanos(), () -> this.world.values.clear());
+		assertThatExceptionOfType(CompletionException.class)
+			.isThrownBy(() -> enlist(this.world.instance(Duration.ZERO), "next"))
+			.withMessageContaining("too slow")
+			.withMessageContaining("1400ms");
 	}
 
 	@Test

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend;
@@ -48,6 +49,9 @@ final class SimulatedRecords implements Timeline {
 
 	/** Whether a refusal lacks the current value, so that the client has to read it. */
 	boolean terse;
+
+	/** Whether the server expires values, so that instances do not list them. */
+	boolean expires;
 
 	int requests;
 
@@ -186,8 +190,13 @@ final class SimulatedRecords implements Timeline {
 			return request(() -> {
 				Map<String, Stored> found = new TreeMap<>(SimulatedRecords.this.values);
 				found.keySet().removeIf((key) -> !key.startsWith(start));
-				return found;
+				return found.keySet().stream().limit(limit).collect(Collectors.toMap((key) -> key, found::get));
 			});
+		}
+
+		@Override
+		public boolean expiresValues() {
+			return SimulatedRecords.this.expires;
 		}
 
 		@Override
