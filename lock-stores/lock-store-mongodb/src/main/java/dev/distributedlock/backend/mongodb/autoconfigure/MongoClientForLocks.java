@@ -5,7 +5,6 @@ import java.util.List;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import com.mongodb.client.internal.MongoClientImpl;
 import dev.distributedlock.autoconfigure.store.LockClient;
 
 /**
@@ -14,24 +13,47 @@ import dev.distributedlock.autoconfigure.store.LockClient;
  */
 final class MongoClientForLocks {
 
+	static final String TARGET = "the application's MongoDB";
+
 	/** One for each thread of the store. */
 	private static final int CONNECTIONS = 8;
 
 	private MongoClientForLocks() {
 	}
 
-	static LockClient<MongoClient> like(LockClient<MongoClient> application) {
-		// Only the client knows its settings, if the application has built it itself.
-		if (!(application.client() instanceof MongoClientImpl original)) {
-			return application;
-		}
-		MongoClient client = MongoClients.create(MongoClientSettings.builder(original.getSettings())
+	static LockClient<MongoClient> like(MongoClientSettings application) {
+		MongoClient client = MongoClients.create(MongoClientSettings.builder(application)
 			.applyToConnectionPoolSettings((pool) -> pool.minSize(0).maxSize(CONNECTIONS))
 			// Meters, traces and encryption are for the data of the application.
 			.commandListenerList(List.of())
 			.autoEncryptionSettings(null)
 			.build());
-		return new LockClient<>(client, application.target(), client::close);
+		return new LockClient<>(client, TARGET, client::close);
+	}
+
+	/**
+	 * Copies only the connection settings. The transport cannot be removed from a full
+	 * copy, and its event loops also run the application's callbacks.
+	 */
+	static LockClient<MongoClient> likeReactive(MongoClientSettings application) {
+		MongoClientSettings.Builder copy = MongoClientSettings.builder()
+			.applyToClusterSettings((cluster) -> cluster.applySettings(application.getClusterSettings()))
+			.applyToServerSettings((server) -> server.applySettings(application.getServerSettings()))
+			.applyToSocketSettings((socket) -> socket.applySettings(application.getSocketSettings()))
+			.applyToSslSettings((ssl) -> ssl.applySettings(application.getSslSettings()))
+			.applyToConnectionPoolSettings((pool) -> pool.applySettings(application.getConnectionPoolSettings()))
+			.applicationName(application.getApplicationName())
+			.retryWrites(application.getRetryWrites())
+			.retryReads(application.getRetryReads())
+			.dnsClient(application.getDnsClient())
+			.inetAddressResolver(application.getInetAddressResolver());
+		if (application.getCredential() != null) {
+			copy.credential(application.getCredential());
+		}
+		if (application.getServerApi() != null) {
+			copy.serverApi(application.getServerApi());
+		}
+		return like(copy.build());
 	}
 
 }

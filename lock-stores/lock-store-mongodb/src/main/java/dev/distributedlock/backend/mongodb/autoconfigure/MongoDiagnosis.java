@@ -1,5 +1,7 @@
 package dev.distributedlock.backend.mongodb.autoconfigure;
 
+import java.util.List;
+
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoSecurityException;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
@@ -11,6 +13,11 @@ import dev.distributedlock.autoconfigure.store.StoreStartupException;
 final class MongoDiagnosis {
 
 	private static final int UNAUTHORIZED = 13;
+
+	private static final String DATABASE = "distributed-lock.mongodb.database";
+
+	private static final String SET_DATABASE = "Set '" + DATABASE
+			+ "' to a database that all instances of the application share, and that other environments do not use.";
 
 	private MongoDiagnosis() {
 	}
@@ -32,6 +39,38 @@ final class MongoDiagnosis {
 		}
 		return "Check that MongoDB is running and has a primary (rs.status()), that 'spring.mongodb.uri', or 'host' and "
 				+ "'port', and 'ssl' are correct, and that firewalls allow the traffic.";
+	}
+
+	static StoreStartupException unknownDatabase(String servers) {
+		return new StoreStartupException(
+				"Cannot determine the MongoDB database for distributed locks on " + servers + ": the application does "
+						+ "not name a database for its client, or selects one in its own code, for example per tenant.",
+				SET_DATABASE, null);
+	}
+
+	static StoreStartupException severalDatabases(List<String> locations) {
+		return new StoreStartupException("Cannot determine the MongoDB database for distributed locks: the "
+				+ "application uses several (" + String.join("; ", locations) + ").", SET_DATABASE, null);
+	}
+
+	static StoreStartupException severalServers(List<String> locations) {
+		return new StoreStartupException(
+				"Cannot determine the MongoDB servers for distributed locks: the " + "application uses several ("
+						+ String.join("; ", locations) + ").",
+				"Mark the template for locks as @Primary, give blocking and reactive clients the same address, or define "
+						+ "a MongoLockBackend bean. '" + DATABASE + "' selects only the database.",
+				null);
+	}
+
+	static StoreStartupException mismatch(String locks, String application) {
+		return new StoreStartupException(
+				"Distributed locks would not be stored with the application's data: a "
+						+ "document that was written to " + locks + " was not found through the application's client ("
+						+ application + ").",
+				"Check that the address leads to one server or one replica set, and not to a load balancer in front of "
+						+ "independent servers. If all instances are certain to share the database for locks, set '"
+						+ DATABASE + "' to skip this check.",
+				null);
 	}
 
 	static StoreStartupException unconfigured() {

@@ -14,7 +14,7 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.backend.mongodb.MongoLockBackend;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -25,8 +25,7 @@ import org.springframework.context.annotation.Lazy;
 /**
  * Auto-configuration of the store on MongoDB, for
  * {@code distributed-lock.backend=mongodb}. Uses a client of its own, with the settings
- * of the application's {@link MongoClient}, which Spring Boot creates from
- * {@code spring.mongodb.*}.
+ * of the application's client, and the database of the application's data.
  * <p>
  * Client and store are created when the registry requests them at start-up.
  */
@@ -38,22 +37,25 @@ import org.springframework.context.annotation.Lazy;
 @EnableConfigurationProperties({ DistributedLockProperties.class, MongoLockBackendProperties.class })
 public final class MongoLockBackendAutoConfiguration {
 
+	@Bean("dev.distributedlock.mongoDatabase")
+	@Lazy
+	ApplicationDatabase distributedLockMongoDatabase(ConfigurableListableBeanFactory beans,
+			MongoLockBackendProperties mongoProperties) {
+		return ApplicationDatabase.find(beans, mongoProperties.database());
+	}
+
 	@Bean("dev.distributedlock.mongoClient")
 	@Lazy
-	LockClient<MongoClient> distributedLockMongoClient(ObjectProvider<MongoClient> clients) {
-		LockClient<MongoClient> application = LockClient.ofTheApplication(clients, "the application's MongoDB");
-		if (application == null) {
-			throw MongoDiagnosis.unconfigured();
-		}
-		return MongoClientForLocks.like(application);
+	LockClient<MongoClient> distributedLockMongoClient(ApplicationDatabase application) {
+		return application.client().forLocks();
 	}
 
 	@Bean("dev.distributedlock.backend")
 	@Lazy
 	MongoLockBackend distributedLockBackend(LockClient<MongoClient> client, StoreAddress address,
-			ObjectProvider<MongoConnectionDetails> connections, DistributedLockProperties properties,
+			ApplicationDatabase application, DistributedLockProperties properties,
 			MongoLockBackendProperties mongoProperties) {
-		String database = database(connections, mongoProperties);
+		String database = application.requiredName();
 		Duration commandTimeout = Objects.requireNonNullElse(properties.commandTimeout(),
 				MongoLockBackend.DEFAULT_COMMAND_TIMEOUT);
 		MongoLockBackend backend = ConfiguredValues.use("distributed-lock.mongodb",
@@ -64,24 +66,18 @@ public final class MongoLockBackendAutoConfiguration {
 		StoreProbe.prepare(backend, backend::createIndex, address.describe(), failFast, MongoDiagnosis::unavailable);
 		StoreProbe.check(backend, address.describe(), failFast, commandTimeout.multipliedBy(2),
 				MongoDiagnosis::unavailable);
-		return backend;
-	}
-
-	/** The same database as that of Spring Data, unless another one is configured. */
-	private static String database(ObjectProvider<MongoConnectionDetails> connections,
-			MongoLockBackendProperties mongoProperties) {
-		if (mongoProperties.database() != null) {
-			return mongoProperties.database();
+		if (mongoProperties.database() == null && SameDatabaseCheck.findsMismatch(client.client(), application,
+				mongoProperties.collection(), commandTimeout)) {
+			backend.close();
+			throw MongoDiagnosis.mismatch(address.describe(), application.describe());
 		}
-		MongoConnectionDetails connection = connections.getIfAvailable();
-		String database = (connection != null) ? connection.getConnectionString().getDatabase() : null;
-		return Objects.requireNonNullElse(database, "test");
+		return backend;
 	}
 
 	@Bean("dev.distributedlock.storeAddress")
 	@Lazy
-	StoreAddress distributedLockStoreAddress(LockClient<MongoClient> client,
-			ObjectProvider<MongoConnectionDetails> connections, MongoLockBackendProperties mongoProperties) {
+	StoreAddress distributedLockStoreAddress(LockClient<MongoClient> client, ApplicationDatabase application,
+			MongoLockBackendProperties mongoProperties) {
 		return () -> client.client()
 			.getClusterDescription()
 			.getServerDescriptions()
@@ -89,8 +85,8 @@ public final class MongoLockBackendAutoConfiguration {
 			.map(ServerDescription::getAddress)
 			.map(Object::toString)
 			.sorted()
-			.collect(Collectors.joining(", ", "", ", collection '" + database(connections, mongoProperties) + '.'
-					+ mongoProperties.collection() + "'"));
+			.collect(Collectors.joining(", ", "",
+					", collection '" + application.requiredName() + '.' + mongoProperties.collection() + "'"));
 	}
 
 }

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * credentials are configured with {@code spring.mongodb.*}.
  *
  * @param database name of the database with the locks. The application's own database if
- * not set.
+ * not set. Required if the application uses several, or selects one in its own code.
  * @param collection name of the collection with the locks
  * @param failFast whether the application fails to start if MongoDB cannot be used. When
  * disabled, it starts and reports the store as down, and locks work as soon as MongoDB

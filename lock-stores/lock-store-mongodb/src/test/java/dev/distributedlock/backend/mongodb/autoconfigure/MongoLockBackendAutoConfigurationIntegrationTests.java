@@ -80,7 +80,9 @@ class MongoLockBackendAutoConfigurationIntegrationTests {
 
 	@Test
 	void busyPoolOfTheApplicationDoesNotDelayLocks() {
-		this.contexts.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1")
+		this.contexts
+			.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1",
+					"spring.mongodb.database=pool")
 			.run((context) -> {
 				MongoClient client = context.getBean(MongoClient.class);
 				ExecutorService thread = Executors.newSingleThreadExecutor();
