@@ -69,6 +69,48 @@ public final class MongoServer extends TestServer {
 		return client.getDatabase("admin").runCommand(new Document("hello", 1));
 	}
 
+	private static List<String> command(GuardedProcess process, int port, String... more) {
+		List<String> command = new ArrayList<>(List.of("/usr/bin/env", "-i", SHARED.program().toString(), "--bind_ip",
+				"127.0.0.1", "--port", Integer.toString(port), "--dbpath", process.folder().toString(),
+				"--nounixsocket", "--wiredTigerCacheSizeGB", "0.25", "--quiet", "--setParameter",
+				"diagnosticDataCollectionEnabled=false"));
+		command.addAll(List.of(more));
+		return command;
+	}
+
+	/**
+	 * A server without a replica set. Skips the test if MongoDB is not installed.
+	 */
+	public static final class Standalone implements AutoCloseable {
+
+		private final int port = RedisServer.freePort();
+
+		private final GuardedProcess process;
+
+		/** Starts a server and waits until it answers. */
+		public Standalone() {
+			SHARED.assumeInstalled();
+			this.process = new GuardedProcess(parent(), "mongodb");
+			this.process.start(command(this.process, this.port));
+			SHARED.awaitAnswer(url());
+		}
+
+		/**
+		 * Returns the address of the server.
+		 * @return the connection string of a client
+		 */
+		public String url() {
+			return "mongodb://127.0.0.1:" + this.port;
+		}
+
+		@Override
+		public void close() {
+			this.process.kill();
+			this.process.close();
+		}
+
+	}
+
 	/**
 	 * A replica set. Skips the test if MongoDB is not installed.
 	 */
@@ -187,10 +229,7 @@ public final class MongoServer extends TestServer {
 		 */
 		public void start(int member) {
 			GuardedProcess process = this.members.get(member);
-			process.start(List.of("/usr/bin/env", "-i", SHARED.program().toString(), "--replSet", NAME, "--bind_ip",
-					"127.0.0.1", "--port", this.ports.get(member).toString(), "--dbpath", process.folder().toString(),
-					"--nounixsocket", "--wiredTigerCacheSizeGB", "0.25", "--oplogSize", "100", "--quiet",
-					"--setParameter", "diagnosticDataCollectionEnabled=false"));
+			process.start(command(process, this.ports.get(member), "--replSet", NAME, "--oplogSize", "100"));
 		}
 
 		/**

@@ -14,6 +14,7 @@ import java.util.function.Function;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoOperationTimeoutException;
+import com.mongodb.MongoServerException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
@@ -50,6 +51,8 @@ final class MongoRecords implements RecordStore {
 	private static final int WAITING_CALLS = 100_000;
 
 	private static final int OTHER_INDEX_OPTIONS = 85;
+
+	private static final int NOT_A_REPLICA_SET = 123;
 
 	private static final String ID = "_id";
 
@@ -138,8 +141,21 @@ final class MongoRecords implements RecordStore {
 	/** {@inheritDoc} A primary that was replaced without noticing it does not answer. */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		return call(this.others, (locks) -> stored(
-				locks.withReadConcern(ReadConcern.LINEARIZABLE).find(Filters.eq(key.value())).first()));
+		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()))));
+	}
+
+	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter) {
+		try {
+			return locks.withReadConcern(ReadConcern.LINEARIZABLE).find(filter).first();
+		}
+		catch (MongoServerException ex) {
+			if (ex.getCode() != NOT_A_REPLICA_SET) {
+				throw ex;
+			}
+			// No other server can replace a standalone one. This is not remembered,
+			// because the server may join a replica set while the application runs.
+			return locks.find(filter).first();
+		}
 	}
 
 	@Override

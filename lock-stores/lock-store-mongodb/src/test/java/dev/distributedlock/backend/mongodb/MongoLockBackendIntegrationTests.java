@@ -10,6 +10,8 @@ import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.record.RecordStore.Stored;
+import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.MongoServer;
 import org.bson.Document;
@@ -84,6 +86,18 @@ class MongoLockBackendIntegrationTests extends RecordStoreContract {
 		assertThat(this.documents.find(Filters.eq(key.value())).first().getDate("freeSince")).isNotNull();
 		acquire(key, "second", LONG);
 		assertThat(this.documents.find(Filters.eq(key.value())).first()).doesNotContainKey("freeSince");
+	}
+
+	@Test
+	void standaloneServerCanBeRead() {
+		try (MongoServer.Standalone server = new MongoServer.Standalone();
+				MongoClient alone = MongoClients.create(server.url());
+				MongoRecords records = new MongoRecords(alone.getDatabase("alone"), COLLECTION, patience())) {
+			LockKey key = newKey();
+			Stored written = await(records.swap(new Swap(key, Stored.NONE, "value"))).stored();
+			assertThat(await(records.read(key))).isEqualTo(written);
+			assertThat(await(records.list("", 10))).containsValue(written);
+		}
 	}
 
 	@Test
