@@ -18,6 +18,9 @@ record RecordTokens(long offset) {
 	 * version is known only afterwards, so the first write contains provisional tokens,
 	 * which each reader resolves. A record is removed only if its tokens are below those
 	 * of the next version.
+	 *
+	 * Later grants are provisional as well, whenever the next version is high enough. The
+	 * version that was seen may come from a restored backup; that of the write does not.
 	 */
 
 	private static final long PER_VERSION = 1024;
@@ -32,13 +35,17 @@ record RecordTokens(long offset) {
 	}
 
 	/** Returns the least token of a grant that replaces what is stored. */
-	long least(Stored stored) {
-		return this.offset + (stored.exists() ? (stored.version() + 1) * PER_VERSION : PROVISIONAL);
+	long least(Stored stored, LockRecord lock) {
+		return (!stored.exists() || allowRemoval(stored, lock)) ? this.offset + PROVISIONAL : ofNextVersion(stored);
+	}
+
+	private long ofNextVersion(Stored stored) {
+		return this.offset + (stored.version() + 1) * PER_VERSION;
 	}
 
 	/** Returns whether the tokens of a later record would exceed those of this one. */
 	boolean allowRemoval(Stored stored, LockRecord lock) {
-		return stored.exists() && lock.lastToken() < least(stored);
+		return stored.exists() && lock.lastToken() < ofNextVersion(stored);
 	}
 
 	/** Returns the real token for a provisional one, and any other token as it is. */

@@ -149,7 +149,7 @@ final class RecordWriter {
 			SeenRecord seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
 			LockRecord lock = seen.lock();
-			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored()));
+			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
 			Map<String, Kind> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
 				command.decide(lock, time);

@@ -3,6 +3,7 @@ package dev.distributedlock.backend.record;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -69,6 +70,18 @@ class RecordLockBackendTests {
 		}
 		Duration ofRequests = Duration.ofMillis(100).multipliedBy(this.world.requests);
 		assertThat(Duration.ofNanos(this.world.nanos()).minus(ofRequests)).isGreaterThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void tokenAfterARestoreFollowsTheVersionOfItsOwnWrite() {
+		attempt(this.one, "first", LEASE);
+		Map<String, RecordStore.Stored> backup = Map.copyOf(this.world.values);
+		this.world.await(this.one.release(KEY, "first"));
+		long last = ((Acquired) attempt(this.one, "second", LEASE)).token();
+		this.world.values.putAll(backup);
+		assertThat(attempt(this.other, "third", LEASE)).isInstanceOf(Denied.class);
+		this.world.advance(LEASE.plusSeconds(1));
+		assertThat(((Acquired) attempt(this.other, "third", LEASE)).token()).isGreaterThan(last);
 	}
 
 	@Test
