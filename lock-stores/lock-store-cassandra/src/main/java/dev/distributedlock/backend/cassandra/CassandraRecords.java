@@ -51,6 +51,8 @@ final class CassandraRecords implements RecordStore {
 
 	private static final int IN_FLIGHT = 128;
 
+	private static final long CLOCK_STEP_MILLIS = 1_000;
+
 	private final CqlSession session;
 
 	private final CassandraLockBackendOptions options;
@@ -76,12 +78,22 @@ final class CassandraRecords implements RecordStore {
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
 		if (swap.seen().exists()) {
-			return write(this.changes, swap, swap.seen().version(), swap.seen().version() + 1);
+			return write(this.changes, swap, swap.seen().version(), versionAfter(swap.seen().version()));
 		}
 		// The clock is for a row that has expired.
 		return row(swap.key().value(), this.quorum).thenCompose((row) -> (row.value() != null)
 				? CompletableFuture.completedStage(Outcome.refused(row.stored())) : write(this.others, swap,
 						row.version(), Math.max(row.version() + 1, InstantSource.system().millis())));
+	}
+
+	/**
+	 * Follows the clock, so that tokens rise after a row was restored from a backup. It
+	 * does so in steps: competing writes then mostly have the same version, which lets
+	 * {@link #settle} tell which of them was applied.
+	 */
+	private static long versionAfter(long seen) {
+		long clock = InstantSource.system().millis();
+		return (clock - seen > CLOCK_STEP_MILLIS) ? clock : seen + 1;
 	}
 
 	private CompletionStage<Outcome> write(InFlight lane, Swap swap, long seen, long version) {
@@ -101,7 +113,7 @@ final class CassandraRecords implements RecordStore {
 				return CompletableFuture.completedStage(swap.written(version));
 			}
 			// A later version may follow this write or another one.
-			return (row.version() == seen || row.version() == version)
+			return (seen <= row.version() && row.version() <= version)
 					? CompletableFuture.completedStage(Outcome.refused(row.stored()))
 					: CompletableFuture.failedStage(failure);
 		});

@@ -4,13 +4,21 @@ import java.time.Duration;
 import java.util.List;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.CassandraServer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The contract of stores on a real server.
@@ -62,6 +70,23 @@ class CassandraLockBackendIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore openUnreachable() {
 		return new CassandraRecords(closed, OPTIONS);
+	}
+
+	/** The first write after the restore is the grant, as for a backup that is old. */
+	@Test
+	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+		LockKey key = newKey();
+		acquire(key, "first", Duration.ofMillis(1_500));
+		Row backup = session.execute("SELECT version, value FROM distributed_lock WHERE name = ?", key.value()).one();
+		await(backend().release(key, "first"));
+		long last = acquire(key, "second", LONG);
+		await(backend().release(key, "second"));
+		session.execute("UPDATE distributed_lock SET version = ?, value = ? WHERE name = ? IF EXISTS",
+				backup.getLong("version"), backup.getString("value"), key.value());
+		AcquireResult next = Awaitility.await()
+			.atMost(patience())
+			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
+		assertThat(((Acquired) next).token()).isGreaterThan(last);
 	}
 
 }

@@ -96,9 +96,9 @@ final class MongoRecords implements RecordStore {
 		ObjectId write = new ObjectId();
 		Document unchanged = exists ? operator("$eq", '$' + VERSION, swap.seen().version())
 				: operator("$eq", operator("$type", '$' + VALUE), "missing");
+		// The clock is for a document that was removed, or restored from a backup.
 		Document next = new Document(ID, '$' + ID).append(WRITE, write)
-			.append(VERSION, exists ? swap.seen().version() + 1
-					: operator("$max", operator("$toLong", "$$NOW"), operator("$add", '$' + VERSION, 1L)));
+			.append(VERSION, operator("$max", operator("$toLong", "$$NOW"), operator("$add", '$' + VERSION, 1L)));
 		if (swap.next() != null) {
 			next.append(VALUE, new Document("$literal", swap.next()));
 		}

@@ -9,11 +9,14 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.AcquireResult;
+import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.MongoServer;
+import org.awaitility.Awaitility;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -86,6 +89,22 @@ class MongoLockBackendIntegrationTests extends RecordStoreContract {
 		assertThat(this.documents.find(Filters.eq(key.value())).first().getDate("freeSince")).isNotNull();
 		acquire(key, "second", LONG);
 		assertThat(this.documents.find(Filters.eq(key.value())).first()).doesNotContainKey("freeSince");
+	}
+
+	/** The first write after the restore is the grant, as for a backup that is old. */
+	@Test
+	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+		LockKey key = newKey();
+		acquire(key, "first", Duration.ofMillis(1_500));
+		Document backup = this.documents.find(Filters.eq(key.value())).first();
+		await(backend().release(key, "first"));
+		long last = acquire(key, "second", LONG);
+		await(backend().release(key, "second"));
+		this.documents.replaceOne(Filters.eq(key.value()), backup);
+		AcquireResult next = Awaitility.await()
+			.atMost(patience())
+			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
+		assertThat(((Acquired) next).token()).isGreaterThan(last);
 	}
 
 	@Test
