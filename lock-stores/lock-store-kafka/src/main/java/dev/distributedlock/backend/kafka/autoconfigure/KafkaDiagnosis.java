@@ -45,6 +45,15 @@ final class KafkaDiagnosis {
 				failure);
 	}
 
+	static StoreStartupException otherCluster(String locks, String application) {
+		return new StoreStartupException("Distributed locks would be stored in Kafka at " + locks
+				+ ", the address of the KafkaAdmin bean, but the application sends or receives at " + application + ".",
+				"Set 'spring.kafka.bootstrap-servers' to the application's brokers. Or name the brokers for locks, with "
+						+ "'distributed-lock.kafka.properties.bootstrap.servers' to keep the other settings of the "
+						+ "KafkaAdmin, or with 'distributed-lock.kafka.bootstrap-servers' to use none of them.",
+				null);
+	}
+
 	static StoreStartupException unconfigured() {
 		return new StoreStartupException("The store for distributed locks is Kafka, but its address is not configured.",
 				"Set 'distributed-lock.kafka.bootstrap-servers', or add spring-boot-starter-kafka and set "

@@ -1,6 +1,7 @@
 package dev.distributedlock.backend.kafka.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -25,7 +26,9 @@ import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaAdmin;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +82,34 @@ class KafkaLockBackendAutoConfigurationIntegrationTests {
 	void kafkaOfTheApplicationIsTakenOver() {
 		this.contexts.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
 			.withPropertyValues("spring.kafka.bootstrap-servers=" + BROKER.getBrokersAsString())
+			.run((context) -> acquire(context).close());
+	}
+
+	@Test
+	void clientsForAnotherClusterThanTheAdminRequireAnAddressForLocks() {
+		ApplicationContextRunner boot = this.contexts
+			.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
+			.withPropertyValues("spring.kafka.bootstrap-servers=" + BROKER.getBrokersAsString());
+		ApplicationContextRunner ownFactory = boot.withBean(ProducerFactory.class,
+				() -> new DefaultKafkaProducerFactory<>(Map.of("bootstrap.servers", "other:9092")));
+		for (ApplicationContextRunner elsewhere : List.of(ownFactory,
+				boot.withPropertyValues("spring.kafka.consumer.bootstrap-servers=other:9092"),
+				boot.withPropertyValues("spring.cloud.stream.kafka.binder.brokers=other:9092"))) {
+			elsewhere.run((context) -> {
+				FailureAnalysis analysis = StartupFailure.analysis(context);
+				assertThat(analysis.getDescription()).contains(BROKER.getBrokersAsString(), "other:9092");
+				assertThat(analysis.getAction()).contains("distributed-lock.kafka.properties.bootstrap.servers");
+			});
+		}
+		ownFactory
+			.withPropertyValues("distributed-lock.kafka.properties.bootstrap.servers=" + BROKER.getBrokersAsString())
+			.run((context) -> acquire(context).close());
+	}
+
+	@Test
+	void unconfiguredFactoriesBesideAnOwnAdminAreIgnored() {
+		this.contexts.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
+			.withBean(KafkaAdmin.class, () -> admin())
 			.run((context) -> acquire(context).close());
 	}
 
