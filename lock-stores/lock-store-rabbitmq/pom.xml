@@ -20,5 +20,11 @@
 			<groupId>com.rabbitmq</groupId>
 			<artifactId>stream-client</artifactId>
 		</dependency>
+		<dependency>
+			<!-- Only needed to find the application's broker. -->
+			<groupId>org.springframework.amqp</groupId>
+			<artifactId>spring-rabbit</artifactId>
+			<optional>true</optional>
+		</dependency>
 	</dependencies>
 </project>

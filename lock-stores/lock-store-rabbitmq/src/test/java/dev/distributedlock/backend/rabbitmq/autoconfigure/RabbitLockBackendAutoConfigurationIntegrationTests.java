@@ -2,6 +2,7 @@ package dev.distributedlock.backend.rabbitmq.autoconfigure;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 
 import com.rabbitmq.stream.Environment;
@@ -25,6 +26,9 @@ import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
+import org.springframework.amqp.rabbit.connection.ConnectionFactory;
+import org.springframework.amqp.rabbit.connection.SimpleRoutingConnectionFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -35,6 +39,7 @@ import org.springframework.boot.test.context.assertj.AssertableApplicationContex
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link RabbitLockBackendAutoConfiguration} with a real server.
@@ -78,6 +83,56 @@ class RabbitLockBackendAutoConfigurationIntegrationTests {
 					"spring.rabbitmq.username=guest", "spring.rabbitmq.password=wrong",
 					"spring.rabbitmq.stream.password=guest")
 			.run((context) -> acquire(context).close());
+	}
+
+	@Test
+	void connectionFactoryOfTheApplicationSuppliesHostCredentialsAndVirtualHost() {
+		ApplicationContextRunner streams = this.contexts.withPropertyValues("spring.rabbitmq.stream.port=" + port(),
+				"spring.rabbitmq.password=wrong");
+		streams.withBean(ConnectionFactory.class, () -> factory("%2f")).run((context) -> {
+			acquire(context).close();
+			assertThat(context.getBean(StoreAddress.class).describe()).startsWith("127.0.0.1:");
+		});
+		// The server has no such virtual host, so a successful start would have used
+		// another.
+		for (ApplicationContextRunner nodes : List.of(streams, this.running)) {
+			nodes.withBean(ConnectionFactory.class, () -> factory("staging"))
+				.withPropertyValues("distributed-lock.command-timeout=1s")
+				.run((context) -> assertThat(StartupFailure.analysis(context).getDescription())
+					.contains("virtual host 'staging'"));
+		}
+	}
+
+	@Test
+	void routingConnectionFactoryRequiresALocationForLocks() {
+		ApplicationContextRunner routing = this.running.withBean(SimpleRoutingConnectionFactory.class, () -> {
+			SimpleRoutingConnectionFactory factory = new SimpleRoutingConnectionFactory();
+			factory.setDefaultTargetConnectionFactory(factory("tenant"));
+			return factory;
+		}).withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://127.0.0.1:" + port());
+		routing.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+			.contains("spring.rabbitmq.stream.virtual-host"));
+		routing.withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://127.0.0.1:" + port() + "/%2f")
+			.run((context) -> acquire(context).close());
+	}
+
+	@Test
+	void streamClientOfTheApplicationMustFindTheStream() {
+		ApplicationContextRunner streams = this.contexts.withPropertyValues("spring.rabbitmq.host=127.0.0.1",
+				"spring.rabbitmq.stream.port=" + port());
+		streams.withClassLoader(new FilteredClassLoader("org.springframework.amqp"))
+			.withBean("streams", Environment.class, () -> client().build())
+			.run((context) -> acquire(context).close());
+		streams.withBean("streams", Environment.class, () -> mock(Environment.class))
+			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+				.contains("distributed-lock.rabbitmq.uris"));
+	}
+
+	private static ConnectionFactory factory(String virtualHost) {
+		CachingConnectionFactory factory = new CachingConnectionFactory(
+				URI.create("amqp://guest:guest@unused.invalid/" + virtualHost));
+		factory.setAddresses("127.0.0.1:1");
+		return factory;
 	}
 
 	@Test
