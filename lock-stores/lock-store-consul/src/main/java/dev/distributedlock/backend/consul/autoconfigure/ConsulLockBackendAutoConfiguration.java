@@ -2,7 +2,10 @@ package dev.distributedlock.backend.consul.autoconfigure;
 
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockBackend;
@@ -17,9 +20,12 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
@@ -33,10 +39,13 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties({ DistributedLockProperties.class, ConsulLockBackendProperties.class })
 public final class ConsulLockBackendAutoConfiguration {
 
+	private static final Pattern IMPORTED_AGENT = Pattern.compile("(?:optional:)?consul:([\\w.-]+:\\d+)");
+
 	@Bean("dev.distributedlock.backend")
 	@Lazy
 	ConsulLockBackend distributedLockBackend(ObjectProvider<SslBundles> bundles, DistributedLockProperties properties,
-			ConsulLockBackendProperties consul) {
+			ConsulLockBackendProperties consul, Environment environment) {
+		requireUrlBesideSpringCloud(environment);
 		HttpClient.Builder http = HttpClient.newBuilder();
 		if (StringUtils.hasLength(consul.sslBundle())) {
 			http.sslContext(bundles.getObject().getBundle(consul.sslBundle()).createSslContext());
@@ -57,6 +66,31 @@ public final class ConsulLockBackendAutoConfiguration {
 	@Lazy
 	StoreAddress distributedLockStoreAddress(DistributedLockProperties properties, ConsulLockBackendProperties consul) {
 		return () -> consul.url() + ", prefix '" + prefix(properties, consul) + "'";
+	}
+
+	/**
+	 * The default agent may belong to another cluster than that of Spring Cloud Consul.
+	 */
+	private static void requireUrlBesideSpringCloud(Environment environment) {
+		Binder binder = Binder.get(environment);
+		if (binder.bind("distributed-lock.consul.url", String.class).isBound()) {
+			return;
+		}
+		String agent = binder.bind("spring.config.import", Bindable.listOf(String.class))
+			.orElse(List.of())
+			.stream()
+			.map(IMPORTED_AGENT::matcher)
+			.filter(Matcher::lookingAt)
+			.map((location) -> location.group(1))
+			.findFirst()
+			.orElseGet(() -> environment.getProperty("spring.cloud.consul.host", "localhost") + ':'
+					+ environment.getProperty("spring.cloud.consul.port", "8500"));
+		if (!agent.equals("localhost:8500") && !agent.equals("127.0.0.1:8500")) {
+			throw new StoreStartupException(
+					"Distributed locks would be stored through the Consul agent at localhost:8500, which is the default, but "
+							+ "Spring Cloud Consul uses the agent at " + agent + ".",
+					"Set 'distributed-lock.consul.url' to the agent for locks, such as 'http://" + agent + "'.", null);
+		}
 	}
 
 	private static String prefix(DistributedLockProperties properties, ConsulLockBackendProperties consul) {

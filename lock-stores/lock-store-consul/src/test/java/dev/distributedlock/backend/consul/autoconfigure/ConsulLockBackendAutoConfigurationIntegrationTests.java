@@ -75,6 +75,18 @@ class ConsulLockBackendAutoConfigurationIntegrationTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "spring.cloud.consul.host=agent", "spring.config.import=optional:consul:agent:8500" })
+	void defaultAgentIsRefusedIfSpringCloudUsesAnother(String property) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(ConsulLockBackendAutoConfiguration.class,
+					DistributedLockAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.backend=consul", property)
+			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+				.contains("distributed-lock.consul.url", "http://agent:8500"));
+		this.contexts.withPropertyValues(property).run((context) -> assertThat(context).hasNotFailed());
+	}
+
 	@Test
 	void anyKeyPrefixCanBeUsed() {
 		this.contexts.withPropertyValues("distributed-lock.key-prefix=../ä\"{x}").run((context) -> {
