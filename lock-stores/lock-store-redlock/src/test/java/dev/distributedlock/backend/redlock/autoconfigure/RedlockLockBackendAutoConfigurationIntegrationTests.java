@@ -266,6 +266,14 @@ class RedlockLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	void databaseInAnAddressIsRefusedBecauseItWouldBeIgnored() {
+		this.runner.withPropertyValues("distributed-lock.redlock.addresses=redis://a:1/0,redis://b:1/,redis://c:1/2")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("redis://c:1/2", "distributed-lock.key-prefix"));
+	}
+
+	@Test
 	void passwordInAnAddressIsRefusedAndNotShown() {
 		this.runner
 			.withPropertyValues("distributed-lock.redlock.addresses=redis://u:secret@a:1,redis://b:1,redis://c:1")
