@@ -101,6 +101,23 @@ class ZooKeeperLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	void namespaceOfTheApplicationsClientContainsTheLocksAndIsReported() {
+		try (CuratorFramework client = client()) {
+			this.contexts
+				.withBean(CuratorFramework.class, () -> client.usingNamespace("staging"),
+						(definition) -> definition.setDestroyMethodName(""))
+				.run((context) -> {
+					try (LockLease lease = acquire(context)) {
+						assertThat(client.getChildren().forPath("/staging/distributed-lock/" + this.prefix + "/locks"))
+							.containsExactly(lease.key().value());
+					}
+					assertThat(context.getBean(StoreAddress.class).describe()).contains(server.getConnectString(),
+							"namespace 'staging'");
+				});
+		}
+	}
+
+	@Test
 	void severalClientsAreRefused() {
 		try (CuratorFramework one = client(); CuratorFramework two = client()) {
 			this.contexts.withBean("one", CuratorFramework.class, () -> one)
