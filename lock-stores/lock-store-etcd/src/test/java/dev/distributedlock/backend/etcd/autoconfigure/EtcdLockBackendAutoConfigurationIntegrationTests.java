@@ -94,6 +94,27 @@ class EtcdLockBackendAutoConfigurationIntegrationTests {
 	}
 
 	@Test
+	void namespacesOfTheApplicationsClientsSeparateEnvironments() {
+		inNamespace("staging").run((staging) -> {
+			try (LockLease lease = acquire(staging)) {
+				inNamespace("staging").run((same) -> assertThat(
+						same.getBean(LockRegistry.class).tryAcquire(LockRequest.of("order", 1).waitTime(Duration.ZERO)))
+					.isEmpty());
+				inNamespace("production").run((other) -> acquire(other).close());
+				assertThat(lease.isValid()).isTrue();
+			}
+		});
+	}
+
+	private ApplicationContextRunner inNamespace(String namespace) {
+		return this.contexts.withBean(Client.class,
+				() -> Client.builder()
+					.endpoints(EtcdServer.SHARED.url())
+					.namespace(ByteSequence.from(namespace, StandardCharsets.UTF_8))
+					.build());
+	}
+
+	@Test
 	void severalClientsAreRefused() {
 		try (Client one = client(); Client two = client()) {
 			this.contexts.withBean("one", Client.class, () -> one)
