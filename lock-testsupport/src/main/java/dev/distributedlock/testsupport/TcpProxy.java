@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ServerSocketFactory;
 
+import dev.distributedlock.backend.tck.LossyConnection;
+
 /**
  * A proxy between a client and a server. It can cut connections and hold back answers. In
  * the latter case, the commands of the client arrive, but the client does not learn of
@@ -73,6 +75,20 @@ public final class TcpProxy implements AutoCloseable {
 	 */
 	public void leadTo(int other) {
 		this.port = other;
+	}
+
+	/**
+	 * Describes a store that connects through this proxy, for the store contract.
+	 * @param <S> the type of the store
+	 * @param store the store
+	 * @param closeClient closes its client
+	 * @return the connection, whose cleanup also closes this proxy
+	 */
+	public <S> LossyConnection<S> lossy(S store, Runnable closeClient) {
+		return new LossyConnection<>(store, this::silent, () -> {
+			closeClient.run();
+			close();
+		});
 	}
 
 	/** Cuts all connections. */

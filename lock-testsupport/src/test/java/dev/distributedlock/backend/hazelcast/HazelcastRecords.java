@@ -28,7 +28,10 @@ public final class HazelcastRecords implements RecordStore {
 
 	private final IMap<String, String> map;
 
-	/** The queue has room for the renewals of all held locks, which may coincide. */
+	/**
+	 * Drops calls whose deadline has passed. The queue has room for the renewals of all
+	 * held locks, which may coincide.
+	 */
 	private final BlockingCalls calls = new BlockingCalls("hazelcast", 8, 10_000, HazelcastRecords::failure);
 
 	private final RecordPoll poll = new RecordPoll((keys) -> this.calls.call(() -> readAll(keys)));

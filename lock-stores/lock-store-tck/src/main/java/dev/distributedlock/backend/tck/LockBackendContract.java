@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that apply to every store. They run in real time, because the store's clock is
  * part of the test.
  */
-public abstract class LockBackendContract implements BatchRenewalsContract {
+public abstract class LockBackendContract implements BatchRenewalsContract, OverloadContract {
 
 	private static final Map<StoreFeature, Class<?>> CONTRACTS = Map.of(StoreFeature.QUEUE, WaitQueueContract.class,
 			StoreFeature.SIGNALS, SignalsContract.class, StoreFeature.LOSSES, LossContract.class, StoreFeature.SHARED,

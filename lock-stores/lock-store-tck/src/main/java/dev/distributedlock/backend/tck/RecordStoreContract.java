@@ -2,12 +2,15 @@ package dev.distributedlock.backend.tck;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
@@ -23,6 +26,7 @@ import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 @SuppressWarnings("NullAway.Init")
 public abstract class RecordStoreContract extends LockBackendContract implements SharedQueueContract,
-		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract, LostRepliesContract {
 
 	private RecordStore records;
 
@@ -57,6 +61,22 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 	 * @return the store, which the test closes
 	 */
 	protected abstract RecordStore openUnreachable();
+
+	/**
+	 * Creates a store on the values of the current test whose replies can be lost.
+	 * Override it for every client that connects over a network: the default skips the
+	 * test of lost replies.
+	 * @return the connection
+	 */
+	protected LossyConnection<RecordStore> openLossy() {
+		return Assumptions.abort("Lost replies are not tested: override openLossy()");
+	}
+
+	@Override
+	public final LossyConnection<LockBackend> openLossyBackend() {
+		LossyConnection<RecordStore> lossy = openLossy();
+		return new LossyConnection<>(backend(lossy.store(), patience()), lossy.dropReplies(), lossy.cleanup());
+	}
 
 	@BeforeEach
 	final void openStores() {
@@ -187,6 +207,24 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 		assertThat(await(this.records.list("orders:", 10))).isEqualTo(
 				Map.of(LockKey.of("orders", "ä 1").value(), one, LockKey.of("orders", "\uD83D\uDD12").value(), two));
 		assertThat(await(this.records.list("", 2))).hasSize(2);
+	}
+
+	@Test
+	void pagesCoverAllValues() {
+		List<String> keys = Stream.of("b", "a", "ab", "ä", "\uFFEE", "\uD83D\uDD12", "Z")
+			.map((part) -> LockKey.of("orders", part))
+			.peek((key) -> write(key, Stored.NONE, "value"))
+			.map(LockKey::value)
+			.toList();
+		Set<String> found = new HashSet<>();
+		Map<String, Stored> page = await(this.records.listAfter("", 2));
+		for (int pages = 0; page.size() == 2 && pages < keys.size(); pages++) {
+			found.addAll(page.keySet());
+			page = await(this.records.listAfter(Collections.max(page.keySet()), 2));
+		}
+		found.addAll(page.keySet());
+		assertThat(page).as("the last page").hasSizeLessThan(2);
+		assertThat(found).containsExactlyInAnyOrderElementsOf(keys);
 	}
 
 	@Test
