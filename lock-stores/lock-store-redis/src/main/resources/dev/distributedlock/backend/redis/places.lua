@@ -1,7 +1,8 @@
 -- Places in the queue, and messages to the instances that have them.
--- The score of a place is the time of its first attempt. Where the number of listeners is not
--- reliable, a note records the time of the last repeated attempt for each channel. After a change of
--- the master it also records the first one, because other instances may still rely on that number.
+-- The score of a place is the time of its first attempt. A note records the time of the last
+-- repeated attempt for each channel. Its name begins with '+' where the number of listeners is
+-- reliable, because it then does not replace a listener. After a change of the master it also
+-- records the first attempt, because other instances may still rely on that number.
 -- A note is valid for three seconds, as long as the notes exist. Old notes are removed when another
 -- channel is added, and the note without a name records when that was last done. A note follows a
 -- write that needs no memory, so that no instance is considered silent because Redis is out of memory.
@@ -33,8 +34,8 @@ local function enlist(place, now, channel, trusted)
 			error(kept['err'], 0)
 		end
 		redis.pcall('ZREM', queue, place)
-	elseif kept == 1 and (trusted == '2' or trusted == '0' and added ~= 1) then
-		asked(channel, now)
+	elseif kept == 1 and (trusted == '2' or added ~= 1) then
+		asked(trusted == '1' and '+' .. channel or channel, now)
 	end
 end
 local function publish(channel, message)

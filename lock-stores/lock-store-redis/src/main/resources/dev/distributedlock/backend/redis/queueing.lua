@@ -1,10 +1,10 @@
 -- Grants to the queue.
 -- Such a grant lasts for three seconds, until its owner renews it. A place is skipped if its
--- channel has no listeners, because its instance has died. Where the number of listeners is not
--- reliable (the instance may listen at another node), a place is skipped if its channel has made no
--- attempt for three seconds. After a change of the master, a place is skipped if both are true: the
--- attempts of instances that listen at the old master are noted, and those that started later are
--- counted. An instance that started later does not know of the change, but finds the notes. Listeners
+-- channel has no listeners, because its instance has died. It is also skipped if its channel has made
+-- no attempt for three seconds, because a host can vanish without closing its connections. Where the
+-- number of listeners is not reliable (the instance may listen at another node), only attempts count.
+-- After a change of the master, the attempts of instances that listen at the old master replace their
+-- listeners. An instance that started later does not know of the change, but finds the notes. Listeners
 -- are counted before the grant, because messages reach the replicas too and must not announce a grant
 -- that is taken back. A place without further attempts is removed after ten seconds, even if its
 -- instance is alive and the place keeps others from sharing the lock. A place that cannot be parsed,
@@ -33,7 +33,7 @@ local function isGone(owner, asking, now)
 end
 local function hasDied(channel, since, now, trusted)
 	if trusted ~= '0' and redis.pcall('PUBSUB', 'NUMSUB', channel)[2] ~= 0 then
-		return false
+		return isSilent('+' .. channel, since, now) and isSilent(channel, since, now)
 	end
 	if trusted == '1' then
 		return redis.call('EXISTS', notes) == 0 or isSilent(channel, '0', now)

@@ -16,6 +16,7 @@ import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
+import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.backend.tck.StoreView;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -26,8 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real Redis.
  */
-abstract class RedissonLockBackendContract extends LockBackendContract
-		implements SharedQueueContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+abstract class RedissonLockBackendContract extends LockBackendContract implements SharedQueueContract,
+		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final RedisStand stand;
 
@@ -61,6 +62,10 @@ abstract class RedissonLockBackendContract extends LockBackendContract
 		Awaitility.await("no subscription is left")
 			.atMost(patience())
 			.untilAsserted(() -> assertThat(subscriptions()).isEmpty());
+	}
+
+	String prefix() {
+		return this.prefix;
 	}
 
 	/** The channels of this test that somebody listens to. */

@@ -141,15 +141,16 @@ class SilentWaitersIntegrationTests {
 	}
 
 	@Test
-	void whereListenersAreCountedNothingIsNoted() {
+	void waiterWhoseConnectionWasClosedIsSkippedImmediatelyWhereListenersAreCounted() {
 		held(1, 1);
 		for (int i = 0; i < 3; i++) {
 			assertThat(acquire("waiter", "waiter", 1, "1")).startsWith(0L);
 		}
-		assertThat(this.server.send("EXISTS", this.keys.asked(KEY))).isEqualTo(0L);
+		assertThat(release("holder-0", "1")).isEqualTo(1L);
+		assertThat(this.server.send("EXISTS", this.keys.lock(KEY))).isEqualTo(0L);
 	}
 
-	/** An instance that started after the change notes nothing. */
+	/** An instance that started after the change does not know of it. */
 	@Test
 	void waiterThatListensKeepsItsPlaceWhereTheMasterHasChanged() {
 		held(1, 1);
