@@ -10,12 +10,12 @@ import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.backend.RenewCommand;
+import dev.distributedlock.backend.redis.Colocation.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews many locks with few scripts. In a cluster a script contains the keys of one
- * bucket, elsewhere it may contain any keys. Scripts to the same node are sent in one
- * piece.
+ * Renews many locks with few scripts. The {@link Colocation} says which locks a script
+ * may contain. Scripts to the same node are sent in one piece.
  */
 final class Renewals {
 
@@ -28,22 +28,32 @@ final class Renewals {
 
 	private final RedisTransport transport;
 
-	// a proxy may distribute keys over servers without the client knowing
-	private volatile boolean byBucket;
+	private final Colocation colocation;
 
-	Renewals(RedisKeys keys, RedisTransport transport) {
+	Renewals(RedisKeys keys, RedisTransport transport, Colocation colocation) {
+		this.colocation = colocation;
 		this.keys = keys;
 		this.transport = transport;
 	}
 
 	List<CompletionStage<Boolean>> renew(List<RenewCommand> commands) {
 		List<Renewal> renewals = commands.stream().map(Renewal::new).toList();
-		send(renewals);
+		if (renewals.size() < 2) {
+			sendEvenly(renewals);
+		}
+		else {
+			CompletionStage<?> ignored = this.colocation.scope()
+				.thenAccept((scope) -> send(renewals, scope))
+				.exceptionally((failure) -> {
+					renewals.forEach((renewal) -> renewal.fail(failure));
+					return null;
+				});
+		}
 		return renewals.stream().<CompletionStage<Boolean>>map(Renewal::outcome).toList();
 	}
 
-	private void send(List<Renewal> renewals) {
-		if (this.byBucket || this.transport.isCluster()) {
+	private void send(List<Renewal> renewals, Scope scope) {
+		if (scope == Scope.BUCKET) {
 			Map<String, List<Renewal>> buckets = new LinkedHashMap<>();
 			for (Renewal renewal : renewals) {
 				buckets.computeIfAbsent(this.keys.token(renewal.command.key()), (bucket) -> new ArrayList<>())
@@ -51,8 +61,11 @@ final class Renewals {
 			}
 			buckets.values().forEach(this::sendEvenly);
 		}
-		else {
+		else if (scope == Scope.ALL) {
 			sendEvenly(renewals);
+		}
+		else {
+			renewals.forEach((renewal) -> sendScript(List.of(renewal)));
 		}
 	}
 
@@ -84,9 +97,9 @@ final class Renewals {
 				renewals.get(i).answer(reply.get(i));
 			}
 		}
-		else if (failure != null && !this.byBucket && mentions(failure, "CROSSSLOT")) {
-			this.byBucket = true;
-			send(renewals);
+		else if (failure != null && renewals.size() > 1 && RedisErrors.isCrossSlot(failure)) {
+			this.colocation.found(Scope.BUCKET);
+			send(renewals, Scope.LOCK);
 		}
 		else if (failure != null && renewals.size() > 1 && mentions(failure, "TRYAGAIN")) {
 			// While a slot is being moved, a node refuses scripts if it lacks some of

@@ -2,8 +2,12 @@ package dev.distributedlock.backend.redis;
 
 import java.time.Duration;
 
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.tck.LossyConnection;
+import dev.distributedlock.backend.tck.LostRepliesContract;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
+import dev.distributedlock.testsupport.TcpProxy;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +20,7 @@ import org.junit.jupiter.api.Tag;
  * exclude each other.
  */
 @Tag("merge")
-class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract {
+class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract implements LostRepliesContract {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -32,6 +36,13 @@ class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract {
 		super(stand, (prefix) -> new LettuceLockBackend(client, uri, prefix),
 				(prefix) -> new RedissonLockBackend(stand.secondClient(), prefix),
 				(prefix) -> new LettuceLockBackend(client, lost, prefix));
+	}
+
+	@Override
+	public LossyConnection<LockBackend> openLossyBackend() {
+		TcpProxy proxy = new TcpProxy(uri.getPort());
+		return proxy.lossy(new LettuceLockBackend(client, RedisURI.create("127.0.0.1", proxy.port()), prefix()),
+				proxy::cut);
 	}
 
 	@BeforeAll

@@ -1,21 +1,35 @@
 package dev.distributedlock.backend.redis;
 
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.tck.LossyConnection;
+import dev.distributedlock.backend.tck.LostRepliesContract;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.redisson.api.RedissonClient;
 
 /**
  * The contract on Redis 7.
  */
 @Tag("proof")
-class Redis7LockBackendIntegrationTests extends RedissonLockBackendContract {
+class Redis7LockBackendIntegrationTests extends RedissonLockBackendContract implements LostRepliesContract {
 
 	private static RedisStand stand;
 
 	Redis7LockBackendIntegrationTests() {
 		super(stand);
+	}
+
+	@Override
+	public LossyConnection<LockBackend> openLossyBackend() {
+		RedisServer server = stand.servers().get(0);
+		TcpProxy proxy = new TcpProxy(server.port());
+		RedissonClient client = Clients.connect(server,
+				(config) -> config.useSingleServer().setAddress("redis://127.0.0.1:" + proxy.port()).setTimeout(5_000));
+		return proxy.lossy(new RedissonLockBackend(client, prefix()), client::shutdown);
 	}
 
 	@BeforeAll

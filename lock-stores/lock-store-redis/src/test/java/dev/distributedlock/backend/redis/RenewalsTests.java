@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.RenewCommand;
+import dev.distributedlock.backend.Ticker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,13 +29,17 @@ class RenewalsTests {
 		List<RenewCommand> commands = Stream.of("moved", "held")
 			.map((name) -> new RenewCommand(LockKey.of(name), "owner", 1, Duration.ofSeconds(30)))
 			.toList();
-		assertThat(new Renewals(new RedisKeys("lock"), transport).renew(commands))
+		RedisKeys keys = new RedisKeys("lock");
+		assertThat(new Renewals(keys, transport, new Colocation(keys, transport, Ticker.system())).renew(commands))
 			.allSatisfy((renewed) -> assertThat(renewed).isCompletedWithValue(true));
 	}
 
 	private static Object answer(Method method, Object[] arguments) {
 		if (method.getName().equals("isCluster")) {
 			return false;
+		}
+		if (arguments[0] == LockScript.COLOCATION) {
+			return CompletableFuture.completedStage(true);
 		}
 		return (((List<?>) arguments[1]).size() == 1) ? CompletableFuture.completedStage(List.of(1L))
 				: CompletableFuture.failedStage(new LockBackendException(
