@@ -1,5 +1,6 @@
 package dev.distributedlock.backend.cassandra;
 
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 
@@ -10,8 +11,10 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,6 +68,13 @@ class CassandraLockBackendIntegrationTests extends RecordStoreContract {
 						row.getString("name")));
 		}
 		return new CassandraRecords(session, OPTIONS);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create("cql://" + CassandraServer.SHARED.url()).getPort());
+		CqlSession proxied = Sessions.connect(List.of("127.0.0.1:" + proxy.port()), Sessions.KEYSPACE);
+		return proxy.lossy(new CassandraRecords(proxied, OPTIONS), proxied::close);
 	}
 
 	@Override

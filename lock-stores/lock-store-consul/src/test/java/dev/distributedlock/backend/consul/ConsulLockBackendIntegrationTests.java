@@ -8,8 +8,10 @@ import java.util.UUID;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,12 @@ class ConsulLockBackendIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore open(int instance) {
 		return open(ConsulServer.SHARED.url(), this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create(ConsulServer.SHARED.url()).getPort());
+		return proxy.lossy(open("http://127.0.0.1:" + proxy.port(), this.prefix), proxy::cut);
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.DeleteOption;
 import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.OptionsUtil;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 
@@ -93,8 +94,17 @@ final class EtcdRecords implements RecordStore {
 
 	@Override
 	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
-		GetOption range = GetOption.builder().isPrefix(true).withLimit(limit).build();
-		return call((values) -> values.get(name(start), range)).thenApply((found) -> found.getKvs()
+		return list(name(start), GetOption.builder().isPrefix(true).withLimit(limit).build());
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		return list(name(after + '\0'),
+				GetOption.builder().withRange(OptionsUtil.prefixEndOf(name(""))).withLimit(limit).build());
+	}
+
+	private CompletionStage<Map<String, Stored>> list(ByteSequence first, GetOption range) {
+		return call((values) -> values.get(first, range)).thenApply((found) -> found.getKvs()
 			.stream()
 			.collect(Collectors.toMap((pair) -> text(pair.getKey()).substring(this.prefix.length()),
 					EtcdRecords::stored)));

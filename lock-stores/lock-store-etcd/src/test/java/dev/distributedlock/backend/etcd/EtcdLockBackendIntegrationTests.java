@@ -1,10 +1,13 @@
 package dev.distributedlock.backend.etcd;
 
+import java.net.URI;
 import java.util.UUID;
 
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import io.etcd.jetcd.Client;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,6 +46,13 @@ class EtcdLockBackendIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore open(int instance) {
 		return new EtcdRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create(EtcdServer.SHARED.url()).getPort());
+		Client client = Client.builder().endpoints("http://127.0.0.1:" + proxy.port()).build();
+		return proxy.lossy(new EtcdRecords(client, this.prefix), client::close);
 	}
 
 	@Override

@@ -26,6 +26,7 @@ import com.mongodb.client.model.FindOneAndUpdateOptions;
 import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.ReturnDocument;
+import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
 import dev.distributedlock.LockKey;
@@ -174,10 +175,18 @@ final class MongoRecords implements RecordStore {
 		return find(Filters.and(range, Filters.eq(FREE_SINCE, null)), limit);
 	}
 
+	@Override
+	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		return find(Filters.and(Filters.gt(ID, after), Filters.eq(FREE_SINCE, null)), limit);
+	}
+
 	private CompletionStage<Map<String, Stored>> find(Bson filter, int limit) {
 		return call(this.others, (locks) -> {
 			Map<String, Stored> found = new HashMap<>();
-			locks.find(filter).limit(limit).forEach((lock) -> found.put(lock.getString(ID), stored(lock)));
+			locks.find(filter)
+				.sort(Sorts.ascending(ID))
+				.limit(limit)
+				.forEach((lock) -> found.put(lock.getString(ID), stored(lock)));
 			return found;
 		});
 	}

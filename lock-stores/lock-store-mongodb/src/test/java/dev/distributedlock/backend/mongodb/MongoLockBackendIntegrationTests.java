@@ -3,6 +3,8 @@ package dev.distributedlock.backend.mongodb;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import com.mongodb.ConnectionString;
+import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
@@ -14,8 +16,10 @@ import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
+import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.bson.Document;
 import org.junit.jupiter.api.AfterAll;
@@ -63,6 +67,15 @@ class MongoLockBackendIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore open(int instance) {
 		return new MongoRecords(this.database, COLLECTION, patience());
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(
+				new ServerAddress(new ConnectionString(MongoServer.SHARED.url()).getHosts().get(0)).getPort());
+		MongoClient retrying = MongoClients
+			.create("mongodb://127.0.0.1:" + proxy.port() + "/?directConnection=true&retryWrites=true");
+		return proxy.lossy(new MongoRecords(retrying.getDatabase("contract"), COLLECTION, patience()), retrying::close);
 	}
 
 	@Override

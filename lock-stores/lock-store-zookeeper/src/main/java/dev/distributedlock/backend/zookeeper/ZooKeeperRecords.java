@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend.Subscription;
@@ -105,13 +106,18 @@ final class ZooKeeperRecords implements RecordStore {
 
 	@Override
 	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		return list((key) -> key.startsWith(start), limit);
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		return list((key) -> key.compareTo(after) > 0, limit);
+	}
+
+	private CompletionStage<Map<String, Stored>> list(Predicate<String> keys, int limit) {
 		return this.home.names().thenCompose((names) -> {
 			CompletionStage<Map<String, Stored>> all = CompletableFuture.completedStage(new HashMap<>());
-			for (String key : names.stream()
-				.map(StoredNames::unescape)
-				.filter((key) -> key.startsWith(start))
-				.limit(limit)
-				.toList()) {
+			for (String key : names.stream().map(StoredNames::unescape).filter(keys).sorted().limit(limit).toList()) {
 				all = all.thenCombine(get(key), (found, stored) -> {
 					found.put(key, stored);
 					return found;

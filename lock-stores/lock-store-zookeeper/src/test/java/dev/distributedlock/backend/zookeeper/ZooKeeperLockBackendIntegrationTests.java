@@ -7,7 +7,9 @@ import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult.Denied;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -53,6 +55,13 @@ class ZooKeeperLockBackendIntegrationTests extends RecordStoreContract {
 	@Override
 	protected RecordStore open(int instance) {
 		return new ZooKeeperRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(server.getPort());
+		CuratorFramework client = ZooKeeperServers.client("127.0.0.1:" + proxy.port(), 10_000);
+		return proxy.lossy(new ZooKeeperRecords(client, this.prefix), client::close);
 	}
 
 	@Override
