@@ -64,8 +64,12 @@ enum JdbcDialect {
 
 		@Override
 		String lockInTransaction(String table) {
-			// A proxy may send queries to replicas, whose locks exclude nobody elsewhere.
-			return "select 1 where not pg_is_in_recovery() and pg_try_advisory_xact_lock(?)";
+			return "select " + replica() + " where pg_is_in_recovery() or pg_try_advisory_xact_lock(?)";
+		}
+
+		@Override
+		String replica() {
+			return "pg_is_in_recovery()::int";
 		}
 
 		@Override
@@ -83,6 +87,12 @@ enum JdbcDialect {
 			return " engine=InnoDB";
 		}
 
+		@Override
+		String replica() {
+			// A number, or a name from MariaDB 12 on.
+			return "concat(@@global.read_only) not in ('0','OFF')";
+		}
+
 	},
 
 	/** MariaDB 10.5 and later. */
@@ -91,6 +101,11 @@ enum JdbcDialect {
 		@Override
 		String storage() {
 			return MYSQL.storage();
+		}
+
+		@Override
+		String replica() {
+			return MYSQL.replica();
 		}
 
 	},
@@ -140,8 +155,13 @@ enum JdbcDialect {
 			return "declare @lock nvarchar(255) = ?, @result int; "
 					// The driver begins a transaction only with a statement on a table.
 					+ "select top (1) @result = 0 from sys.objects; exec @result = sp_getapplock @Resource = @lock,"
-					+ " @LockMode = 'Exclusive', @LockOwner = 'Transaction', @LockTimeout = 0;"
-					+ " select 1 where @result >= 0";
+					+ " @LockMode = 'Exclusive', @LockOwner = 'Transaction', @LockTimeout = 0;" + " select " + replica()
+					+ " where @result >= 0";
+		}
+
+		@Override
+		String replica() {
+			return "case when databasepropertyex(db_name(),'Updateability')='READ_ONLY' then 1 else 0 end";
 		}
 
 		@Override
@@ -323,10 +343,16 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that takes a lock until the end of the transaction, without
-	 * waiting. Parameter: its number. The result has a row if the lock was free.
+	 * waiting. Parameter: its number. The result has a row if the lock was free, with the
+	 * value of {@link #replica}: a proxy may choose a server for each statement.
 	 */
 	String lockInTransaction(String table) {
-		return "select id from " + table + " where id=? for update skip locked";
+		return "select " + replica() + " from " + table + " where id=? for update skip locked";
+	}
+
+	/** Returns an expression that is 1 on a read-only replica, and otherwise 0. */
+	String replica() {
+		return "0";
 	}
 
 	/**

@@ -73,7 +73,7 @@ enum SqlProblem {
 			40540, 40613, 49918, 49919, 49920);
 
 	private static final Map<Integer, SqlProblem> ORACLE_CODES = Map.of(942, NO_TABLE, 1031, NO_PERMISSION, 16000,
-			READ_ONLY, 1017, NO_LOGIN, 904, OTHER_TABLE);
+			READ_ONLY, 1456, READ_ONLY, 1017, NO_LOGIN, 904, OTHER_TABLE);
 
 	// Connection, deadlock or serialization, resources, ended by an operator, lock
 	// timeout.

@@ -14,6 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.Internal;
+import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.Ticker;
 import org.slf4j.Logger;
@@ -152,6 +153,12 @@ public final class TransactionLocks {
 			attempt.setLong(1, NO_LOCK);
 			succeeds(attempt);
 		}
+		catch (SQLException ex) {
+			// A routing data source may lead to the primary only in transactions.
+			if (SqlProblem.of(ex) != SqlProblem.READ_ONLY) {
+				throw ex;
+			}
+		}
 		finally {
 			connection.rollback();
 			connection.setAutoCommit(before);
@@ -209,7 +216,7 @@ public final class TransactionLocks {
 	 * @param wait the maximum time to wait for all of them, zero to try once
 	 * @return {@code false} if the time has elapsed; the transaction keeps the locks that
 	 * it has taken
-	 * @throws SQLException if the database failed
+	 * @throws SQLException if the database failed, or is a replica
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */
 	public boolean lock(Connection connection, Collection<LockKey> keys, Duration wait)
@@ -248,8 +255,33 @@ public final class TransactionLocks {
 
 	private static boolean succeeds(PreparedStatement attempt) throws SQLException {
 		try (ResultSet locked = attempt.executeQuery()) {
-			return locked.next();
+			if (!locked.next()) {
+				return false;
+			}
+			if (locked.getInt(1) != 0) {
+				throw new SQLException("The transaction runs on a standby or read-only replica, where a lock would not "
+						+ "exclude transactions on the primary", "25006");
+			}
+			return true;
 		}
+	}
+
+	/**
+	 * Creates the exception for a lock that could not be taken.
+	 * @param failure the exception of {@link #lock}
+	 * @return the exception, with the next step if it is known
+	 */
+	public static LockBackendException exception(SQLException failure) {
+		String nextStep = switch (SqlProblem.of(failure)) {
+			case READ_ONLY -> ". Next step: run the method in a read-write transaction on the primary (remove "
+					+ "readOnly = true from its @Transactional, or from that of its caller), or remove "
+					+ "inTransaction = true to use a lock in the store";
+			case NO_TABLE -> ". Next step: create the table in this database, as docs/transactions.md shows";
+			default -> "";
+		};
+		return new LockBackendException(
+				"A lock could not be taken in the transaction: " + failure.getMessage() + nextStep, failure,
+				/* retryable= */ false);
 	}
 
 	private long number(LockKey key) {

@@ -217,7 +217,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@Test
-	void replicaOfPostgreSqlGrantsNoLock() throws Exception {
+	void standbyOfPostgreSqlIsNamedInsteadOfBeingBusy() throws Exception {
 		try (HikariDataSource pool = Database.POSTGRESQL.pool(2); Connection connection = transaction(pool)) {
 			TransactionLocks locks = locks(pool);
 			String schema = Database.newTable();
@@ -228,11 +228,57 @@ class TransactionLocksIntegrationTests {
 						+ ".pg_is_in_recovery() returns boolean language sql as 'select true'");
 				statement.execute("set local search_path to " + schema + ", pg_catalog");
 			}
-			assertThat(locks.lock(connection, List.of(KEY), Duration.ZERO)).isFalse();
+			assertNamesThePrimary(locks, connection, "standby");
 			connection.rollback();
 			assertThat(locks.lock(connection, List.of(KEY), Duration.ZERO)).as("in the primary").isTrue();
 			connection.rollback();
 		}
+	}
+
+	/** The server lets administrators lock rows, and refuses other users. */
+	@ParameterizedTest
+	@EnumSource(names = { "MARIADB", "MYSQL" })
+	void replicaOfMySqlGrantsNoLock(Database database) throws Exception {
+		try (HikariDataSource pool = database.pool(2); Connection connection = transaction(pool)) {
+			locks(pool);
+			Database.execute(pool, "set global read_only=1");
+			try {
+				assertNamesThePrimary(locks(pool), connection, "replica");
+			}
+			finally {
+				connection.rollback();
+				Database.execute(pool, "set global read_only=0");
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "POSTGRESQL", "MARIADB", "MYSQL", "H2" })
+	void readOnlyTransactionOnThePrimaryExcludesOthersOrIsNamed(Database database) throws Exception {
+		try (HikariDataSource pool = database.pool(3);
+				Connection reader = transaction(pool);
+				Connection writer = transaction(pool);
+				Statement statement = reader.createStatement()) {
+			TransactionLocks locks = locks(pool);
+			reader.setReadOnly(true);
+			if (database == Database.MARIADB || database == Database.MYSQL) {
+				statement.execute("start transaction read only");
+				assertNamesThePrimary(locks, reader, "READ ONLY");
+			}
+			else {
+				assertThat(locks.lock(reader, List.of(KEY), Duration.ZERO)).isTrue();
+				assertThat(locks.lock(writer, List.of(KEY), Duration.ZERO)).isFalse();
+			}
+			reader.rollback();
+			writer.rollback();
+		}
+	}
+
+	private static void assertNamesThePrimary(TransactionLocks locks, Connection connection, String reason) {
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> locks.lock(connection, List.of(KEY), Duration.ZERO))
+			.satisfies((ex) -> assertThat(TransactionLocks.exception(ex)).hasMessageContainingAll(reason, "primary",
+					"readOnly = true"));
 	}
 
 	private static TransactionLocks locks(HikariDataSource pool) throws SQLException {
