@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The answers, in the database of the work. All methods except {@link #purge} take part
+ * The answers, in the database of the work. All methods except those that purge take part
  * in the transaction of the caller.
  */
 record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
@@ -81,8 +81,13 @@ record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantS
 	void purge() {
 		boolean more = true;
 		while (more) {
-			more = Boolean.TRUE.equals(this.transactions.execute((status) -> deleteSome()));
+			more = purgeBatch();
 		}
+	}
+
+	/** Deletes a few expired answers, and returns whether there may be more. */
+	boolean purgeBatch() {
+		return Boolean.TRUE.equals(this.transactions.execute((status) -> deleteSome()));
 	}
 
 	/** By id, as a range would also lock the place where answers are added. */

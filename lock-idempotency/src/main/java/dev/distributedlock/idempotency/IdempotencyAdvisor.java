@@ -74,7 +74,9 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	Advisor aroundTransaction() {
 		DefaultPointcutAdvisor around = new DefaultPointcutAdvisor(getPointcut(), (MethodInterceptor) (call) -> {
 			try {
-				return call.proceed();
+				Object answer = call.proceed();
+				this.calls.get().purgeAfterCall();
+				return answer;
 			}
 			catch (PessimisticLockingFailureException | UncategorizedSQLException ex) {
 				if (ex instanceof UncategorizedSQLException

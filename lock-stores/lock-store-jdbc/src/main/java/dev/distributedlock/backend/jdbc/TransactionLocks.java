@@ -76,16 +76,36 @@ public final class TransactionLocks {
 	 * locks, or it failed
 	 */
 	public static TransactionLocks of(Connection connection, String table, boolean create) throws SQLException {
-		TransactionLocks locks = new TransactionLocks(JdbcDialect.of(connection), table);
-		if (locks.dialect.locksRows()) {
-			checkProduct(connection);
-			locks.checkTable(connection, create);
+		TransactionLocks locks = unchecked(connection, table);
+		if (create && locks.dialect.locksRows()) {
+			boolean before = connection.getAutoCommit();
+			connection.setAutoCommit(true);
+			try {
+				locks.createTable(connection);
+			}
+			finally {
+				connection.setAutoCommit(before);
+			}
 		}
+		locks.checkTable(connection);
 		locks.checkStatement(connection);
 		if (locks.dialect == JdbcDialect.POSTGRESQL) {
 			warnOfSilence(connection);
 		}
 		return locks;
+	}
+
+	/**
+	 * Creates the locks of a database without running a statement. The caller must
+	 * {@linkplain #checkTable check the table}.
+	 * @param connection a connection to it, which may be in a transaction
+	 * @param table the table, for databases that need one
+	 * @return the locks
+	 * @throws SQLException if the database has no such locks
+	 */
+	public static TransactionLocks unchecked(Connection connection, String table) throws SQLException {
+		checkProduct(connection);
+		return new TransactionLocks(JdbcDialect.of(connection), table);
 	}
 
 	private static void warnOfSilence(Connection connection) throws SQLException {
@@ -109,16 +129,14 @@ public final class TransactionLocks {
 		}
 	}
 
-	private void checkTable(Connection connection, boolean create) throws SQLException {
-		if (create) {
-			boolean before = connection.getAutoCommit();
-			connection.setAutoCommit(true);
-			try {
-				createTable(connection);
-			}
-			finally {
-				connection.setAutoCommit(before);
-			}
+	/**
+	 * Checks the table, if the database needs one. Only reads.
+	 * @param connection a connection to the database
+	 * @throws SQLException if the table is missing or unfit
+	 */
+	public void checkTable(Connection connection) throws SQLException {
+		if (!this.dialect.locksRows()) {
+			return;
 		}
 		int rows = count(connection);
 		if (rows != SLOTS) {

@@ -1,0 +1,169 @@
+package dev.distributedlock.idempotency;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.idempotency.IdempotencyAutoConfigurationTests.Application;
+import dev.distributedlock.testsupport.DatabaseServer;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.annotation.Transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for idempotent calls, and the locks in their transactions, with tenants and
+ * schemas.
+ */
+class IdempotencyDataSourceTests {
+
+	private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withUserConfiguration(Application.class)
+		.withBean(Payments.class)
+		.withPropertyValues("distributed-lock.backend=none");
+
+	private final DataSource a = withTables(h2(), "postgresql");
+
+	private final DataSource b = withTables(h2(), "postgresql");
+
+	@Test
+	void tenantsWithoutADefaultEachHaveTheirAnswers() {
+		DataSource router = router(this.a, this.b);
+		this.runner.withBean(DataSource.class, () -> new LazyConnectionDataSourceProxy(router)).run((context) -> {
+			assertThat(Stream.of("a", "b", "a", "b").map((tenant) -> pay(context, tenant, "k"))).containsExactly(1, 2,
+					1, 2);
+			JdbcTemplate database = new JdbcTemplate(this.b);
+			database.update("update idempotent_answer set expires_at = 1");
+			Awaitility.await("a later call deletes the expired answer")
+				.pollInterval(Duration.ofMillis(1))
+				.atMost(Duration.ofSeconds(60))
+				.until(() -> {
+					pay(context, "b", "another");
+					return database.queryForList("select id from idempotent_answer where expires_at = 1").isEmpty();
+				});
+		});
+	}
+
+	@Test
+	void dataSourceThatIsNamedForTheStoreDoesNotReplaceThatOfTheTransactions() {
+		this.runner.withBean("tenants", DataSource.class, () -> router(this.a, this.b))
+			.withBean("locks", DataSource.class, IdempotencyDataSourceTests::h2,
+					(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false))
+			.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.data-source=locks")
+			.run((context) -> {
+				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();
+				assertThat(Stream.of("a", "b", "a").map((tenant) -> pay(context, tenant, "k"))).containsExactly(1, 2,
+						1);
+			});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void tenantWhoseTableLacksItsRowsIsNotJustBusy(CapturedOutput output) {
+		new JdbcTemplate(this.b).update("delete from distributed_lock_slot");
+		this.runner.withBean(DataSource.class, () -> router(this.a, this.b)).run((context) -> {
+			pay(context, "a", "k");
+			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> pay(context, "b", "k"));
+			assertThat(output).contains("has 0 rows instead of 1000");
+		});
+	}
+
+	@Test
+	@Tag("merge")
+	void tenantWhoseRowsCannotBeLockedCommitsNothing() {
+		DatabaseServer.MARIADB.assumePresent();
+		DataSource server = new DriverManagerDataSource(DatabaseServer.MARIADB.url(), DatabaseServer.MARIADB.user(),
+				"");
+		new JdbcTemplate(server).execute("create or replace database tenant");
+		DriverManagerDataSource tenant = new DriverManagerDataSource(DatabaseServer.MARIADB.url(),
+				DatabaseServer.MARIADB.user(), "");
+		tenant.setCatalog("tenant");
+		JdbcTemplate database = new JdbcTemplate(withTables(tenant, "mysql"));
+		database.execute("alter table distributed_lock_slot engine=MyISAM");
+		this.runner.withBean(DataSource.class, () -> router(this.a, tenant)).run((context) -> {
+			pay(context, "a", "k");
+			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> pay(context, "b", "k"))
+				.withMessageContaining("engine=InnoDB");
+			assertThat(database.queryForList("select id from idempotent_answer")).isEmpty();
+			database.execute("alter table distributed_lock_slot engine=InnoDB");
+			assertThat(pay(context, "b", "k")).isEqualTo(pay(context, "b", "k"));
+		});
+	}
+
+	private static int pay(ApplicationContext context, String tenant, String key) {
+		TENANT.set(tenant);
+		try {
+			return context.getBean(Payments.class).pay(key);
+		}
+		finally {
+			TENANT.remove();
+		}
+	}
+
+	private static DataSource h2() {
+		return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+	}
+
+	private static DataSource withTables(DataSource database, String platform) {
+		new ResourceDatabasePopulator(new ClassPathResource("schema-" + platform + ".sql", Idempotent.class))
+			.execute(database);
+		JdbcTemplate jdbc = new JdbcTemplate(database);
+		jdbc.execute("create table distributed_lock_slot (id int not null primary key)");
+		jdbc.execute("insert into distributed_lock_slot (id) with recursive n (id) as "
+				+ "(select 0 union all select id + 1 from n where id < 999) select id from n");
+		return database;
+	}
+
+	private static DataSource router(DataSource a, DataSource b) {
+		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+
+			@Override
+			protected @Nullable Object determineCurrentLookupKey() {
+				return TENANT.get();
+			}
+
+		};
+		router.setTargetDataSources(Map.of("a", a, "b", b));
+		router.afterPropertiesSet();
+		return router;
+	}
+
+	static class Payments {
+
+		private int paid;
+
+		@Transactional
+		@Idempotent(name = "payments", key = "#p0", waitTime = "0")
+		public int pay(String key) {
+			return ++this.paid;
+		}
+
+	}
+
+}
