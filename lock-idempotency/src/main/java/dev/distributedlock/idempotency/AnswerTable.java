@@ -21,15 +21,18 @@ import org.springframework.transaction.support.TransactionTemplate;
  * The answers, in the database of the work. All methods except those that purge take part
  * in the transaction of the caller.
  */
-record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
+record AnswerTable(String name, JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
+
+	/** The name in the schema scripts. */
+	static final String NAME = "idempotent_answer";
 
 	/** In bytes of JSON. */
 	static final int LARGEST = 64 * 1024;
 
 	private static final int BATCH = 100;
 
-	AnswerTable(DataSource dataSource) {
-		this(new JdbcTemplate(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)),
+	AnswerTable(String name, DataSource dataSource) {
+		this(name, new JdbcTemplate(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)),
 				InstantSource.system());
 		this.jdbc.setMaxRows(BATCH);
 	}
@@ -49,7 +52,7 @@ record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantS
 	/** Returns the answer to a call, which may have expired. */
 	Optional<Answer> find(String id) {
 		return this.jdbc
-			.query("select request, answer, expires_at from idempotent_answer where id = ?",
+			.query("select request, answer, expires_at from " + this.name + " where id = ?",
 					(row, number) -> new Answer(row.getString(1), row.getString(2),
 							row.getLong(3) <= this.clock.millis()),
 					id)
@@ -63,7 +66,7 @@ record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantS
 	 * other calls are added.
 	 */
 	void removeExpired(String id) {
-		this.jdbc.update("delete from idempotent_answer where id = ? and expires_at <= ?", id, this.clock.millis());
+		this.jdbc.update("delete from " + this.name + " where id = ? and expires_at <= ?", id, this.clock.millis());
 	}
 
 	/** Adds an answer. Fails if there is one, even if the transaction cannot see it. */
@@ -73,7 +76,7 @@ record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantS
 			throw new IllegalStateException("The answer of '" + method.name() + "' has " + bytes
 					+ " bytes as JSON, and " + LARGEST + " can be kept: return less, such as an id");
 		}
-		this.jdbc.update("insert into idempotent_answer (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
+		this.jdbc.update("insert into " + this.name + " (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
 				id, method.name(), request, json, this.clock.millis() + method.retention().toMillis());
 	}
 
@@ -94,9 +97,9 @@ record AnswerTable(JdbcTemplate jdbc, TransactionTemplate transactions, InstantS
 	private boolean deleteSome() {
 		long now = this.clock.millis();
 		List<Object[]> expired = this.jdbc.query(
-				"select id from idempotent_answer where expires_at <= ? order by expires_at, id",
+				"select id from " + this.name + " where expires_at <= ? order by expires_at, id",
 				(row, number) -> new Object[] { row.getString(1), now }, now);
-		this.jdbc.batchUpdate("delete from idempotent_answer where id = ? and expires_at <= ?", expired);
+		this.jdbc.batchUpdate("delete from " + this.name + " where id = ? and expires_at <= ?", expired);
 		return expired.size() == BATCH;
 	}
 

@@ -82,7 +82,7 @@ class IdempotencyAutoConfigurationTests {
 		kept.withPropertyValues("distributed-lock.jdbc.initialize-schema=never").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).containsIgnoringCase("idempotent_answer");
-			assertThat(analysis.getAction()).contains("docs/idempotency.md",
+			assertThat(analysis.getAction()).contains("docs/idempotency.md", "'distributed-lock.jdbc.schema'",
 					"'distributed-lock.jdbc.initialize-schema' to 'always'");
 		});
 	}

@@ -97,12 +97,8 @@ class IdempotencyDataSourceTests {
 	@Test
 	@Tag("merge")
 	void tenantWhoseRowsCannotBeLockedCommitsNothing() {
-		DatabaseServer.MARIADB.assumePresent();
-		DataSource server = new DriverManagerDataSource(DatabaseServer.MARIADB.url(), DatabaseServer.MARIADB.user(),
-				"");
-		new JdbcTemplate(server).execute("create or replace database tenant");
-		DriverManagerDataSource tenant = new DriverManagerDataSource(DatabaseServer.MARIADB.url(),
-				DatabaseServer.MARIADB.user(), "");
+		DriverManagerDataSource tenant = source(DatabaseServer.MARIADB);
+		new JdbcTemplate(tenant).execute("create or replace database tenant");
 		tenant.setCatalog("tenant");
 		JdbcTemplate database = new JdbcTemplate(withTables(tenant, "mysql"));
 		database.execute("alter table distributed_lock_slot engine=MyISAM");
@@ -114,6 +110,42 @@ class IdempotencyDataSourceTests {
 			database.execute("alter table distributed_lock_slot engine=InnoDB");
 			assertThat(pay(context, "b", "k")).isEqualTo(pay(context, "b", "k"));
 		});
+	}
+
+	@Test
+	void allTablesAreInTheConfiguredSchema() {
+		assertTablesAreInSchema(h2(), "distributed_lock", "distributed_lock_slot", "idempotent_answer");
+	}
+
+	@Test
+	@Tag("merge")
+	void allTablesAreInTheConfiguredSchemaOfAServer() {
+		assertTablesAreInSchema(source(DatabaseServer.POSTGRESQL), "distributed_lock", "idempotent_answer");
+		assertTablesAreInSchema(source(DatabaseServer.MARIADB), "distributed_lock", "distributed_lock_slot",
+				"idempotent_answer");
+	}
+
+	private void assertTablesAreInSchema(DataSource source, String... tables) {
+		JdbcTemplate database = new JdbcTemplate(source);
+		String schema = "shop_" + UUID.randomUUID().toString().substring(0, 8);
+		database.execute("create schema " + schema);
+		this.runner.withBean(DataSource.class, () -> source)
+			.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.schema=" + schema,
+					"distributed-lock.jdbc.initialize-schema=always")
+			.run((context) -> {
+				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();
+				assertThat(pay(context, "a", "k")).isEqualTo(pay(context, "a", "k"));
+				context.getBean(IdempotentCalls.class).answers().purge();
+				assertThat(database.queryForList(
+						"select lower(table_name) from information_schema.tables where lower(table_schema) = ?",
+						String.class, schema))
+					.containsExactlyInAnyOrder(tables);
+			});
+	}
+
+	private static DriverManagerDataSource source(DatabaseServer server) {
+		server.assumePresent();
+		return new DriverManagerDataSource(server.url(), server.user(), "");
 	}
 
 	private static int pay(ApplicationContext context, String tenant, String key) {

@@ -1,7 +1,11 @@
 package dev.distributedlock.autoconfigure.fencing.jdbc;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import javax.sql.DataSource;
 
+import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,6 +20,8 @@ import org.springframework.boot.sql.autoconfigure.init.OnDatabaseInitializationC
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.core.io.Resource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -32,16 +38,36 @@ public final class JdbcFencingGuardAutoConfiguration {
 
 	@Bean("dev.distributedlock.jdbcFencingGuard")
 	@ConditionalOnMissingBean
-	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties) {
-		return new JdbcFencingGuard(dataSource, properties.getTable());
+	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties,
+			Environment environment) {
+		return new JdbcFencingGuard(dataSource, qualified(properties.getTable(), environment));
+	}
+
+	private static String qualified(String table, Environment environment) {
+		return DatabaseSchema.qualify(environment.getProperty(DatabaseSchema.PROPERTY), table);
 	}
 
 	@Bean("dev.distributedlock.fencingSchemaInitializer")
 	@ConditionalOnProperty("distributed-lock.fencing.jdbc.initialize-schema")
 	@Conditional(OnInitialization.class)
 	PropertiesBasedDataSourceScriptDatabaseInitializer<JdbcFencingGuardProperties> distributedLockFencingSchemaInitializer(
-			DataSource dataSource, JdbcFencingGuardProperties properties) {
-		return new PropertiesBasedDataSourceScriptDatabaseInitializer<>(dataSource, properties);
+			DataSource dataSource, JdbcFencingGuardProperties properties, Environment environment) {
+		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
+		return new PropertiesBasedDataSourceScriptDatabaseInitializer<>(dataSource, properties) {
+
+			@Override
+			protected void runScripts(Scripts scripts) {
+				if (!properties.getSchema().equals(properties.getDefaultSchemaLocation())) {
+					super.runScripts(scripts);
+					return;
+				}
+				List<Resource> renamed = new ArrayList<>();
+				scripts.forEach(
+						(script) -> renamed.add(DatabaseSchema.rename(script, JdbcFencingGuard.DEFAULT_TABLE, table)));
+				super.runScripts(new Scripts(renamed).continueOnError(scripts.isContinueOnError()));
+			}
+
+		};
 	}
 
 	/**

@@ -73,6 +73,22 @@ class JdbcFencingGuardAutoConfigurationTests {
 	}
 
 	@Test
+	void tableIsInTheSchemaOfTheLibrary() {
+		this.contexts
+			.withPropertyValues(INITIALIZE + "always", "distributed-lock.jdbc.schema=shop",
+					"spring.datasource.hikari.connection-init-sql=create schema if not exists shop")
+			.run((context) -> {
+				check(context);
+				assertThat(new JdbcTemplate(context.getBean(DataSource.class))
+					.queryForList("select fence from shop.lock_fence", Long.class)).containsExactly(7L);
+			});
+		this.contexts.withPropertyValues("distributed-lock.jdbc.schema=shop; drop table x")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("distributed-lock.jdbc.schema", "letters, digits"));
+	}
+
+	@Test
 	void ownGuardWins() {
 		this.contexts.withUserConfiguration(OwnGuard.class)
 			.run((context) -> assertThat(context).getBean(JdbcFencingGuard.class)

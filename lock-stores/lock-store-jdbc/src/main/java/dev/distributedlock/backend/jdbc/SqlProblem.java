@@ -28,7 +28,8 @@ enum SqlProblem {
 
 	NO_TABLE("create the table, with Flyway, Liquibase or by hand (the scripts are schema-<database>.sql in "
 			+ "lock-store-jdbc), or set 'distributed-lock.jdbc.initialize-schema' to 'always'. If it exists, check "
-			+ "'distributed-lock.jdbc.table', and the schema that the user sees"),
+			+ "'distributed-lock.jdbc.table', and set 'distributed-lock.jdbc.schema' if it is not in the default schema "
+			+ "of the connection. That schema must exist"),
 
 	OTHER_TABLE("compare the columns of the table with the script schema-<database>.sql in lock-store-jdbc, or choose "
 			+ "another name with 'distributed-lock.jdbc.table'"),

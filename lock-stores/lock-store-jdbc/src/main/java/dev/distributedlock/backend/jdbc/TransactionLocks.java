@@ -150,9 +150,12 @@ public final class TransactionLocks {
 
 	/** Other engines ignore the lock of a row without an error. */
 	private void checkEngine(Connection connection) throws SQLException {
+		int dot = this.table.indexOf('.');
+		String schema = (dot >= 0) ? "'" + this.table.substring(0, dot) + "'" : "database()";
 		try (Statement statement = connection.createStatement();
-				ResultSet other = statement.executeQuery("select engine from information_schema.tables"
-						+ " where table_schema=database() and table_name='" + this.table + "' and engine<>'InnoDB'")) {
+				ResultSet other = statement
+					.executeQuery("select engine from information_schema.tables" + " where table_schema=" + schema
+							+ " and table_name='" + this.table.substring(dot + 1) + "' and engine<>'InnoDB'")) {
 			if (other.next()) {
 				throw new SQLException("The rows of the table " + this.table + " cannot be locked: its engine is "
 						+ other.getString(1) + ". Next step: alter table " + this.table + this.dialect.storage());

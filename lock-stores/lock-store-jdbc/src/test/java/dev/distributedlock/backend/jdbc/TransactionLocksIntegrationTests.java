@@ -190,6 +190,10 @@ class TransactionLocksIntegrationTests {
 				.isThrownBy(() -> TransactionLocks.of(connection, table, /* create= */ true))
 				.withMessageContaining("MyISAM")
 				.withMessageEndingWith("alter table " + table + " engine=InnoDB");
+			String qualified = connection.getCatalog() + '.' + table;
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> TransactionLocks.of(connection, qualified, /* create= */ false))
+				.withMessageContaining("MyISAM");
 		}
 	}
 

@@ -1,0 +1,59 @@
+package dev.distributedlock.autoconfigure.settings;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.Resource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Applies {@value #PROPERTY} to the tables of all modules.
+ */
+public final class DatabaseSchema {
+
+	/** The property with the name of the schema. */
+	public static final String PROPERTY = "distributed-lock.jdbc.schema";
+
+	private DatabaseSchema() {
+	}
+
+	/**
+	 * Returns the name by which statements refer to a table.
+	 * @param schema the value of the property
+	 * @param table the table, whose own schema takes precedence
+	 * @return the name, with its schema if there is one
+	 */
+	public static String qualify(@Nullable String schema, String table) {
+		if (!StringUtils.hasText(schema)) {
+			return table;
+		}
+		if (!schema.matches("[A-Za-z_][A-Za-z0-9_]*")) {
+			throw new InvalidConfigurationPropertyValueException(PROPERTY, schema,
+					"It must be the name of a database schema that consists of letters, digits and '_'.");
+		}
+		return table.contains(".") ? table : schema + '.' + table;
+	}
+
+	/**
+	 * Returns a script that creates its table under another name.
+	 * @param script a script of the library
+	 * @param table the name of the table in the script
+	 * @param name the new name
+	 * @return the changed script
+	 */
+	public static Resource rename(Resource script, String table, String name) {
+		try {
+			String text = script.getContentAsString(StandardCharsets.UTF_8).replaceAll("\\b" + table + "\\b", name);
+			return new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8), script.getDescription());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+}
