@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 enum SqlProblem {
 
 	/** A later attempt may succeed. */
-	PASSING("check the address ('spring.datasource.url'), that the database is running and accepts further "
-			+ "connections, and that firewalls allow the traffic"),
+	PASSING("check the address ('spring.datasource.url', or 'distributed-lock.jdbc.url' if it is set), that the "
+			+ "database is running and accepts further connections, and that firewalls allow the traffic"),
 
 	READ_ONLY("connect to the primary: this is a read-only replica, or a failover is under way"),
 
@@ -37,7 +37,10 @@ enum SqlProblem {
 	NO_PERMISSION("grant the user select, insert, update and delete on the table, and the right to create it if the "
 			+ "application does that"),
 
-	NO_LOGIN("correct the user name or password of the data source"),
+	NO_LOGIN("correct the user name or password of the data source, or 'distributed-lock.jdbc.username' and "
+			+ "'.password' if 'distributed-lock.jdbc.url' is set"),
+
+	NO_DRIVER("add the JDBC driver of the database to the dependencies, and check the URL"),
 
 	UNFIT_SERVER("use PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016, Oracle 12.2, or a later version. "
 			+ "If 'distributed-lock.jdbc.dialect' is set, check that it names this product. If only pg_notify is "
@@ -116,6 +119,9 @@ enum SqlProblem {
 		}
 		if (known != null) {
 			return known;
+		}
+		if (String.valueOf(failure.getMessage()).startsWith("No suitable driver")) {
+			return NO_DRIVER;
 		}
 		if (state.startsWith("28") || failure instanceof SQLInvalidAuthorizationSpecException) {
 			return NO_LOGIN;
