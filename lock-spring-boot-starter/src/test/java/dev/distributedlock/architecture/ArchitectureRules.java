@@ -132,7 +132,7 @@ final class ArchitectureRules {
 
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".core", "(DefaultLockRegistry|LockRegistryBuilder)"))
-			.and(publicTypes(this.root + ".backend.*..", "(\\w+LockBackend(Options)?|TransactionLocks)"));
+			.and(publicTypes(this.root + ".backend.*..", "(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe)"));
 	}
 
 	private String[] families() {
