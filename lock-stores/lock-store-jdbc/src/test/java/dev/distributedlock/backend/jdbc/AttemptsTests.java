@@ -1,0 +1,68 @@
+package dev.distributedlock.backend.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.LockBackend.Exchange;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class AttemptsTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final AtomicLong now = new AtomicLong();
+
+	@Test
+	void attemptThatExpiredWhileTheConnectionWasOpenedDoesNotTakeTheLockFromTheNextOne() {
+		DataSource database = new DriverManagerDataSource(Database.H2.url());
+		String table = Database.newTable();
+		Database.execute(database, SchemaScript.statement(JdbcDialect.H2, table));
+		CountDownLatch connected = new CountDownLatch(1);
+		DataSource slow = new DelegatingDataSource(database) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Database.await(connected);
+				return super.getConnection();
+			}
+
+		};
+		try (Workers workers = new Workers(slow, 1, TIMEOUT, table, this.now::get)) {
+			Attempts attempts = new Attempts(
+					new LockStore(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers,
+					this.now::get, TIMEOUT);
+			CompletableFuture<Exchange> first = acquire(attempts, "first");
+			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
+			CompletableFuture<Exchange> next = acquire(attempts, "next");
+			connected.countDown();
+			assertThat(next.join().next()).isInstanceOf(Acquired.class);
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(first::join)
+				.havingCause()
+				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+		}
+	}
+
+	private static CompletableFuture<Exchange> acquire(Attempts attempts, String owner) {
+		AcquireCommand command = new AcquireCommand(LockKey.of("orders"), owner, "instance", Duration.ofMinutes(1),
+				false);
+		return attempts.acquire(command, /* again= */ false).toCompletableFuture();
+	}
+
+}
