@@ -272,6 +272,28 @@ public final class JdbcLockBackend implements LockBackend {
 		}));
 	}
 
+	/**
+	 * Closes idle connections and keeps none until {@link #resume}, for example for a
+	 * checkpoint of the JVM. Commands still work, and held locks are renewed.
+	 */
+	public void suspend() {
+		setSuspended(true);
+	}
+
+	/** Keeps connections open again after {@link #suspend}. */
+	public void resume() {
+		setSuspended(false);
+		// The next call should find an open connection.
+		this.workers.call(Urgency.LOOK, (connection) -> true);
+	}
+
+	private void setSuspended(boolean suspended) {
+		if (this.channel != null) {
+			this.channel.setSuspended(suspended);
+		}
+		this.workers.setSuspended(suspended);
+	}
+
 	/** For tests. */
 	LockStore store() {
 		return this.store;

@@ -4,7 +4,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 import dev.distributedlock.backend.StoreListener;
@@ -59,6 +62,11 @@ final class PostgresChannel implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	private volatile boolean suspended;
+
+	/** Held by the listening thread while it has a connection. */
+	private final Lock connected = new ReentrantLock();
+
 	/**
 	 * Doubled after each connection that receives nothing. A data source may never supply
 	 * a suitable one, for example if its driver is of another class loader.
@@ -105,13 +113,19 @@ final class PostgresChannel implements AutoCloseable {
 
 	private void run() {
 		while (!this.closed) {
+			this.connected.lock();
 			try {
-				connect();
+				if (!this.suspended) {
+					connect();
+				}
 			}
 			// Neither a lack of memory nor an undeclared exception of a data source in
 			// Kotlin may end this thread.
 			catch (Throwable ex) {
 				logger.debug("The message channel between instances was interrupted", ex);
+			}
+			finally {
+				this.connected.unlock();
 			}
 			if (!this.closed) {
 				LockSupport.parkNanos(this, this.pause);
@@ -160,7 +174,7 @@ final class PostgresChannel implements AutoCloseable {
 
 	private void receive(Session own, PGConnection messages) throws SQLException {
 		long heard = this.ticker.nanos();
-		while (!this.closed && !this.starving.getAsBoolean()) {
+		while (!this.closed && !this.suspended && !this.starving.getAsBoolean()) {
 			PGNotification[] some = messages.getNotifications(PATIENCE_MILLIS);
 			if (some != null && some.length > 0) {
 				heard = this.ticker.nanos();
@@ -175,6 +189,20 @@ final class PostgresChannel implements AutoCloseable {
 				heard = this.ticker.nanos();
 			}
 		}
+	}
+
+	/** Stops listening and waits briefly until the connection is closed, or resumes. */
+	void setSuspended(boolean suspended) {
+		this.suspended = suspended;
+		try {
+			if (suspended && this.connected.tryLock(5L * PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+				this.connected.unlock();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		LockSupport.unpark(this.thread);
 	}
 
 	@Override

@@ -84,6 +84,23 @@ final class Session {
 		return this.connection;
 	}
 
+	/**
+	 * Runs work, and repeats it after the conflicts that higher isolation levels report.
+	 */
+	<T> T run(Workers.Work<T> work) throws SQLException {
+		for (int conflicts = 1;; conflicts++) {
+			try {
+				return work.run(this.connection);
+			}
+			catch (SQLException ex) {
+				if (!SqlProblem.isConflict(ex) || conflicts == LockStore.MOST_CONFLICTS) {
+					throw ex;
+				}
+				LockStore.pauseAfter(conflicts);
+			}
+		}
+	}
+
 	/** Returns whether others may use the session after each statement. */
 	boolean isPooled() {
 		return this.pooled;

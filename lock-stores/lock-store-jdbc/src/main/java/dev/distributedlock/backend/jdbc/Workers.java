@@ -85,6 +85,8 @@ final class Workers implements AutoCloseable {
 
 	private volatile boolean closed;
 
+	private volatile boolean suspended;
+
 	/** When a call failed: connections that were not used since must be checked. */
 	private volatile long failedAt;
 
@@ -226,7 +228,8 @@ final class Workers implements AutoCloseable {
 
 	/** Dismisses an idle worker, unless it is the last one or has just got a call. */
 	private synchronized boolean dismiss(Worker worker) {
-		return (this.closed || this.workers.size() > 1) && this.idle.remove(worker) && this.workers.remove(worker);
+		return (this.closed || this.suspended || this.workers.size() > 1) && this.idle.remove(worker)
+				&& this.workers.remove(worker);
 	}
 
 	private void end(Worker worker) {
@@ -235,7 +238,7 @@ final class Workers implements AutoCloseable {
 			this.idle.remove(worker);
 			this.workers.remove(worker);
 			call = worker.call;
-			if (this.workers.isEmpty()) {
+			if (this.workers.isEmpty() && !(this.suspended && this.calls.isEmpty())) {
 				start();
 			}
 		}
@@ -262,6 +265,20 @@ final class Workers implements AutoCloseable {
 			}
 		}
 		lost.forEach((call) -> call.fail("The store was closed"));
+		awaitEnd(left);
+	}
+
+	/** While suspended, calls are still served, but no worker stays without work. */
+	void setSuspended(boolean suspended) {
+		List<Worker> left;
+		synchronized (this) {
+			this.suspended = suspended;
+			left = suspended ? List.copyOf(this.workers) : List.of();
+		}
+		awaitEnd(left);
+	}
+
+	private void awaitEnd(List<Worker> left) {
 		left.forEach((worker) -> LockSupport.unpark(worker.thread));
 		long end = this.ticker.nanos() + CLOSE_NANOS;
 		try {
@@ -328,8 +345,9 @@ final class Workers implements AutoCloseable {
 			while (true) {
 				long rested = Workers.this.ticker.nanos() - this.usedAt;
 				Call<?> next = this.call;
-				if (next == null && rested < IDLE_NANOS && !Workers.this.closed) {
-					LockSupport.parkNanos(this, IDLE_NANOS - rested);
+				long longest = Workers.this.suspended ? CLOSE_NANOS / 2 : IDLE_NANOS;
+				if (next == null && rested < longest && !Workers.this.closed) {
+					LockSupport.parkNanos(this, longest - rested);
 				}
 				else if (next == null && dismiss(this)) {
 					return true;
@@ -357,7 +375,7 @@ final class Workers implements AutoCloseable {
 
 		private <T> boolean run(Call<T> next) {
 			try {
-				next.answer.complete(repeat(next.work));
+				next.answer.complete(this.session.run(next.work));
 				rest(this);
 				return true;
 			}
@@ -366,21 +384,6 @@ final class Workers implements AutoCloseable {
 				Workers.this.failedAt = Workers.this.ticker.nanos();
 				next.answer.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
 				return false;
-			}
-		}
-
-		/** Higher isolation levels report conflicts that others do not have. */
-		private <T> T repeat(Work<T> work) throws SQLException {
-			for (int conflicts = 1;; conflicts++) {
-				try {
-					return work.run(this.session.connection());
-				}
-				catch (SQLException ex) {
-					if (!SqlProblem.isConflict(ex) || conflicts == LockStore.MOST_CONFLICTS) {
-						throw ex;
-					}
-					LockStore.pauseAfter(conflicts);
-				}
 			}
 		}
 

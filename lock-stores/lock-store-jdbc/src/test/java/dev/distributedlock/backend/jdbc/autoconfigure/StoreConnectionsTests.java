@@ -7,7 +7,11 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
+import dev.distributedlock.backend.StoreListener;
+import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.backend.jdbc.JdbcLockBackend;
 import dev.distributedlock.testsupport.DatabaseServer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for when the store opens and closes its connections.
@@ -42,6 +47,38 @@ class StoreConnectionsTests {
 	private JdbcTemplate operator() {
 		return new JdbcTemplate(
 				new DriverManagerDataSource(DatabaseServer.POSTGRESQL.url(), DatabaseServer.POSTGRESQL.user(), ""));
+	}
+
+	@Test
+	void stoppedContextKeepsNoIdleConnection() {
+		postgres("").withPropertyValues("distributed-lock.jdbc.initialize-schema=always").run((context) -> {
+			LockRegistry locks = context.getBean(LockRegistry.class);
+			JdbcLockBackend store = context.getBean(JdbcLockBackend.class);
+			store.subscribe(mock(StoreListener.class), Ticker.system());
+			awaitNotifications(store);
+			LockLease held = locks.acquire(ONCE);
+			context.stop();
+			awaitNoConnection();
+			held.close();
+			awaitNoConnection();
+			context.start();
+			awaitNotifications(store);
+			assertThat(locks.tryAcquire(ONCE)).hasValueSatisfying(LockLease::close);
+		});
+	}
+
+	private static void awaitNotifications(JdbcLockBackend store) {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> "notify".equals(store.probe().toCompletableFuture().join().get("messages")));
+	}
+
+	private void awaitNoConnection() {
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> operator()
+				.queryForList("select pid from pg_stat_activity where application_name = ?", this.name)
+				.isEmpty());
 	}
 
 	@Test
