@@ -11,8 +11,11 @@ import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.fencing.FencingToken;
+import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.idempotency.IdempotencyAutoConfigurationTests.Application;
 import dev.distributedlock.testsupport.DatabaseServer;
+import dev.distributedlock.testsupport.FixedLease;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +34,7 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -67,6 +71,25 @@ class IdempotencyDataSourceTests {
 					pay(context, "b", "another");
 					return database.queryForList("select id from idempotent_answer where expires_at = 1").isEmpty();
 				});
+		});
+	}
+
+	@Test
+	void fencingGuardNeedsNoDefaultTenant() {
+		new ResourceDatabasePopulator(new ClassPathResource("schema-postgresql.sql", JdbcFencingGuard.class))
+			.execute(this.b);
+		this.runner.withBean(DataSource.class, () -> router(this.a, this.b)).run((context) -> {
+			TENANT.set("b");
+			try {
+				context.getBean(TransactionTemplate.class)
+					.executeWithoutResult((status) -> context.getBean(JdbcFencingGuard.class)
+						.check(FencingToken.of(FixedLease.of("stock", "tea", 7))));
+			}
+			finally {
+				TENANT.remove();
+			}
+			assertThat(new JdbcTemplate(this.b).queryForList("select fence from lock_fence", Long.class))
+				.containsExactly(7L);
 		});
 	}
 

@@ -46,7 +46,7 @@ enum SqlProblem {
 			+ "If 'distributed-lock.jdbc.dialect' is set, check that it names this product. If only pg_notify is "
 			+ "missing, set 'distributed-lock.jdbc.notifications' to false"),
 
-	OTHER("the database has refused the statement: remedy the reason that it gives");
+	OTHER("correct the problem that the database or the data source reports");
 
 	private static final Map<String, SqlProblem> STATES = Map.ofEntries(Map.entry("25006", READ_ONLY),
 			Map.entry("42P01", NO_TABLE), Map.entry("42S02", NO_TABLE), Map.entry("42S03", NO_TABLE),
