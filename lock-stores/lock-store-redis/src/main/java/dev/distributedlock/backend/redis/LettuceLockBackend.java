@@ -1,7 +1,11 @@
 package dev.distributedlock.backend.redis;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
@@ -19,7 +23,8 @@ import io.lettuce.core.codec.StringCodec;
 
 /**
  * The store on Redis or Valkey, through a Lettuce client: single server, Sentinel, or
- * cluster. It has three connections of its own, opened when they are first needed.
+ * cluster. It has three connections of its own, opened when they are first needed. With
+ * Sentinel, it also polls each sentinel, and leaves a master that they have replaced.
  * <p>
  * By default Lettuce repeats commands after a reconnect, so an attempt could lock long
  * after its caller has given up. The client must therefore have the options that
@@ -45,9 +50,7 @@ public final class LettuceLockBackend extends RedisLockBackend {
 	}
 
 	private LettuceLockBackend(RedisClient client, RedisURI uri, RedisKeys keys) {
-		super(new LettuceTransport<>(() -> client.connectAsync(StringCodec.UTF8, uri), StatefulRedisConnection::async,
-				() -> client.connectPubSubAsync(StringCodec.UTF8, uri), keys,
-				/* cluster= */ false, uri.getSentinels().isEmpty()), keys);
+		this(transport(client, uri, keys), keys);
 	}
 
 	/**
@@ -63,13 +66,36 @@ public final class LettuceLockBackend extends RedisLockBackend {
 	}
 
 	private LettuceLockBackend(RedisClusterClient client, RedisKeys keys) {
+		this(transport(client, keys), keys);
+	}
+
+	private LettuceLockBackend(RedisTransport transport, RedisKeys keys) {
+		super(transport, keys);
+	}
+
+	private static RedisTransport transport(RedisClient client, RedisURI uri, RedisKeys keys) {
+		SentinelWatch sentinels = uri.getSentinels().isEmpty() ? null : new SentinelWatch(client, uri);
+		Supplier<CompletionStage<RedisURI>> master = (sentinels != null) ? sentinels::master
+				: () -> CompletableFuture.completedStage(uri);
+		LettuceTransport<StatefulRedisConnection<String, String>> transport = new LettuceTransport<>(
+				() -> master.get().thenCompose((address) -> client.connectAsync(StringCodec.UTF8, address)),
+				StatefulRedisConnection::async,
+				() -> master.get().thenCompose((address) -> client.connectPubSubAsync(StringCodec.UTF8, address)), keys,
+				/* cluster= */ false, /* countsAllListeners= */ sentinels == null);
+		if (sentinels != null) {
+			transport.follow(sentinels);
+		}
+		return transport;
+	}
+
+	private static RedisTransport transport(RedisClusterClient client, RedisKeys keys) {
 		// A connection can only be opened when the nodes of the cluster are known.
-		super(new LettuceTransport<>(
+		return new LettuceTransport<>(
 				() -> client.refreshPartitionsAsync().thenCompose((known) -> client.connectAsync(StringCodec.UTF8)),
 				StatefulRedisClusterConnection::async,
 				() -> client.refreshPartitionsAsync()
 					.thenCompose((known) -> client.connectPubSubAsync(StringCodec.UTF8)),
-				keys, /* cluster= */ true, /* countsAllListeners= */ false), keys);
+				keys, /* cluster= */ true, /* countsAllListeners= */ false);
 	}
 
 	/**
@@ -80,11 +106,24 @@ public final class LettuceLockBackend extends RedisLockBackend {
 	 * for TLS, sockets and so on
 	 */
 	public static ClientOptions options(Duration commandTimeout) {
-		return ClientOptions.builder()
+		SocketOptions sockets = SocketOptions.builder().connectTimeout(commandTimeout).build();
+		return options(ClientOptions.builder().socketOptions(sockets).build(), commandTimeout);
+	}
+
+	/**
+	 * Returns an application's options with the changes that locks need.
+	 * @param application the options to start from, such as protocol version and TLS
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
+	public static ClientOptions options(ClientOptions application, Duration commandTimeout) {
+		return application.mutate()
 			.autoReconnect(false)
 			.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-			.socketOptions(SocketOptions.builder().connectTimeout(commandTimeout).build())
 			.timeoutOptions(TimeoutOptions.enabled(commandTimeout))
+			// A limit that suits the application must not reject a release.
+			.requestQueueSize(ClientOptions.DEFAULT_REQUEST_QUEUE_SIZE)
+			.scriptCharset(StandardCharsets.UTF_8)
 			.build();
 	}
 
@@ -93,12 +132,24 @@ public final class LettuceLockBackend extends RedisLockBackend {
 	 * @param commandTimeout how long to wait for an answer
 	 * @return the options, to be extended
 	 */
+	public static ClusterClientOptions clusterOptions(Duration commandTimeout) {
+		return clusterOptions(options(commandTimeout), commandTimeout);
+	}
+
+	/**
+	 * Returns an application's options with the changes that locks on a cluster need.
+	 * @param application the options to start from, such as protocol version and TLS
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
 	// Lettuce 7 has these triggers by default, Lettuce 6 has not.
 	@SuppressWarnings("deprecation")
-	public static ClusterClientOptions clusterOptions(Duration commandTimeout) {
-		return ClusterClientOptions.builder(options(commandTimeout))
+	public static ClusterClientOptions clusterOptions(ClientOptions application, Duration commandTimeout) {
+		ClusterClientOptions options = ClusterClientOptions.builder(options(application, commandTimeout)).build();
+		return options.mutate()
 			.autoReconnect(true)
 			.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+				.dynamicRefreshSources(options.getTopologyRefreshOptions().useDynamicRefreshSources())
 				.enableAdaptiveRefreshTrigger(RefreshTrigger.values())
 				// A master that is gone may not close its connections.
 				.enablePeriodicRefresh(TOPOLOGY_AGE)
