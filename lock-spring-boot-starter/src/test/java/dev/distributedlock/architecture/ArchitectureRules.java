@@ -130,9 +130,13 @@ final class ArchitectureRules {
 					JavaClass.Predicates.resideInAPackage("org.redisson..").and(DescribedPredicate.not(api)));
 	}
 
+	/**
+	 * The last three types are internal, and public for auto-configurations.
+	 */
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".core", "(DefaultLockRegistry|LockRegistryBuilder)"))
-			.and(publicTypes(this.root + ".backend.*..", "(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe)"));
+			.and(publicTypes(this.root + ".backend.*..",
+					"(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe|FrozenNameMapper|ManagedStore)"));
 	}
 
 	private String[] families() {

@@ -1,0 +1,97 @@
+package dev.distributedlock.backend.redis;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockBackendException;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.NameMapper;
+
+/**
+ * Keeps keys independent of the sending thread if the store uses an application's client,
+ * whose mapper cannot be {@linkplain FrozenNameMapper replaced}. If the mapper returns
+ * another name on the current thread than on a thread without thread-local values, the
+ * command is sent from such a thread.
+ */
+final class NameMapping {
+
+	private final NameMapper mapper;
+
+	private final boolean constant;
+
+	private final String sample;
+
+	private final String expected;
+
+	/** Its thread only hands commands to Redisson, and ends when it is idle. */
+	private final Executor sender = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+			NameMapping::thread);
+
+	NameMapping(RedissonClient client, RedisKeys keys) {
+		this.mapper = FrozenNameMapper.mapper(client.getConfig());
+		this.constant = FrozenNameMapper.isConstant(this.mapper);
+		this.sample = keys.probe().get(0);
+		this.expected = this.constant ? this.sample : mapWithoutThreadLocals(this.mapper, this.sample);
+	}
+
+	/** Sends a command whose keys Redisson maps before it returns the stage. */
+	<T> CompletionStage<T> send(Supplier<CompletionStage<T>> command) {
+		return isNeutralThread() ? command.get()
+				: CompletableFuture.supplyAsync(() -> checked(command), this.sender).thenCompose(Function.identity());
+	}
+
+	/** Runs an action that maps names and may block, and waits for it. */
+	<T> T call(Supplier<T> action) {
+		return isNeutralThread() ? action.get() : withoutThreadLocals(() -> checked(action));
+	}
+
+	private <T> T checked(Supplier<T> action) {
+		if (!isNeutralThread()) {
+			throw new LockBackendException(
+					"The NameMapper " + this.mapper.getClass().getName() + " no longer maps '" + this.sample + "' to '"
+							+ this.expected + "'. Next step: give the store a RedissonClient with a constant mapping",
+					null, /* retryable= */ false);
+		}
+		return action.get();
+	}
+
+	private boolean isNeutralThread() {
+		try {
+			return this.constant || this.expected.equals(this.mapper.map(this.sample));
+		}
+		catch (RuntimeException ex) {
+			return false;
+		}
+	}
+
+	static String mapWithoutThreadLocals(NameMapper mapper, String name) {
+		try {
+			return withoutThreadLocals(() -> Objects.requireNonNull(mapper.map(name), "It returned null"));
+		}
+		catch (CompletionException ex) {
+			throw new IllegalStateException("The NameMapper " + mapper.getClass().getName()
+					+ " fails on a thread without thread-local values, such as the one that renews locks: it must "
+					+ "return a name there", ex.getCause());
+		}
+	}
+
+	private static <T> T withoutThreadLocals(Supplier<T> action) {
+		return CompletableFuture.supplyAsync(action, (task) -> thread(task).start()).join();
+	}
+
+	private static Thread thread(Runnable task) {
+		Thread thread = new Thread(null, task, "distributed-lock-redis-names", 0,
+				/* inheritThreadLocals= */ false);
+		thread.setDaemon(true);
+		return thread;
+	}
+
+}
