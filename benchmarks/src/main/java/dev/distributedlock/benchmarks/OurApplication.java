@@ -77,7 +77,7 @@ final class OurApplication implements AutoCloseable {
 	// application gets this client. Taking it from there ensures that its configuration
 	// is the one that users get.
 	RedissonClient client() {
-		Object holder = this.context.getBean("dev.distributedlock.redissonClient");
+		Object holder = this.context.getBean("dev.distributedlock.redisClient");
 		var accessor = ClassUtils.getMethod(holder.getClass(), "client");
 		ReflectionUtils.makeAccessible(accessor);
 		return (RedissonClient) Objects.requireNonNull(ReflectionUtils.invokeMethod(accessor, holder));

@@ -37,7 +37,7 @@ class AutoConfigureTestLocksTests {
 		LockBackend store = context.getBean(LockBackend.class);
 		assertThat(context.getBeansOfType(LockBackend.class)).containsOnly(entry("dev.distributedlock.backend", store),
 				entry("productionStore", store), entry("secondStore", store));
-		assertThat(context.containsBean("dev.distributedlock.redissonClient")).isFalse();
+		assertThat(context.containsBean("dev.distributedlock.redisClient")).isFalse();
 	}
 
 	@Test

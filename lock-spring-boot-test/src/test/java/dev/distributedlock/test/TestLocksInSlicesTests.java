@@ -28,7 +28,7 @@ class TestLocksInSlicesTests {
 	void methodOfTheSliceIsLocked(@Autowired ApplicationContext context) {
 		assertThat(this.mvc.post().uri("/orders/42")).hasStatusOk().bodyText().isEqualTo("paid");
 		assertThat(this.locks).acquired("web", "42").once().released();
-		assertThat(context.containsBean("dev.distributedlock.redissonClient")).isFalse();
+		assertThat(context.containsBean("dev.distributedlock.redisClient")).isFalse();
 	}
 
 	@Test

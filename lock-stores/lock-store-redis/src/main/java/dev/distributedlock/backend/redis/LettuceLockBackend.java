@@ -5,8 +5,11 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import dev.distributedlock.Internal;
+import io.lettuce.core.AbstractRedisClient;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisClient;
@@ -71,6 +74,25 @@ public final class LettuceLockBackend extends RedisLockBackend {
 
 	private LettuceLockBackend(RedisTransport transport, RedisKeys keys) {
 		super(transport, keys);
+	}
+
+	/**
+	 * Creates a store that owns its client. Does not connect.
+	 * @param clients creates the client, and another one after each disconnect
+	 * @param shutdown shuts a client down
+	 * @param uri where the server is; ignored for a cluster
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @return the store
+	 */
+	@Internal
+	public static ManagedStore managed(Supplier<AbstractRedisClient> clients, Consumer<AbstractRedisClient> shutdown,
+			RedisURI uri, String keyPrefix) {
+		RedisKeys keys = new RedisKeys(keyPrefix);
+		RestartableTransport<?> transport = new RestartableTransport<>(clients,
+				(client) -> (client instanceof RedisClusterClient cluster) ? transport(checked(cluster), keys)
+						: transport(checked((RedisClient) client), uri, keys),
+				shutdown);
+		return new ManagedStore(new LettuceLockBackend(transport, keys), transport, keys);
 	}
 
 	private static RedisTransport transport(RedisClient client, RedisURI uri, RedisKeys keys) {

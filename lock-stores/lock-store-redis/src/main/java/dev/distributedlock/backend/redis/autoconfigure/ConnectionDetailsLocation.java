@@ -43,7 +43,7 @@ final class ConnectionDetailsLocation {
 			return new Cluster(nodes(details.getCluster().getNodes()));
 		}
 		if (details.getMasterReplica() != null) {
-			return new MasterReplica(nodes(details.getMasterReplica().getNodes()));
+			return new MasterReplica(nodes(details.getMasterReplica().getNodes()), 0);
 		}
 		DataRedisConnectionDetails.Standalone standalone = details.getStandalone();
 		if (standalone == null) {

@@ -2,14 +2,13 @@ package dev.distributedlock.backend.redis.autoconfigure;
 
 import java.lang.reflect.Field;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.SslOptions;
+import io.lettuce.core.resource.SocketAddressResolver;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
@@ -57,7 +56,7 @@ final class LettuceTargetFactory {
 	 * The getters of the factory return a default configuration for localhost if the
 	 * factory was created with another kind, and for one that was created from a URL.
 	 */
-	private static RedisConfiguration configuration(LettuceConnectionFactory factory) {
+	static RedisConfiguration configuration(LettuceConnectionFactory factory) {
 		Field field = ConfigurationField.find();
 		Object value = (field != null) ? ReflectionUtils.getField(field, factory) : null;
 		if (value instanceof RedisConfiguration configuration) {
@@ -66,6 +65,24 @@ final class LettuceTargetFactory {
 		throw new StoreStartupException(
 				"Distributed locks cannot read the address from the application's LettuceConnectionFactory.",
 				"Define a LettuceLockBackend bean.", null);
+	}
+
+	/** Returns a setting that Redisson cannot be given, {@code null} if there is none. */
+	static @Nullable String obstacleToRedisson(LettuceConnectionFactory factory) {
+		LettuceClientConfiguration client = factory.getClientConfiguration();
+		if (client.getRedisCredentialsProviderFactory().isPresent()) {
+			return "a RedisCredentialsProviderFactory";
+		}
+		if (client.isUseSsl() && client.isStartTls()) {
+			return "STARTTLS";
+		}
+		if (factory.getSocketConfiguration() != null) {
+			return "a Unix domain socket";
+		}
+		return client.getClientResources()
+			.filter((resources) -> resources.socketAddressResolver().getClass() != SocketAddressResolver.class)
+			.map((resources) -> "a SocketAddressResolver")
+			.orElse(null);
 	}
 
 	private RedisLogin login() {
@@ -81,30 +98,30 @@ final class LettuceTargetFactory {
 
 	LettuceTarget create() {
 		if (this.configuration instanceof ClusterConfiguration nodes) {
-			return target("cluster", nodes.getClusterNodes(), nodes.getClusterNodes().stream().map(this::uri).toList());
+			return target(nodes.getClusterNodes().stream().map(this::uri).toList());
 		}
 		if (this.configuration instanceof RedisSentinelConfiguration sentinel) {
-			return target("sentinel, master '" + master(sentinel) + "'", sentinel.getSentinels(),
-					List.of(uri(sentinel)));
+			return target(List.of(uri(sentinel)));
 		}
 		if (this.configuration instanceof WithHostAndPort server) {
-			RedisNode node = new RedisNode(server.getHostName(), server.getPort());
-			return target("standalone", List.of(node), List.of(uri(node)));
+			return target(List.of(uri(new RedisNode(server.getHostName(), server.getPort()))));
 		}
 		throw new StoreStartupException(
 				"Distributed locks through Lettuce need one server, Sentinel or a cluster, but the application's "
 						+ "LettuceConnectionFactory has a " + this.configuration.getClass().getSimpleName() + ".",
-				"Use Sentinel, or Redisson ('distributed-lock.redis.client=redisson').", null);
+				"For a master with replicas, use Sentinel, or Redisson ('distributed-lock.redis.client=redisson'). Otherwise, "
+						+ "set 'distributed-lock.redis.url' to the TCP address of the server.",
+				null);
 	}
 
-	private LettuceTarget target(String mode, Collection<RedisNode> nodes, List<RedisURI> uris) {
-		List<String> addresses = new ArrayList<>();
-		nodes.forEach((node) -> addresses
-			.add(this.login.address(new RedisLocation.Node(node.getRequiredHost(), node.getRequiredPort()))));
+	private LettuceTarget target(List<RedisURI> uris) {
+		RedisLocation.Servers servers = Objects
+			.requireNonNull(ApplicationFactory.location(this.configuration, this.client.isUseSsl()))
+			.servers();
 		return new LettuceTarget(uris, this.configuration instanceof ClusterConfiguration,
-				this.client.getClientOptions().map(ClientOptions::getSslOptions).orElseGet(SslOptions::create),
+				this.client.getClientOptions().orElseGet(ClientOptions::create),
 				this.client.getClientResources().orElse(null),
-				String.join(", ", addresses) + " (" + mode + ", " + this.login.describe() + ", Lettuce)");
+				new RedisLocation(servers, this.login, null).describe("Lettuce"));
 	}
 
 	private RedisURI uri(RedisNode node) {
@@ -138,6 +155,7 @@ final class LettuceTargetFactory {
 	}
 
 	private RedisURI.Builder secure(RedisURI.Builder builder) {
+		this.client.getClientName().ifPresent(builder::withClientName);
 		return builder.withSsl(this.client.isUseSsl())
 			.withStartTls(this.client.isStartTls())
 			.withVerifyPeer(this.client.getVerifyMode())

@@ -2,6 +2,7 @@ package dev.distributedlock.backend.redis.autoconfigure;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.netty.bootstrap.Bootstrap;
@@ -11,8 +12,13 @@ import org.redisson.client.NettyHook;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.BaseMasterSlaveServersConfig;
+import org.redisson.config.ClusterServersConfig;
 import org.redisson.config.Config;
+import org.redisson.config.MasterSlaveServersConfig;
+import org.redisson.config.NameMapper;
 import org.redisson.config.ReadMode;
+import org.redisson.config.ReplicatedServersConfig;
+import org.redisson.config.SentinelServersConfig;
 import org.redisson.config.SingleServerConfig;
 import org.redisson.config.SubscriptionMode;
 
@@ -24,6 +30,8 @@ import org.redisson.config.SubscriptionMode;
 final class LockRedissonConfig extends Config {
 
 	private static final int SHORTEST_PING_MILLIS = 1_000;
+
+	private static final int LONGEST_SCAN_MILLIS = 1_000;
 
 	LockRedissonConfig(Config application, RedisLockBackendProperties properties, Duration commandTimeout) {
 		super(application);
@@ -47,6 +55,10 @@ final class LockRedissonConfig extends Config {
 		servers.setPingConnectionInterval(
 				Math.max(SHORTEST_PING_MILLIS, servers.getTimeout() + waitForReplicas(properties)));
 		servers.setRetryAttempts(0);
+		if (servers instanceof SentinelServersConfig sentinel) {
+			// Until the next scan, a master that was replaced still grants locks.
+			sentinel.setScanInterval(Math.min(sentinel.getScanInterval(), LONGEST_SCAN_MILLIS));
+		}
 		if (servers instanceof SingleServerConfig single) {
 			single.setConnectionPoolSize(properties.connectionPoolSize())
 				.setConnectionMinimumIdleSize(properties.connectionMinimumIdleSize())
@@ -61,6 +73,42 @@ final class LockRedissonConfig extends Config {
 			several.setSubscriptionConnectionPoolSize(2);
 			several.setSubscriptionConnectionMinimumIdleSize(1);
 		}
+	}
+
+	/** Replaces the mapper, also in the deprecated setting that takes precedence. */
+	@SuppressWarnings("deprecation")
+	void replaceNameMapper(NameMapper mapper) {
+		setNameMapper(mapper);
+		// Redisson logs a warning whenever the deprecated setting is used.
+		if (servers().getNameMapper().getClass() != NameMapper.direct().getClass()) {
+			servers().setNameMapper(NameMapper.direct());
+		}
+	}
+
+	/** Describes the servers for messages, without secrets. */
+	String describe() {
+		BaseConfig<?> servers = servers();
+		if (servers instanceof SingleServerConfig single) {
+			return describe(Stream.of(single.getAddress()), "standalone", single.getDatabase());
+		}
+		if (servers instanceof SentinelServersConfig sentinel) {
+			return describe(sentinel.getSentinelAddresses().stream(),
+					"sentinel, master '" + sentinel.getMasterName() + "'", sentinel.getDatabase());
+		}
+		if (servers instanceof ClusterServersConfig cluster) {
+			return describe(cluster.getNodeAddresses().stream(), "cluster", 0);
+		}
+		if (servers instanceof ReplicatedServersConfig replicated) {
+			return describe(replicated.getNodeAddresses().stream(), "master and replicas", replicated.getDatabase());
+		}
+		MasterSlaveServersConfig fixed = (MasterSlaveServersConfig) servers;
+		return describe(Stream.of(fixed.getMasterAddress()), "master and replicas", fixed.getDatabase());
+	}
+
+	private static String describe(Stream<String> addresses, String mode, int database) {
+		return RedisLocation
+			.describe(addresses.map((address) -> String.valueOf(address).replaceFirst("(?s)(?<=//).*@", ""))
+				.collect(Collectors.joining(", ")), mode, database);
 	}
 
 	private int waitForReplicas(RedisLockBackendProperties properties) {

@@ -1,10 +1,11 @@
 package dev.distributedlock.backend.redis.autoconfigure;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
@@ -18,18 +19,32 @@ import org.springframework.boot.ssl.SslBundle;
 record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bundle) {
 
 	/**
-	 * Returns whether Spring Boot has defined a connection factory, from its properties.
+	 * Describes the location for messages, without secrets.
+	 * @param more further details
 	 */
-	static boolean isOfSpringBoot(String factory, ConfigurableListableBeanFactory beans) {
-		String origin = beans.containsBeanDefinition(factory) ? beans.getBeanDefinition(factory).getFactoryBeanName()
-				: null;
-		return origin != null && origin.startsWith("org.springframework.boot.");
+	String describe(String... more) {
+		String addresses = this.servers.nodes().stream().map(this.login::address).collect(Collectors.joining(", "));
+		return describe(addresses, this.servers.mode(), this.servers.database(),
+				Stream.concat(Stream.of(this.login.describe()), Stream.of(more)).toArray(String[]::new));
+	}
+
+	static String describe(String addresses, String mode, int database, String... more) {
+		return Stream.concat(Stream.of((database != 0) ? mode + ", database " + database : mode), Stream.of(more))
+			.collect(Collectors.joining(", ", addresses + " (", ")"));
 	}
 
 	/**
 	 * The servers by the way in which they work together.
 	 */
 	sealed interface Servers {
+
+		/** Returns the addresses that a client connects to first. */
+		List<Node> nodes();
+
+		/** Returns the topology, for messages. */
+		String mode();
+
+		int database();
 
 	}
 
@@ -40,6 +55,16 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 * @param database the number of the database
 	 */
 	record Standalone(Node node, int database) implements Servers {
+
+		@Override
+		public List<Node> nodes() {
+			return List.of(this.node);
+		}
+
+		@Override
+		public String mode() {
+			return "standalone";
+		}
 
 	}
 
@@ -53,6 +78,16 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 */
 	record Sentinel(String master, List<Node> sentinels, RedisLogin login, int database) implements Servers {
 
+		@Override
+		public List<Node> nodes() {
+			return this.sentinels;
+		}
+
+		@Override
+		public String mode() {
+			return "sentinel, master '" + this.master + "'";
+		}
+
 	}
 
 	/**
@@ -62,14 +97,30 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 */
 	record Cluster(List<Node> nodes) implements Servers {
 
+		@Override
+		public String mode() {
+			return "cluster";
+		}
+
+		@Override
+		public int database() {
+			return 0;
+		}
+
 	}
 
 	/**
 	 * A master and its replicas, in no particular order.
 	 *
 	 * @param nodes all nodes
+	 * @param database the number of the database
 	 */
-	record MasterReplica(List<Node> nodes) implements Servers {
+	record MasterReplica(List<Node> nodes, int database) implements Servers {
+
+		@Override
+		public String mode() {
+			return "master and replicas";
+		}
 
 	}
 

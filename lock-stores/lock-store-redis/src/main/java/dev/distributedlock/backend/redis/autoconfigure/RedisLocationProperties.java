@@ -7,6 +7,7 @@ import java.util.List;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Node;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Servers;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Standalone;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -46,51 +47,44 @@ record RedisLocationProperties(@Nullable String url, @DefaultValue("localhost") 
 	 * @throws RuntimeException if a value is invalid, with a message for operators
 	 */
 	RedisLocation location(ObjectProvider<SslBundles> bundles) {
-		if (this.url == null) {
-			return location(new Node(this.host, this.port), this.database, this.username, this.password, false,
-					bundles);
-		}
-		URI uri = parse(this.url);
-		String[] login = (uri.getUserInfo() != null) ? uri.getUserInfo().split(":", 2) : new String[] { "" };
-		int uriPort = (uri.getPort() >= 0) ? uri.getPort() : 6379;
-		String path = StringUtils.trimLeadingCharacter(String.valueOf(uri.getPath()), '/');
-		try {
-			return location(new Node(uri.getHost(), uriPort), path.isEmpty() ? 0 : Integer.parseInt(path),
-					(login.length > 1) ? login[0] : null, login[login.length - 1], uri.getScheme().equals("rediss"),
-					bundles);
-		}
-		catch (NumberFormatException ex) {
-			throw invalidUrl();
-		}
+		RedisLocation server = (this.url != null) ? ofUrl("spring.data.redis.url", this.url)
+				: new RedisLocation(new Standalone(new Node(this.host, this.port), this.database),
+						RedisLogin.of(this.username, this.password, false), null);
+		SslBundle bundle = this.ssl.find(bundles);
+		boolean tls = server.login().tls() || bundle != null;
+		return new RedisLocation(servers(server.servers().nodes().get(0), server.servers().database(), tls),
+				RedisLogin.of(server.login().username(), server.login().password(), tls), bundle);
 	}
 
-	private static URI parse(String url) {
+	/**
+	 * Returns the location of a single server.
+	 * @param property the property with the URL, for messages
+	 * @param url the URL
+	 */
+	static RedisLocation ofUrl(String property, String url) {
 		try {
 			URI uri = new URI(url);
-			if (uri.getHost() != null && List.of("redis", "rediss").contains(uri.getScheme())) {
-				return uri;
+			if (uri.getHost() != null && ("redis".equals(uri.getScheme()) || "rediss".equals(uri.getScheme()))) {
+				String[] login = (uri.getUserInfo() != null) ? uri.getUserInfo().split(":", 2) : new String[] { "" };
+				Node node = new Node(uri.getHost(), (uri.getPort() >= 0) ? uri.getPort() : 6379);
+				String path = StringUtils.trimLeadingCharacter(String.valueOf(uri.getPath()), '/');
+				return new RedisLocation(new Standalone(node, path.isEmpty() ? 0 : Integer.parseInt(path)),
+						RedisLogin.of((login.length > 1) ? login[0] : null, login[login.length - 1],
+								uri.getScheme().equals("rediss")),
+						null);
 			}
 		}
-		catch (URISyntaxException ex) {
+		catch (URISyntaxException | NumberFormatException ex) {
 			// Its message contains the password.
 		}
-		throw invalidUrl();
-	}
-
-	private static StoreStartupException invalidUrl() {
-		return new StoreStartupException(
-				"The URL in 'spring.data.redis.url' is not valid. It is not shown, as it may contain a password.",
+		throw new StoreStartupException(
+				"The URL in '" + property + "' is not valid. It is not shown, as it may contain a password.",
 				"Write it as redis://user:password@host:port/database, or rediss://… for TLS, and encode special "
-						+ "characters of the password (@ as %40, / as %2F). Or use 'spring.data.redis.host', '.port', "
-						+ "'.username' and '.password'.",
+						+ "characters of the password (@ as %40, / as %2F). "
+						+ (property.startsWith("spring.")
+								? "Or use 'spring.data.redis.host', '.port', '.username' and '.password'."
+								: "For Sentinel or a cluster, define a LockBackend bean."),
 				null);
-	}
-
-	private RedisLocation location(Node server, int database, @Nullable String username, @Nullable String password,
-			boolean tlsUrl, ObjectProvider<SslBundles> bundles) {
-		SslBundle bundle = this.ssl.find(bundles);
-		boolean tls = tlsUrl || bundle != null;
-		return new RedisLocation(servers(server, database, tls), RedisLogin.of(username, password, tls), bundle);
 	}
 
 	private Servers servers(Node server, int database, boolean tls) {
@@ -104,9 +98,9 @@ record RedisLocationProperties(@Nullable String url, @DefaultValue("localhost") 
 		}
 		if (this.masterreplica != null) {
 			return new RedisLocation.MasterReplica(
-					nodes("spring.data.redis.masterreplica.nodes", this.masterreplica.nodes()));
+					nodes("spring.data.redis.masterreplica.nodes", this.masterreplica.nodes()), database);
 		}
-		return new RedisLocation.Standalone(server, database);
+		return new Standalone(server, database);
 	}
 
 	private static List<Node> nodes(String property, List<String> nodes) {

@@ -30,6 +30,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.ClientResourcesBuilderCustomizer;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -37,6 +38,7 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.RedisCredentialsProviderFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -91,18 +93,31 @@ class LettuceLockBackendAutoConfigurationIntegrationTests {
 				"spring.data.redis.sentinel.nodes=127.0.0.1:1"), RedissonLockBackend.class);
 	}
 
-	@Test
-	void redissonIsUsedIfTheClientsCouldLeadToDifferentServers() {
-		assertUses(this.runner.withBean(RedissonClient.class, () -> mock(RedissonClient.class)),
-				RedissonLockBackend.class);
-		assertUses(this.runner.withBean("own", LettuceConnectionFactory.class, this::factory),
-				RedissonLockBackend.class);
+	@ParameterizedTest
+	@ValueSource(
+			strings = { "spring.data.redis.cluster.nodes=127.0.0.1:1", "spring.data.redis.sentinel.nodes=127.0.0.1:1" })
+	void settingsThatRedissonCannotBeGivenSelectLettuce(String topology) {
+		ApplicationContextRunner several = this.runner.withPropertyValues(topology)
+			.withPropertyValues(topology.contains("sentinel")
+					? new String[] { "spring.data.redis.sentinel.master=main" } : new String[0]);
+		assertUses(several.withBean(LettuceClientConfigurationBuilderCustomizer.class,
+				() -> (client) -> client.useSsl().disablePeerVerification()), LettuceLockBackend.class);
+		ApplicationContextRunner tokens = several.withBean(LettuceClientConfigurationBuilderCustomizer.class,
+				() -> (client) -> client.redisCredentialsProviderFactory(new RedisCredentialsProviderFactory() {
+				}));
+		assertUses(tokens, LettuceLockBackend.class);
+		tokens.withPropertyValues("distributed-lock.redis.client=redisson").run((context) -> {
+			FailureAnalysis analysis = StartupFailure.analysis(context);
+			assertThat(analysis.getDescription()).contains("RedisCredentialsProviderFactory");
+			assertThat(analysis.getAction()).contains("'distributed-lock.redis.client' to lettuce");
+		});
 	}
 
-	/** With a registry of the application, nothing connects. */
+	/** With a registry of the application, the store is not probed. */
 	private static void assertUses(ApplicationContextRunner runner, Class<?> store) {
 		runner.withBean(LockRegistry.class, () -> mock(LockRegistry.class))
-			.run((context) -> assertThat(context.getType("dev.distributedlock.backend")).isEqualTo(store));
+			.withPropertyValues("distributed-lock.redis.fail-fast=false")
+			.run((context) -> assertThat(context.getBean(LockRedisClient.class).store().backend()).isInstanceOf(store));
 	}
 
 	@ParameterizedTest

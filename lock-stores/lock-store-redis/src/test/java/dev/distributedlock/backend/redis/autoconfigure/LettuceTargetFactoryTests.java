@@ -25,7 +25,8 @@ class LettuceTargetFactoryTests {
 	void factoryFromAUrl() {
 		RedisConfiguration url = LettuceConnectionFactory.createRedisConfiguration("redis://app:secret@cache:7000/5");
 		LettuceTarget target = target(new LettuceConnectionFactory(url));
-		assertThat(target).hasToString("redis://cache:7000 (standalone, TLS off, logging in as 'app', Lettuce)");
+		assertThat(target)
+			.hasToString("redis://cache:7000 (standalone, database 5, TLS off, logging in as 'app', Lettuce)");
 		RedisURI uri = target.uris().get(0);
 		assertThat(uri.getHost()).isEqualTo("cache");
 		assertThat(uri.getPort()).isEqualTo(7000);

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.LockBackend;
@@ -145,7 +144,7 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.data.redis", "org.springframework.data"))
 			.withBean(RedissonClient.class, () -> client)
-			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(RedissonLockBackend.class));
+			.run((context) -> assertThat(context).getBean(LockBackend.class).isInstanceOf(RedissonLockBackend.class));
 	}
 
 	@Test
@@ -172,7 +171,7 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(LockBackend.class)
 				.doesNotHaveBean(RedissonLockBackend.class)
-				.doesNotHaveBean(LockClient.class));
+				.doesNotHaveBean(LockRedisClient.class));
 	}
 
 	@Test

@@ -59,7 +59,8 @@ class RedisTargetFactoryTests {
 		assertThat(config.getUsername()).isEqualTo("app");
 		assertThat(config.getPassword()).isEqualTo("s3cret");
 		assertThat(config.getCodec()).isInstanceOf(StringCodec.class);
-		assertThat(target).hasToString("redis://redis.example:6380 (standalone, TLS off, logging in as 'app')");
+		assertThat(target)
+			.hasToString("redis://redis.example:6380 (standalone, database 3, TLS off, logging in as 'app')");
 	}
 
 	@Test
@@ -116,7 +117,7 @@ class RedisTargetFactoryTests {
 		assertThat(servers.isSentinelsDiscovery()).isTrue();
 		assertThat(servers.getReadMode()).isEqualTo(ReadMode.MASTER);
 		assertThat(servers.getMasterConnectionPoolSize()).isEqualTo(8);
-		assertThat(target.description()).doesNotContain("data").doesNotContain("sentinel-user");
+		assertThat(target.description()).doesNotContainPattern("data\\b").doesNotContain("sentinel-user");
 	}
 
 	@Test

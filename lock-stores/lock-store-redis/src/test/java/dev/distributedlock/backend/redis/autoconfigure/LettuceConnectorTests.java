@@ -11,13 +11,13 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LockLettuceClient}.
+ * Tests for {@link LettuceConnector}.
  */
-class LockLettuceClientTests {
+class LettuceConnectorTests {
 
 	@Test
 	void silentConnectionsAreFoundAsSoonAsByDefault() {
-		SocketOptions sockets = LockLettuceClient.sockets(Duration.ofSeconds(1));
+		SocketOptions sockets = LettuceConnector.sockets(SocketOptions.create(), Duration.ofSeconds(1));
 		assertThat(sockets.getConnectTimeout()).isEqualTo(Duration.ofSeconds(1));
 		assertThat(sockets.isKeepAlive()).isTrue();
 		assertThat(ownProbes(sockets)).isEqualTo(ownProbes(SocketOptions.create()));
