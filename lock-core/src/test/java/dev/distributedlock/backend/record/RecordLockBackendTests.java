@@ -1,11 +1,17 @@
 package dev.distributedlock.backend.record;
 
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockBackendException;
@@ -15,6 +21,8 @@ import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.AcquireResult.Denied;
+import dev.distributedlock.backend.BlockingCalls;
+import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.RenewCommand;
 import dev.distributedlock.backend.StoreListener;
@@ -283,6 +291,27 @@ class RecordLockBackendTests {
 			.isThrownBy(() -> enlist(this.world.instance(Duration.ZERO), "next"))
 			.withMessageContaining("too slow")
 			.withMessageContaining("1400ms");
+	}
+
+	@Test
+	void blockingDriverDoesNotExecuteARequestThatHasTimedOut() throws Exception {
+		CountDownLatch busy = new CountDownLatch(1);
+		AtomicBoolean executed = new AtomicBoolean();
+		try (BlockingCalls driver = new BlockingCalls("driver", 1, 10, (ex) -> CommandDeadline.exceeded())) {
+			driver.call(() -> busy.await(1, TimeUnit.MINUTES));
+			RecordStore unused = (RecordStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+					new Class<?>[] { RecordStore.class }, (proxy, method, arguments) -> null);
+			List<CompletionStage<Boolean>> queued = new ArrayList<>();
+			new RecordCalls(unused, Duration.ofSeconds(2), this.world, InstantSource.system(), new WallClocks())
+				.send((store) -> {
+					queued.add(driver.call(() -> executed.getAndSet(true)));
+					return new CompletableFuture<>();
+				});
+			this.world.advance(Duration.ofSeconds(3));
+			busy.countDown();
+			assertThat(queued.get(0)).failsWithin(Duration.ofMinutes(1));
+			assertThat(executed).isFalse();
+		}
 	}
 
 	@Test

@@ -1,28 +1,28 @@
 package dev.distributedlock.backend.jdbc;
 
-import java.time.Duration;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.LockBackend.Exchange;
-import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.jdbc.Workers.Urgency;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Attempts to acquire locks. Callers that share a lock each ask for themselves, again and
  * again. Their attempts are one call if no worker has begun with it, or hundreds of them
- * would keep all workers from other locks.
- * <p>
- * An attempt that has waited for a connection for longer than the command timeout is not
- * executed. Its caller has given up, and the release for it may have run already, so the
- * lock would be busy without a holder.
+ * would keep all workers from other locks. Each keeps its own deadline: executed after
+ * it, and after its release, an attempt would leave the lock busy without a holder.
  */
 final class Attempts {
 
@@ -30,16 +30,10 @@ final class Attempts {
 
 	private final Workers workers;
 
-	private final Ticker ticker;
-
-	private final Duration timeout;
-
 	/** Attempts by lock that no worker has begun with. */
 	private final ConcurrentMap<LockKey, List<Attempt>> queued = new ConcurrentHashMap<>();
 
-	Attempts(LockStore store, Workers workers, Ticker ticker, Duration timeout) {
-		this.ticker = ticker;
-		this.timeout = timeout;
+	Attempts(LockStore store, Workers workers) {
 		this.store = store;
 		this.workers = workers;
 	}
@@ -50,9 +44,9 @@ final class Attempts {
 	 * knows
 	 */
 	CompletionStage<Exchange> acquire(AcquireCommand command, boolean again) {
-		Attempt attempt = new Attempt(command, again, this.ticker.nanos(), new CompletableFuture<>());
+		Attempt attempt = new Attempt(command, again, CommandDeadline.current(), new CompletableFuture<>());
 		List<Attempt> batch = this.queued.compute(command.key(), (key, others) -> {
-			List<Attempt> all = (others != null && !isExpired(others.get(0))) ? others : new ArrayList<>(1);
+			List<Attempt> all = (others != null) ? others : new ArrayList<>(1);
 			all.add(attempt);
 			return all;
 		});
@@ -66,23 +60,13 @@ final class Attempts {
 	private void send(LockKey key, List<Attempt> batch) {
 		boolean sent = false;
 		try {
-			this.workers.call(Urgency.ATTEMPT, (connection) -> {
-				this.queued.remove(key, batch);
-				List<Attempt> due = batch.stream().dropWhile(this::isExpired).toList();
-				return due.isEmpty() ? List.<Exchange>of()
-						: this.store.acquire(connection, due.stream().map(Attempt::command).toList(), due.get(0).again);
-			}).whenComplete((results, failure) -> {
-				this.queued.remove(key, batch);
-				int unserved = (failure != null) ? batch.size() : batch.size() - results.size();
-				for (int i = 0; i < batch.size(); i++) {
-					if (i < unserved) {
-						batch.get(i).answer.completeExceptionally((failure != null) ? failure : expired());
-					}
-					else {
-						batch.get(i).answer.complete(results.get(i - unserved));
-					}
-				}
-			});
+			CommandDeadline.NONE
+				.applyTo(() -> this.workers.call(Urgency.ATTEMPT, (connection) -> execute(connection, key, batch)))
+				.whenComplete((results, failure) -> {
+					this.queued.remove(key, batch);
+					batch.forEach(
+							(attempt) -> attempt.complete((failure != null) ? null : results.get(attempt), failure));
+				});
 			sent = true;
 		}
 		finally {
@@ -93,17 +77,30 @@ final class Attempts {
 		}
 	}
 
-	private boolean isExpired(Attempt attempt) {
-		return this.ticker.nanos() - attempt.queuedAt >= this.timeout.toNanos();
+	private Map<Attempt, Exchange> execute(Connection connection, LockKey key, List<Attempt> batch)
+			throws SQLException {
+		this.queued.remove(key, batch);
+		List<Attempt> due = batch.stream().filter((attempt) -> !attempt.deadline.hasPassed()).toList();
+		Map<Attempt, Exchange> results = new HashMap<>();
+		if (!due.isEmpty()) {
+			this.store.acquire(connection, due.stream().map(Attempt::command).toList(), due.get(0).again)
+				.forEach((result) -> results.put(due.get(results.size()), result));
+		}
+		return results;
 	}
 
-	private LockBackendException expired() {
-		return new LockBackendException(
-				"No connection to the database was available within " + this.timeout.toMillis() + "ms", null,
-				/* retryable= */ true);
-	}
+	private record Attempt(AcquireCommand command, boolean again, CommandDeadline deadline,
+			CompletableFuture<Exchange> answer) {
 
-	private record Attempt(AcquireCommand command, boolean again, long queuedAt, CompletableFuture<Exchange> answer) {
+		private void complete(@Nullable Exchange result, @Nullable Throwable failure) {
+			if (result != null) {
+				this.answer.complete(result);
+			}
+			else {
+				this.answer.completeExceptionally((failure != null) ? failure : CommandDeadline.exceeded());
+			}
+		}
+
 	}
 
 }

@@ -105,7 +105,7 @@ public final class JdbcLockBackend implements LockBackend {
 				: null;
 		this.store = new LockStore(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
-		this.attempts = new Attempts(this.store, this.workers, this.timer, options.commandTimeout());
+		this.attempts = new Attempts(this.store, this.workers);
 		this.renewals = new Renewals(this.store, this.workers);
 		this.traits = traits(this.channel != null);
 		new Housekeeping(this.timer, this.workers, this.table, options.purgeAfter()).start();

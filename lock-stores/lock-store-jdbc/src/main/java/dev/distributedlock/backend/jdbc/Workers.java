@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockBackendException;
+import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +118,8 @@ final class Workers implements AutoCloseable {
 	 * {@link LockBackendException}
 	 */
 	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
-		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, new CompletableFuture<>());
+		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
+				new CompletableFuture<>());
 		add(call);
 		return call.answer;
 	}
@@ -312,7 +314,8 @@ final class Workers implements AutoCloseable {
 
 	}
 
-	private record Call<T>(Urgency urgency, long number, Work<T> work, CompletableFuture<T> answer) {
+	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
+			CompletableFuture<T> answer) {
 
 		private void fail(String reason) {
 			this.answer.completeExceptionally(
@@ -375,7 +378,8 @@ final class Workers implements AutoCloseable {
 
 		private <T> boolean run(Call<T> next) {
 			try {
-				next.answer.complete(this.session.run(next.work));
+				var ignored = next.deadline.hasPassed() ? next.answer.completeExceptionally(CommandDeadline.exceeded())
+						: next.answer.complete(this.session.run(next.work));
 				rest(this);
 				return true;
 			}

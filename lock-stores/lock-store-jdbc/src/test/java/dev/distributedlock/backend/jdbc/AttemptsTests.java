@@ -14,6 +14,7 @@ import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.LockBackend.Exchange;
 import org.junit.jupiter.api.Test;
 
@@ -46,17 +47,31 @@ class AttemptsTests {
 		};
 		try (Workers workers = new Workers(slow, 1, TIMEOUT, table, this.now::get)) {
 			Attempts attempts = new Attempts(
-					new LockStore(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers,
-					this.now::get, TIMEOUT);
-			CompletableFuture<Exchange> first = acquire(attempts, "first");
+					new LockStore(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
+			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));
+			CompletableFuture<Boolean> other = deadline()
+				.applyTo(() -> workers.call(Workers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
 			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
-			CompletableFuture<Exchange> next = acquire(attempts, "next");
+			CompletableFuture<Exchange> next = deadline().applyTo(() -> acquire(attempts, "next"));
 			connected.countDown();
 			assertThat(next.join().next()).isInstanceOf(Acquired.class);
+			assertThat(other).as("any other call after its deadline").isCompletedExceptionally();
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(first::join)
 				.havingCause()
 				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 		}
+	}
+
+	private CommandDeadline deadline() {
+		long end = this.now.get() + TIMEOUT.toNanos();
+		return new CommandDeadline() {
+
+			@Override
+			public boolean hasPassed() {
+				return AttemptsTests.this.now.get() >= end;
+			}
+
+		};
 	}
 
 	private static CompletableFuture<Exchange> acquire(Attempts attempts, String owner) {
