@@ -6,12 +6,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBackendException;
+import dev.distributedlock.backend.DaemonThreads;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.NameMapper;
 
@@ -23,6 +25,8 @@ import org.redisson.config.NameMapper;
  */
 final class NameMapping {
 
+	private static final ThreadFactory THREADS = new DaemonThreads("distributed-lock-redis-names");
+
 	private final NameMapper mapper;
 
 	private final boolean constant;
@@ -33,7 +37,7 @@ final class NameMapping {
 
 	/** Its thread only hands commands to Redisson, and ends when it is idle. */
 	private final Executor sender = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-			NameMapping::thread);
+			THREADS);
 
 	NameMapping(RedissonClient client, RedisKeys keys) {
 		this.mapper = FrozenNameMapper.mapper(client.getConfig());
@@ -84,14 +88,7 @@ final class NameMapping {
 	}
 
 	private static <T> T withoutThreadLocals(Supplier<T> action) {
-		return CompletableFuture.supplyAsync(action, (task) -> thread(task).start()).join();
-	}
-
-	private static Thread thread(Runnable task) {
-		Thread thread = new Thread(null, task, "distributed-lock-redis-names", 0,
-				/* inheritThreadLocals= */ false);
-		thread.setDaemon(true);
-		return thread;
+		return CompletableFuture.supplyAsync(action, (task) -> THREADS.newThread(task).start()).join();
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.backend.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,10 +79,7 @@ final class LocationCheck {
 	 * this one has no tenant.
 	 */
 	private static void startThread(Runnable task) {
-		Thread thread = new Thread(null, task, "distributed-lock-redis-check", 0,
-				/* inheritThreadLocals= */ false);
-		thread.setDaemon(true);
-		thread.start();
+		new DaemonThreads("distributed-lock-redis-check").newThread(task).start();
 	}
 
 }
