@@ -1,6 +1,5 @@
 package dev.distributedlock.backend;
 
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import dev.distributedlock.Internal;
@@ -26,7 +25,10 @@ public abstract class CommandDeadline {
 
 	};
 
-	private static final ThreadLocal<@Nullable CommandDeadline> CURRENT = new ThreadLocal<>();
+	/**
+	 * An array takes one lookup for each command, and pins no class loader when empty.
+	 */
+	private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 
 	/** Creates a deadline. */
 	protected CommandDeadline() {
@@ -37,7 +39,7 @@ public abstract class CommandDeadline {
 	 * @return the deadline, or {@link #NONE}
 	 */
 	public static CommandDeadline current() {
-		return Objects.requireNonNullElse(CURRENT.get(), NONE);
+		return (CURRENT.get()[0] instanceof CommandDeadline deadline) ? deadline : NONE;
 	}
 
 	/**
@@ -63,13 +65,14 @@ public abstract class CommandDeadline {
 	 */
 	@Internal
 	public final <T> T applyTo(Supplier<T> call) {
-		CommandDeadline outer = CURRENT.get();
-		CURRENT.set(this);
+		@Nullable Object[] current = CURRENT.get();
+		Object outer = current[0];
+		current[0] = this;
 		try {
 			return call.get();
 		}
 		finally {
-			CURRENT.set(outer);
+			current[0] = outer;
 		}
 	}
 

@@ -184,7 +184,7 @@ final class Admission {
 			Ticket next = nextQueue().remove();
 			this.waiting--;
 			admit(next, now);
-			then.add(() -> next.turn.take(next, /* admitted= */ true));
+			then.add(() -> next.turn.takeTurn(next, /* admitted= */ true));
 		}
 	}
 
@@ -225,7 +225,7 @@ final class Admission {
 		while (!queue.isEmpty() && now - queue.element().since >= this.timeout) {
 			Ticket overdue = queue.remove();
 			this.waiting--;
-			then.add(() -> overdue.turn.take(overdue, /* admitted= */ false));
+			then.add(() -> overdue.turn.takeTurn(overdue, /* admitted= */ false));
 		}
 	}
 
@@ -258,7 +258,7 @@ final class Admission {
 		 * @param admitted {@code false} if the store has been silent for the command
 		 * timeout; the command must not be sent then
 		 */
-		void take(Ticket ticket, boolean admitted);
+		void takeTurn(Ticket ticket, boolean admitted);
 
 	}
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * What the store has given to a bid: tokens and validity. Sections use it one after
  * another. Guarded by the monitor of the lock; any thread may read the volatile fields.
  */
-final class Grant {
+final class Grant implements Admission.Turn {
 
 	/*-
 	 * A lease is valid from before the command was sent that confirmed it, minus a margin for
@@ -104,7 +104,8 @@ final class Grant {
 	}
 
 	/** Sends its release after it has waited for admission, unless it has timed out. */
-	void takeTurn(Ticket ticket, boolean admitted) {
+	@Override
+	public void takeTurn(Ticket ticket, boolean admitted) {
 		LocalLock lock = this.bid.lock;
 		Engine engine = lock.engine;
 		engine.happen(lock, (now, then) -> {
