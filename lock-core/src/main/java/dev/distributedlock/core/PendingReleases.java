@@ -3,6 +3,7 @@ package dev.distributedlock.core;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -36,9 +37,11 @@ final class PendingReleases {
 	 * store alone keeps it, under the same owner and token. Its lease is shortened to the rest
 	 * of the time, so that the lock is also free then if this instance dies.
 	 *
-	 * The first command for an owner is ordinary traffic, and passes the admission control.
-	 * Repetitions pile up during an outage, and would keep a slow store overloaded after it.
-	 * Only a few of them are in flight, and those of known grants come first.
+	 * The first command for a known grant or place is ordinary traffic, and passes the
+	 * admission control. Everything else is cleanup: it piles up during an outage, and would
+	 * keep a slow store overloaded after it. Few of these commands are in flight. Most of them
+	 * find nothing to release, so they also pause, or a store that prefers releases would
+	 * starve the attempts, whose timeouts would cause more cleanup.
 	 */
 
 	private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
@@ -46,25 +49,34 @@ final class PendingReleases {
 	/** How long an attempt without a response may still reach the store. */
 	private static final long LONGEST_OUTAGE = TimeUnit.MINUTES.toNanos(10);
 
-	private static final int MAX_REPETITIONS_IN_FLIGHT = 4;
+	private static final int MAX_IN_FLIGHT = 4;
 
-	/** Beyond it, the oldest are dropped. What they have locked ends with its lease. */
-	private static final int MAX_DOUBTFUL = 10_000;
+	private static final int MAX_DOUBTFUL_IN_FLIGHT = 2;
+
+	/** The pause after a doubtful release, as a multiple of its duration. */
+	private static final int REST = 3;
+
+	/** Beyond it, doubtful releases are dropped. Their locks end with their leases. */
+	private static final int MAX_BACKLOG = 10_000;
 
 	private final Map<String, Release> releases = new ConcurrentHashMap<>();
 
-	/** All releases that are not waiting in one of the two queues. */
+	/** All releases that are not in the backlog. */
 	private final NavigableSet<Release> schedule = new TreeSet<>((one, other) -> (one.dueAt != other.dueAt)
 			? Long.signum(one.dueAt - other.dueAt) : one.owner.compareTo(other.owner));
 
-	/** The due repetitions for owners that are known to hold a lock. */
-	private final Queue<Release> held = new ArrayDeque<>();
+	/**
+	 * The cleanup that is due. The oldest comes first, because the attempts at the
+	 * beginning of an outage are the most likely to have been executed.
+	 */
+	private final NavigableSet<Release> backlog = new TreeSet<>(Comparator.<Release, Need>comparing((it) -> it.need)
+		.thenComparingLong((it) -> it.number)
+		.thenComparing((it) -> it.owner));
 
-	/** The other due repetitions. */
-	private final Queue<Release> doubtful = new ArrayDeque<>();
-
-	/** The repetitions in flight, each with the time until which it counts. */
+	/** The cleanup in flight, each with the time until which it counts. */
 	private final Map<Release, Long> inFlight = new HashMap<>();
+
+	private long added;
 
 	private final Engine engine;
 
@@ -79,7 +91,10 @@ final class PendingReleases {
 	/** Releases a bid. */
 	void add(Bid bid, long now, Queue<Runnable> then) {
 		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.longestLease, bid.unanswered);
-		release.granted = bid.wasGranted();
+		if (!bid.isKnownToBeStored()) {
+			release.need = Need.POSSIBLE;
+			release.cleanup = true;
+		}
 		add(release, now, then);
 	}
 
@@ -88,7 +103,6 @@ final class PendingReleases {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
 		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.longestLease, bid.unanswered);
-		release.granted = true;
 		release.toShorten = notBefore - now > 0;
 		add(release, now, then);
 	}
@@ -102,12 +116,14 @@ final class PendingReleases {
 	private synchronized void add(Release release, long now, Queue<Runnable> then) {
 		// A release that is in flight may have been sent too early, so it is replaced.
 		Release known = this.releases.put(release.owner, release);
+		release.number = this.added++;
 		if (known != null) {
-			this.schedule.remove(known);
+			known.unlist();
 			release.replace(known);
 		}
 		release.start(now, then);
 		then.add(this.engine.heartbeat::start);
+		sendCleanup(now, then);
 		long pause = pause(now);
 		then.add(() -> this.engine.heartbeat.lookWithin(pause, now));
 	}
@@ -127,13 +143,11 @@ final class PendingReleases {
 		});
 	}
 
-	/** Sends everything once more, without the limit for repetitions. */
+	/** Sends everything once more, without the limit for cleanup. */
 	void sendAll() {
 		dispatch((now, then) -> {
-			this.held.clear();
-			this.doubtful.clear();
 			for (Release release : all()) {
-				release.repeated = false;
+				release.cleanup = false;
 				release.start(now, then);
 			}
 		});
@@ -147,7 +161,7 @@ final class PendingReleases {
 		synchronized (this) {
 			now = this.engine.now();
 			event.happen(now, then);
-			sendRepetitions(now, then);
+			sendCleanup(now, then);
 			pause = pause(now);
 		}
 		try {
@@ -158,28 +172,25 @@ final class PendingReleases {
 		}
 	}
 
-	private void sendRepetitions(long now, Queue<Runnable> then) {
+	private void sendCleanup(long now, Queue<Runnable> then) {
 		this.inFlight.values().removeIf((until) -> until - now <= 0);
-		while (this.inFlight.size() < MAX_REPETITIONS_IN_FLIGHT && hasRepetitions()) {
-			Release release = (this.held.isEmpty() ? this.doubtful : this.held).remove();
+		while (!this.backlog.isEmpty() && this.inFlight
+			.size() < ((this.backlog.first().need == Need.CERTAIN) ? MAX_IN_FLIGHT : MAX_DOUBTFUL_IN_FLIGHT)) {
+			Release release = this.backlog.first();
 			if (release.isObsolete(now)) {
 				release.forget();
 			}
-			else if (release.isCurrent()) {
+			else {
 				this.inFlight.put(release, now + this.engine.policy.timeout);
 				release.send(/* ticket= */ null, now, then);
 			}
 		}
 	}
 
-	private boolean hasRepetitions() {
-		return !this.held.isEmpty() || !this.doubtful.isEmpty();
-	}
-
 	/** Returns the time until something is due. */
 	private long pause(long now) {
 		long pause = this.schedule.isEmpty() ? Long.MAX_VALUE : this.schedule.first().dueAt - now;
-		if (hasRepetitions()) {
+		if (!this.backlog.isEmpty()) {
 			for (long until : this.inFlight.values()) {
 				pause = Math.min(pause, until - now);
 			}
@@ -189,6 +200,13 @@ final class PendingReleases {
 
 	private static long later(long one, long other) {
 		return (one - other > 0) ? one : other;
+	}
+
+	/** How likely the store has something of an owner. */
+	private enum Need {
+
+		CERTAIN, POSSIBLE, UNLIKELY
+
 	}
 
 	/** The release of one owner. Changed under the monitor of all releases. */
@@ -209,11 +227,12 @@ final class PendingReleases {
 		/** Whether the store has yet to learn that only the minimum hold time is left. */
 		private volatile boolean toShorten;
 
-		/** Whether the store has granted the lock, and has confirmed no release. */
-		private boolean granted;
+		private Need need = Need.CERTAIN;
 
-		/** Whether the next command repeats an earlier one. */
-		private boolean repeated;
+		/** Whether the next command waits in the backlog. */
+		private boolean cleanup;
+
+		private long number;
 
 		private long dueAt;
 
@@ -234,7 +253,8 @@ final class PendingReleases {
 			this.leaseEnd = later(this.leaseEnd, known.leaseEnd);
 			this.twice |= known.twice;
 			this.toShorten |= known.toShorten;
-			this.granted |= known.granted;
+			this.need = (known.need == Need.CERTAIN) ? known.need : this.need;
+			this.number = known.number;
 		}
 
 		private boolean isCurrent() {
@@ -256,23 +276,19 @@ final class PendingReleases {
 			if (this.notBefore - now > 0 && !this.toShorten) {
 				return;
 			}
-			if (this.repeated) {
-				queueRepetition();
+			if (this.cleanup) {
+				NavigableSet<Release> backlog = PendingReleases.this.backlog;
+				unlist();
+				backlog.add(this);
+				if (backlog.size() > MAX_BACKLOG && backlog.last().need != Need.CERTAIN) {
+					backlog.last().forget();
+				}
 				return;
 			}
 			this.failure = null;
 			Ticket ticket = new Ticket(Kind.RELEASE, this::takeTurn);
 			if (PendingReleases.this.engine.admit(ticket, now, then)) {
 				send(ticket, now, then);
-			}
-		}
-
-		private void queueRepetition() {
-			Queue<Release> doubtful = PendingReleases.this.doubtful;
-			PendingReleases.this.schedule.remove(this);
-			(this.granted ? PendingReleases.this.held : doubtful).add(this);
-			if (doubtful.size() > MAX_DOUBTFUL) {
-				doubtful.remove().forget();
 			}
 		}
 
@@ -289,30 +305,31 @@ final class PendingReleases {
 			});
 		}
 
-		private void send(@Nullable Ticket ticket, long now, Queue<Runnable> then) {
+		private void send(@Nullable Ticket ticket, long sentAt, Queue<Runnable> then) {
 			Engine engine = PendingReleases.this.engine;
-			long rest = this.notBefore - now;
-			awaitResponse(now);
-			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(now, null),
+			long rest = this.notBefore - sentAt;
+			awaitResponse(sentAt);
+			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockBackend.ANY_GRANT),
-					(done, ex) -> dispatch((at, effects) -> answered(ticket, rest > 0, ex, at, effects))));
+					(done, ex) -> dispatch((now, effects) -> answered(ticket, sentAt, rest > 0, ex, now, effects))));
 		}
 
-		private void answered(@Nullable Ticket ticket, boolean shortening, @Nullable LockBackendException failure,
-				long now, Queue<Runnable> then) {
+		private void answered(@Nullable Ticket ticket, long sentAt, boolean shortening,
+				@Nullable LockBackendException failure, long now, Queue<Runnable> then) {
 			if (ticket != null) {
 				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, then);
 			}
-			// The pause keeps a store that fails immediately from being flooded.
-			PendingReleases.this.inFlight.replace(this, (failure != null) ? now + FIRST_PAUSE : now);
+			long rest = (this.need != Need.CERTAIN) ? Math.min(REST * (now - sentAt), Heartbeat.PERIOD) : 0;
+			// A store that fails immediately must not be flooded either.
+			PendingReleases.this.inFlight.replace(this, now + ((failure != null) ? FIRST_PAUSE : rest));
 			this.failure = failure;
 			if (failure != null) {
 				failed(failure, now);
 			}
 			else if (shortening) {
 				this.toShorten = false;
-				this.repeated = false;
+				this.cleanup = false;
 			}
 			else {
 				released(now, then);
@@ -322,7 +339,7 @@ final class PendingReleases {
 		private void failed(LockBackendException failure, long now) {
 			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
 			this.failure = failure;
-			this.repeated = true;
+			this.cleanup = true;
 			this.pause = 2 * current;
 			dueAt(now + ((this.notBefore - now > 0) ? Math.min(current, this.notBefore - now) : current));
 		}
@@ -334,9 +351,9 @@ final class PendingReleases {
 				// due.
 				this.leaseEnd = later(this.leaseEnd, now + 2 * engine.policy.timeout + Heartbeat.PERIOD);
 				this.twice = false;
-				this.granted = false;
-				this.repeated = true;
+				this.cleanup = true;
 				dueAt(now + engine.policy.timeout);
+				this.need = Need.UNLIKELY;
 			}
 			else {
 				forget();
@@ -351,7 +368,7 @@ final class PendingReleases {
 
 		private void dueAt(long time) {
 			if (isCurrent()) {
-				PendingReleases.this.schedule.remove(this);
+				unlist();
 				this.dueAt = time;
 				PendingReleases.this.schedule.add(this);
 			}
@@ -359,8 +376,14 @@ final class PendingReleases {
 
 		private void forget() {
 			if (PendingReleases.this.releases.remove(this.owner, this)) {
-				PendingReleases.this.schedule.remove(this);
+				unlist();
 			}
+		}
+
+		/** Must precede a change of what the two sets are sorted by. */
+		private void unlist() {
+			PendingReleases.this.schedule.remove(this);
+			PendingReleases.this.backlog.remove(this);
 		}
 
 	}

@@ -1,9 +1,11 @@
 package dev.distributedlock.core;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -130,6 +132,18 @@ class OverloadTests {
 		assertThat(this.store.memory.list(null, 100).toCompletableFuture().join()).hasSizeLessThan(5);
 	}
 
+	/** As the JDBC store does, whose workers take releases before attempts. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 30 })
+	void cleanupDoesNotStarveAttemptsInAStoreThatPrefersReleases(int silentSeconds) {
+		this.store.serve(40);
+		this.store.prefersReleases = true;
+		this.store.pausedUntil = this.clock.now() + Duration.ofSeconds(silentSeconds).toNanos();
+		load("orders", (silentSeconds > 0) ? 20 : 100, Math.max(10, silentSeconds), Duration.ZERO);
+		load("orders", 20, 10, Duration.ZERO);
+		assertThat(load("orders", 20, 20, Duration.ZERO)).allMatch(this::succeeds);
+	}
+
 	@Test
 	void storeThatRefusesConnectionsGetsFewRepeatedReleasesAndFillsNoMemory() {
 		this.store.refusing = true;
@@ -239,7 +253,13 @@ class OverloadTests {
 
 		private long serviceTime;
 
-		private long busyUntil;
+		private final Queue<Runnable> preferred = new ArrayDeque<>();
+
+		private final Queue<Runnable> queue = new ArrayDeque<>();
+
+		private boolean prefersReleases;
+
+		private boolean busy;
 
 		private long pausedUntil;
 
@@ -252,18 +272,31 @@ class OverloadTests {
 			this.serviceTime = Duration.ofSeconds(1).dividedBy(2L * locksPerSecond).toNanos();
 		}
 
-		private <T> CompletionStage<T> send(LockKey key, Supplier<CompletionStage<T>> command) {
+		private <T> CompletionStage<T> send(LockKey key, boolean release, Supplier<CompletionStage<T>> command) {
 			this.commands++;
 			VirtualTime clock = OverloadTests.this.clock;
 			CompletableFuture<T> response = new CompletableFuture<>();
 			clock.after(this.refusing ? VirtualTime.MS : TIMEOUT.toNanos(),
 					() -> response.completeExceptionally(new LockBackendException("No response", null, true)));
 			if (!this.refusing && !this.silent.test(key)) {
-				this.busyUntil = Math.max(clock.now(), Math.max(this.busyUntil, this.pausedUntil)) + this.serviceTime;
-				clock.after(this.busyUntil - clock.now() + this.roundTrip.toNanos(),
-						() -> command.get().thenAccept(response::complete));
+				((release && this.prefersReleases) ? this.preferred : this.queue).add(() -> clock
+					.after(this.roundTrip.toNanos(), () -> command.get().thenAccept(response::complete)));
+				serveNext();
 			}
 			return response;
+		}
+
+		private void serveNext() {
+			VirtualTime clock = OverloadTests.this.clock;
+			if (!this.busy && !(this.preferred.isEmpty() && this.queue.isEmpty())) {
+				Runnable next = (this.preferred.isEmpty() ? this.queue : this.preferred).remove();
+				this.busy = true;
+				clock.after(Math.max(0, this.pausedUntil - clock.now()) + this.serviceTime, () -> {
+					next.run();
+					this.busy = false;
+					serveNext();
+				});
+			}
 		}
 
 		@Override
@@ -278,17 +311,17 @@ class OverloadTests {
 
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-			return send(command.key(), () -> this.memory.acquire(command));
+			return send(command.key(), false, () -> this.memory.acquire(command));
 		}
 
 		@Override
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
-			return send(key, () -> this.memory.renew(key, owner, token, lease));
+			return send(key, false, () -> this.memory.renew(key, owner, token, lease));
 		}
 
 		@Override
 		public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-			return send(key, () -> this.memory.release(key, owner, token));
+			return send(key, true, () -> this.memory.release(key, owner, token));
 		}
 
 	}
