@@ -7,17 +7,25 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.RenewCommand;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import dev.distributedlock.testsupport.Twemproxy;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,6 +66,17 @@ class ShardingProxyIntegrationTests {
 			finally {
 				client.shutdown();
 			}
+		}
+	}
+
+	@Test
+	void applicationStartsWithTheDefaultsOfTheStarter() {
+		try (Twemproxy proxy = new Twemproxy(true)) {
+			new ApplicationContextRunner()
+				.withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class,
+						DistributedLockAutoConfiguration.class))
+				.withPropertyValues("spring.data.redis.url=" + proxy.url(), "distributed-lock.command-timeout=15s")
+				.run((context) -> context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", 1)).close());
 		}
 	}
 

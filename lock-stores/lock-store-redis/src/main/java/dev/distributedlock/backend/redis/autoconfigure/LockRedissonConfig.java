@@ -37,6 +37,10 @@ final class LockRedissonConfig extends Config {
 		super(application);
 		setCodec(StringCodec.INSTANCE);
 		setReferenceEnabled(false);
+		// The store sends a script that the server lacks with EVAL. Proxies such as
+		// Twemproxy
+		// do not know SCRIPT LOAD.
+		setUseScriptCache(false);
 		setThreads(properties.threads());
 		setNettyThreads(properties.nettyThreads());
 		setLazyInitialization(!properties.failFast());
