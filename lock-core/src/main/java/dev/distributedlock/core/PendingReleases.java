@@ -3,7 +3,6 @@ package dev.distributedlock.core;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -69,9 +68,8 @@ final class PendingReleases {
 	 * The cleanup that is due. The oldest comes first, because the attempts at the
 	 * beginning of an outage are the most likely to have been executed.
 	 */
-	private final NavigableSet<Release> backlog = new TreeSet<>(Comparator.<Release, Need>comparing((it) -> it.need)
-		.thenComparingLong((it) -> it.number)
-		.thenComparing((it) -> it.owner));
+	private final NavigableSet<Release> backlog = new TreeSet<>((one, other) -> (one.need != other.need)
+			? one.need.compareTo(other.need) : Long.compare(one.number, other.number));
 
 	/** The cleanup in flight, each with the time until which it counts. */
 	private final Map<Release, Long> inFlight = new HashMap<>();
