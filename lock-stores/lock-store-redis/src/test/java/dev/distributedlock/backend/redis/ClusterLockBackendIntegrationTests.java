@@ -1,5 +1,6 @@
 package dev.distributedlock.backend.redis;
 
+import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisVersion;
 import org.junit.jupiter.api.AfterAll;
@@ -10,7 +11,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of Redis 7.
  */
 @Tag("proof")
-class ClusterLockBackendIntegrationTests extends RedissonLockBackendContract {
+class ClusterLockBackendIntegrationTests extends RedissonLockBackendContract implements SilentWaitersContract {
 
 	private static RedisStand stand;
 

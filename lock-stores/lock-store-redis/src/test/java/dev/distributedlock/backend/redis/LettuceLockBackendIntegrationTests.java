@@ -5,6 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.LostRepliesContract;
+import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.Tag;
  * exclude each other.
  */
 @Tag("merge")
-class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract implements LostRepliesContract {
+class LettuceLockBackendIntegrationTests extends RedissonLockBackendContract
+		implements SilentWaitersContract, LostRepliesContract {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);
 

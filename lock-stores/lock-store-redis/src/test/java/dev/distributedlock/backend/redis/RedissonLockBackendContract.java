@@ -16,7 +16,6 @@ import dev.distributedlock.backend.tck.BackendProbeContract;
 import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedQueueContract;
-import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.backend.tck.StoreView;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -27,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a real Redis.
  */
-abstract class RedissonLockBackendContract extends LockBackendContract implements SharedQueueContract,
-		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+abstract class RedissonLockBackendContract extends LockBackendContract
+		implements SharedQueueContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
 
 	private final RedisStand stand;
 

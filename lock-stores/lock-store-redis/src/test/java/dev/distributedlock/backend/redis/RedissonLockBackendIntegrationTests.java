@@ -10,6 +10,7 @@ import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.StoreListener;
 import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.backend.tck.SilentWaitersContract;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on Redis 6.
  */
-class RedissonLockBackendIntegrationTests extends RedissonLockBackendContract {
+class RedissonLockBackendIntegrationTests extends RedissonLockBackendContract implements SilentWaitersContract {
 
 	private static RedisStand stand;
 
