@@ -31,6 +31,48 @@ class TimerThreadTests {
 		this.timer.close();
 	}
 
+	/** As when a locked method recurses without end. */
+	@Test
+	void stackOverflowOfACallerDoesNotCorruptTheTimer() throws Exception {
+		try (TimerThread shared = new TimerThread("overflow")) {
+			Thread caller = new Thread(null, () -> {
+				for (int round = 0; round < 20; round++) {
+					shared.after(TimeUnit.HOURS.toNanos(1), Timeline.NO_TASK);
+					overflow(shared, new int[] { 300 });
+				}
+			}, "caller", 256 * 1024);
+			// Loads the classes while there is room.
+			shared.after(TimeUnit.HOURS.toNanos(1), Timeline.NO_TASK).run();
+			CompletableFuture<Throwable> failure = new CompletableFuture<>();
+			caller.setUncaughtExceptionHandler((thread, ex) -> failure.complete(ex));
+			caller.start();
+			caller.join();
+			assertThat(failure).isNotDone();
+			CompletableFuture<Boolean> ran = new CompletableFuture<>();
+			shared.after(0, () -> ran.complete(true));
+			assertThat(ran).succeedsWithin(Duration.ofSeconds(20));
+		}
+	}
+
+	/** Uses the timer at each of the deepest levels of a full stack. */
+	@SuppressWarnings("InfiniteRecursion")
+	private static void overflow(TimerThread timer, int[] levels) {
+		try {
+			overflow(timer, levels);
+		}
+		catch (StackOverflowError ex) {
+			// The deepest level.
+		}
+		if (levels[0]-- > 0) {
+			try {
+				timer.after(60_000_000_000L, Timeline.NO_TASK).run();
+			}
+			catch (StackOverflowError ex) {
+				// Costs this call only.
+			}
+		}
+	}
+
 	@Test
 	void runsTasksInTheOrderOfTheirTimes() {
 		List<String> ran = new CopyOnWriteArrayList<>();
