@@ -3,6 +3,7 @@ package dev.distributedlock.backend.redlock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedGrantsContract;
 import dev.distributedlock.backend.tck.StoreView;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +110,32 @@ class RedlockLockBackendIntegrationTests extends LockBackendContract
 		return Duration.ofSeconds(1);
 	}
 
+	/**
+	 * A lease does not end on all servers at the same moment. In between, the two that
+	 * are down would decide the vote, so a command fails and has to be repeated.
+	 */
+	@Override
+	public ConditionFactory eventually(String condition) {
+		return super.eventually(condition)
+			.ignoreExceptionsMatching((ex) -> ex instanceof LockBackendException failure && failure.isRetryable());
+	}
+
+	@Test
+	void leaseThatHasEndedOnSomeServersIsUndecidedUntilItHasEndedOnAll() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		acquire(key, owner, LONG);
+		endLease(RUNNING.get(0), key);
+		assertThatThrownBy(() -> await(backend().shorten(key, owner, LONG)))
+			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+		Iterator<Integer> running = RUNNING.iterator();
+		eventually("the end of the lease").until(() -> {
+			endLease(running.next(), key);
+			return !await(backend().shorten(key, owner, LONG));
+		});
+		assertThat(running).isExhausted();
+	}
+
 	/** With two servers down, an attempt needs the votes of all others. */
 	@Override
 	protected boolean grantsAlwaysToOne() {
@@ -169,10 +197,17 @@ class RedlockLockBackendIntegrationTests extends LockBackendContract
 	}
 
 	private Optional<Long> lease(int server, LockKey key) {
+		return name(server, key).map((name) -> (Long) Objects.requireNonNull(servers.get(server).send("PTTL", name)));
+	}
+
+	private void endLease(int server, LockKey key) {
+		name(server, key).ifPresent((name) -> servers.get(server).send("DEL", name));
+	}
+
+	private Optional<String> name(int server, LockKey key) {
 		return names(server).stream()
 			.filter((name) -> name.substring(this.prefix.length())
 				.matches(":\\{b..}:lock:" + Pattern.quote(key.value())))
-			.map((name) -> (Long) Objects.requireNonNull(servers.get(server).send("PTTL", name)))
 			.findFirst();
 	}
 
