@@ -18,12 +18,12 @@ class OperationsPageTests {
 
 	private static final Pattern MARKER = Pattern.compile("getMarker\\(\"(.+)\"\\)");
 
-	private static final Path LOG = Path.of("..", "lock-core", "src", "main", "java", "dev", "distributedlock", "core",
+	private static final Path LOG = Path.of("../..", "lock-core", "src", "main", "java", "dev", "distributedlock", "core",
 			"LockLog.java");
 
 	@Test
 	void allMarkersAreOnThePage() throws IOException {
-		String page = Files.readString(Path.of("..", "docs", "operations.md"));
+		String page = Files.readString(Path.of("../..", "docs", "operations.md"));
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map(MatchResult::group)).hasSizeGreaterThan(10);
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map((marker) -> '`' + marker.group(1) + '`'))
 			.allSatisfy((marker) -> assertThat(page).contains(marker));

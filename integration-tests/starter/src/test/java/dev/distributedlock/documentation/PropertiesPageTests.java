@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PropertiesPageTests {
 
-	private static final Path DOCS = Path.of("..", "docs");
+	private static final Path DOCS = Path.of("../..", "docs");
 
 	private static final Pattern ROW = Pattern
 		.compile("^\\| `((?:distributed-lock|management)\\.\\S+)` \\|(.*?)\\| .+ \\|$", Pattern.MULTILINE);

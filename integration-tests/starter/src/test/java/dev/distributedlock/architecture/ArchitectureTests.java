@@ -46,7 +46,7 @@ class ArchitectureTests {
 	/** Whoever forgets to mark a package adds it to the API. */
 	@Test
 	void pageNamesThePackagesOfTheApi() throws IOException {
-		String page = Files.readString(Path.of("../docs/compatibility.md"));
+		String page = Files.readString(Path.of("../../docs/compatibility.md"));
 		assertThat(LIBRARY.stream()
 			.filter(ArchitectureRules::isApi)
 			.map((type) -> type.getPackageName().substring(ROOT.length()))

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class FaultMatrixTests {
 
-	private static final Path TABLE = Path.of("..", "docs", "faults.md");
+	private static final Path TABLE = Path.of("../..", "docs", "faults.md");
 
 	private static final Pattern REFERENCE = Pattern.compile("`(\\w+)#(\\w+)`");
 
@@ -68,7 +68,7 @@ class FaultMatrixTests {
 	/** Returns the tests of all modules. */
 	private static Map<String, Path> sources() throws IOException {
 		Map<String, Path> sources = new HashMap<>();
-		Files.walkFileTree(Path.of(".."), new SimpleFileVisitor<>() {
+		Files.walkFileTree(Path.of("../.."), new SimpleFileVisitor<>() {
 
 			@Override
 			public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {

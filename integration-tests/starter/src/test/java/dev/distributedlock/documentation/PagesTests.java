@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PagesTests {
 
-	private static final Path PROJECT = Path.of("..");
+	private static final Path PROJECT = Path.of("../..");
 
 	private static final Pattern CODE = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)\n *```$");
 

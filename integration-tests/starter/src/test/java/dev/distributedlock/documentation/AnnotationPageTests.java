@@ -26,7 +26,7 @@ class AnnotationPageTests {
 	@ValueSource(strings = { "annotation.md", "annotation.zh-CN.md" })
 	void tableHasAllAttributesWithTheirDefaults(String page) throws IOException {
 		Map<String, String> defaults = new TreeMap<>();
-		ROW.matcher(Files.readString(Path.of("..", "docs", page)).split("\n## ")[0])
+		ROW.matcher(Files.readString(Path.of("../..", "docs", page)).split("\n## ")[0])
 			.results()
 			.forEach((row) -> Pattern.compile("\\w+")
 				.matcher(row.group(1))
