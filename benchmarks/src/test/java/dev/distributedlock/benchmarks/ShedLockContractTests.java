@@ -36,8 +36,10 @@ class ShedLockContractTests extends AbstractLockProviderIntegrationTest {
 
 	@AfterAll
 	static void stop() {
-		here.close();
-		there.close();
+		if (there != null) {
+			here.close();
+			there.close();
+		}
 	}
 
 	@Override

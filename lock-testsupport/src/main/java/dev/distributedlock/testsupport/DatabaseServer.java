@@ -115,6 +115,7 @@ public abstract class DatabaseServer extends TestServer {
 
 	final void connect(String address, Use use) {
 		long start = System.nanoTime();
+		requireDriver(address);
 		while (true) {
 			try (Connection connection = user().isEmpty() ? DriverManager.getConnection(address)
 					: DriverManager.getConnection(address, user(), "")) {
@@ -130,6 +131,17 @@ public abstract class DatabaseServer extends TestServer {
 				}
 				pause();
 			}
+		}
+	}
+
+	/** Without a driver, waiting for the server would only delay the failure. */
+	private void requireDriver(String address) {
+		try {
+			DriverManager.getDriver(address);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("No JDBC driver accepts the address of " + this
+					+ ". The drivers of SQL Server and Oracle come with -Pother-databases", ex);
 		}
 	}
 

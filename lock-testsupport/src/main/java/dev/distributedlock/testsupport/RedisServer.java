@@ -338,7 +338,7 @@ public final class RedisServer implements AutoCloseable {
 
 		@Override
 		protected String remedy() {
-			return "apt-get install --no-install-recommends redis-server";
+			return "no program. apt-get install --no-install-recommends redis-server";
 		}
 
 	}

@@ -40,8 +40,9 @@ public enum RedisVersion {
 	 */
 	public void assumePresent() {
 		if (program().isEmpty()) {
-			TestServer.missing(toString(), "no redis-server, no TEST_REDIS_EXECUTABLE. "
-					+ "apt-get install --no-install-recommends redis-server");
+			TestServer.missing(toString(),
+					"the test starts its own, and there is no TEST_REDIS_EXECUTABLE, no program. "
+							+ "apt-get install --no-install-recommends redis-server");
 		}
 	}
 

@@ -1,10 +1,9 @@
 package dev.distributedlock.testsupport;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,8 @@ import org.testcontainers.containers.GenericContainer;
  * Testcontainers removes a container when the JVM has ended.
  */
 enum ServerContainer {
+
+	REDIS("redis:7", 6379, "redis://127.0.0.1:%d"),
 
 	POSTGRESQL("postgres:17", 5432, "jdbc:postgresql://127.0.0.1:%d/postgres", "POSTGRES_HOST_AUTH_METHOD=trust"),
 
@@ -61,16 +62,25 @@ enum ServerContainer {
 	/**
 	 * Starts a container, whose server may not answer yet.
 	 * @param kind the kind of the server
-	 * @return its address, {@code null} if there is no Docker, no Testcontainers, no
-	 * image of this kind, or no driver for the database
+	 * @return its address, {@code null} unless {@link #canStart(String)}
 	 */
 	static @Nullable String start(String kind) {
+		return available(kind).map(ServerContainer::run).orElse(null);
+	}
+
+	/**
+	 * Returns whether there is an image of a kind of server, a driver if it is a
+	 * database, and a container engine.
+	 */
+	static boolean canStart(String kind) {
+		return available(kind).isPresent();
+	}
+
+	private static Optional<ServerContainer> available(String kind) {
 		return Stream.of(values())
 			.filter((server) -> server.name().equalsIgnoreCase(kind))
-			.filter((server) -> server.isAllowed() && server.hasDriver() && isDockerAvailable())
-			.findFirst()
-			.map(ServerContainer::run)
-			.orElse(null);
+			.filter((server) -> server.isAllowed() && server.hasDriver() && Engine.REACHABLE)
+			.findFirst();
 	}
 
 	private boolean hasDriver() {
@@ -88,13 +98,6 @@ enum ServerContainer {
 		return this != SQLSERVER || "Y".equals(System.getenv("ACCEPT_EULA"));
 	}
 
-	/** Loads Testcontainers only if there may be a Docker engine. */
-	private static boolean isDockerAvailable() {
-		return (System.getenv("DOCKER_HOST") != null || Files.exists(Path.of("/var/run/docker.sock")))
-				&& ServerContainer.class.getResource("/org/testcontainers/DockerClientFactory.class") != null
-				&& DockerClientFactory.instance().isDockerAvailable();
-	}
-
 	private String run() {
 		// Chosen here, because etcd and RabbitMQ tell it to their clients.
 		int published = RedisServer.freePort();
@@ -108,6 +111,13 @@ enum ServerContainer {
 		container.setWaitStrategy(null);
 		container.start();
 		return this.url.formatted(published);
+	}
+
+	/** Searches for an engine once, and only if a server is missing. */
+	private static final class Engine {
+
+		static final boolean REACHABLE = DockerClientFactory.instance().isDockerAvailable();
+
 	}
 
 }

@@ -23,6 +23,8 @@ public final class TcpProxy implements AutoCloseable {
 
 	private final ServerSocket listener;
 
+	private final String host;
+
 	private volatile int port;
 
 	private final Set<Socket> open = ConcurrentHashMap.newKeySet();
@@ -51,6 +53,20 @@ public final class TcpProxy implements AutoCloseable {
 	 * @param listeners opens the port of the proxy
 	 */
 	public TcpProxy(int port, ServerSocketFactory listeners) {
+		this(InetAddress.getLoopbackAddress().getHostAddress(), port, listeners);
+	}
+
+	/**
+	 * Starts a proxy for a server that may be on another machine.
+	 * @param host the host of the server
+	 * @param port its port
+	 */
+	public TcpProxy(String host, int port) {
+		this(host, port, ServerSocketFactory.getDefault());
+	}
+
+	private TcpProxy(String host, int port, ServerSocketFactory listeners) {
+		this.host = host;
 		this.port = port;
 		try {
 			this.listener = listeners.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -151,7 +167,7 @@ public final class TcpProxy implements AutoCloseable {
 	/** Refuses the client if the server does not listen, as the server itself would. */
 	private Socket connect(Socket client) throws IOException {
 		try {
-			return new Socket(InetAddress.getLoopbackAddress(), this.port);
+			return new Socket(this.host, this.port);
 		}
 		catch (IOException ex) {
 			client.close();

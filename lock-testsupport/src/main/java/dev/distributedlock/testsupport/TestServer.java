@@ -1,10 +1,7 @@
 package dev.distributedlock.testsupport;
 
 import java.io.File;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,15 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.testcontainers.containers.ContainerFetchException;
+import org.testcontainers.containers.ContainerLaunchException;
+
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * A server shared by the tests of a JVM. It is searched for in this order:
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Assumptions;
  * <li>a program: the one in {@code test.<kind>.executable} or
  * {@code TEST_<KIND>_EXECUTABLE}, one that is installed on this machine, or one that
  * {@code .ci/servers} fetches from conda-forge if {@code micromamba} is on the path</li>
- * <li>a Docker container, if Testcontainers is on the class path. It comes after programs
+ * <li>a container, if Testcontainers finds a container engine. Programs come first
  * because they start faster, and because tests can stop and configure them.</li>
  * <li>none: the test is skipped, with a message that says what to install. If the
  * property {@code test.servers.required} or the variable {@code TEST_SERVERS_REQUIRED}
@@ -43,13 +42,6 @@ public abstract class TestServer {
 	/** Between two looks whether a server answers, which leaves it the processor. */
 	static final Duration LOOK = Duration.ofMillis(10);
 
-	/** The number of tests that lacked a kind of server. */
-	static final Map<String, Integer> skipped = new ConcurrentSkipListMap<>();
-
-	static {
-		Runtime.getRuntime().addShutdownHook(new Thread(TestServer::reportSkipped));
-	}
-
 	private final String kind;
 
 	private final List<String> programs;
@@ -57,6 +49,8 @@ public abstract class TestServer {
 	private @Nullable Optional<Path> program;
 
 	private @Nullable String url;
+
+	private @Nullable String containerFailure;
 
 	/**
 	 * Creates a server without starting it.
@@ -80,7 +74,7 @@ public abstract class TestServer {
 		String address = setting("url");
 		try {
 			if (address == null) {
-				address = isInstalled() ? startLocal() : ServerContainer.start(this.kind);
+				address = isInstalled() ? startLocal() : startContainer();
 			}
 			if (address != null) {
 				awaitAnswer(address);
@@ -90,9 +84,25 @@ public abstract class TestServer {
 			throw new UncheckedIOException(ex);
 		}
 		if (address == null) {
-			missing(this.kind, "no container, no test." + this.kind + ".url, no " + variable("url") + ", " + remedy());
+			missing(this.kind, "no " + variable("url") + ", "
+					+ Objects.requireNonNullElse(this.containerFailure, "no container") + ", " + remedy());
 		}
 		this.url = address;
+	}
+
+	/**
+	 * An engine that cannot pull or run the image counts as no engine. It is only tried
+	 * once, because an attempt can take minutes.
+	 */
+	private @Nullable String startContainer() {
+		try {
+			return (this.containerFailure != null) ? null : ServerContainer.start(this.kind);
+		}
+		catch (ContainerLaunchException | ContainerFetchException ex) {
+			String cause = NestedExceptionUtils.getMostSpecificCause(ex).toString();
+			this.containerFailure = "a container did not start (" + cause.lines().findFirst().orElseThrow() + ")";
+			return null;
+		}
 	}
 
 	/**
@@ -104,6 +114,15 @@ public abstract class TestServer {
 		if (!isInstalled()) {
 			missing(this.kind, "the test starts its own, and there is " + remedy());
 		}
+	}
+
+	/**
+	 * Returns whether the server has an address, is installed, or can run in a container.
+	 * Does not start it.
+	 * @return whether {@link #assumePresent()} finds a server
+	 */
+	public final boolean isPresent() {
+		return setting("url") != null || isInstalled() || ServerContainer.canStart(this.kind);
 	}
 
 	/**
@@ -245,21 +264,7 @@ public abstract class TestServer {
 		if (required != null && List.of(required.split(",")).contains(kind)) {
 			throw new AssertionError(message);
 		}
-		skipped.merge(kind, 1, Integer::sum);
 		Assumptions.abort(message);
-	}
-
-	/**
-	 * Prints a line when this JVM has no more tests, which Surefire shows above its
-	 * result.
-	 */
-	private static void reportSkipped() {
-		if (!skipped.isEmpty()) {
-			int tests = skipped.values().stream().mapToInt(Integer::intValue).sum();
-			new PrintStream(new FileOutputStream(FileDescriptor.err), true).printf(
-					"%d tests were skipped because there is no %s: see CONTRIBUTING.md%n", tests,
-					String.join(", ", skipped.keySet()));
-		}
 	}
 
 	@Override

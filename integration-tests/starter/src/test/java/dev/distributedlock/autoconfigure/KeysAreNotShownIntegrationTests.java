@@ -44,7 +44,7 @@ class KeysAreNotShownIntegrationTests {
 
 	private static final String PERSON = "alice@example.org";
 
-	private static final RedisServer server = RedisServer.shared();
+	private final RedisServer server = RedisServer.shared();
 
 	@RegisterExtension
 	private final RedisKeys keys = new RedisKeys();
@@ -57,7 +57,7 @@ class KeysAreNotShownIntegrationTests {
 				LocksEndpointAutoConfiguration.class, LockHealthContributorAutoConfiguration.class))
 		.withBean(SimpleMeterRegistry.class, SimpleMeterRegistry::new)
 		.withBean(Accounts.class)
-		.withPropertyValues("spring.data.redis.url=" + server.url(),
+		.withPropertyValues("spring.data.redis.url=" + this.server.url(),
 				"distributed-lock.key-prefix=" + this.keys.prefix(), "management.endpoints.web.exposure.include=locks",
 				"management.endpoints.jmx.exposure.include=locks",
 				// The first connection takes long on a busy machine.
@@ -88,7 +88,7 @@ class KeysAreNotShownIntegrationTests {
 			DistributedLockException failure = catchThrowableOfType(LockBackendException.class,
 					() -> accounts.change(PERSON, () -> {
 					}));
-			server.send("DEL", lockInRedis());
+			this.server.send("DEL", lockInRedis());
 			assertThat(shownOf(failure)).contains("WRONGTYPE", "sha256/").doesNotContain(PERSON);
 		});
 		assertThat(output).contains("WRONGTYPE").doesNotContain(PERSON);
@@ -97,13 +97,13 @@ class KeysAreNotShownIntegrationTests {
 	/** Replaces the lock with other data. */
 	private void spoil() {
 		String lock = lockInRedis();
-		server.send("DEL", lock);
-		server.send("SADD", lock, "x");
+		this.server.send("DEL", lock);
+		this.server.send("SADD", lock, "x");
 	}
 
 	private String lockInRedis() {
 		List<?> keys = (List<?>) Objects
-			.requireNonNull(server.send("KEYS", this.keys.prefix() + ":*:lock:accounts:" + PERSON));
+			.requireNonNull(this.server.send("KEYS", this.keys.prefix() + ":*:lock:accounts:" + PERSON));
 		return (String) keys.get(0);
 	}
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -39,6 +40,19 @@ enum Database {
 	Database(@Nullable DatabaseServer server, String address) {
 		this.server = server;
 		this.address = address;
+	}
+
+	/** The databases to run a test on. */
+	static Stream<Database> tested() {
+		return Stream.of(values()).filter(Database::isTested);
+	}
+
+	/**
+	 * Tests for SQL Server and Oracle, which few machines have, only exist if there is a
+	 * server. Tests for the others are reported as skipped without one.
+	 */
+	boolean isTested() {
+		return (this != SQLSERVER && this != ORACLE) || server().isPresent();
 	}
 
 	/** A pool of connections to the database; skips the test if that is not there. */

@@ -1,8 +1,11 @@
 package dev.distributedlock.backend.jdbc;
 
+import org.junit.jupiter.api.Tag;
+
 /**
  * The contract on H2.
  */
+@Tag("merge")
 class H2LockBackendIntegrationTests extends JdbcLockBackendContract {
 
 	H2LockBackendIntegrationTests() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -89,7 +89,7 @@ class JdbcFaultsIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void applicationThatHasTakenAllConnectionsStopsNoRenewalAndNoRelease(Database database) throws Exception {
 		HikariDataSource pool = pool(database, 8);
 		pool.setConnectionTimeout(1_000);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -106,7 +106,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void tokensAndTimesAreThoseOfTheDatabaseWhateverTheTimeZone(Database database) throws Exception {
 		HikariDataSource pool = database.pool(10);
 		JdbcLockBackend here = storeWithTable(pool);
@@ -138,7 +138,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void tokensRiseAlthoughTheClockIsBehindThem(Database database) {
 		HikariDataSource pool = database.pool(10);
 		JdbcLockBackend store = storeWithTable(pool);
@@ -150,7 +150,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void sharedLocksThatHaveEndedDoNotHideOthersFromAList(Database database) {
 		JdbcLockBackend store = storeWithTable(database.pool(10));
 		for (int i = 0; i < 20; i++) {
@@ -211,7 +211,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void rowsThatNobodyUsesAreDeletedAndTokensGoOnRising(Database database) throws Exception {
 		HikariDataSource pool = database.pool(10);
 		JdbcLockBackend store = storeWithTable(pool);
@@ -255,7 +255,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void missingTableIsToldWithTheNextStep(Database database) {
 		JdbcLockBackend store = store(database.pool(10));
 		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
@@ -353,7 +353,7 @@ class JdbcStoreIntegrationTests {
 
 	/** Each of them asks for itself, about once a second. */
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) {
 		JdbcLockBackend store = storeWithTable(database.pool(10));
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).shutdownTimeout(Duration.ZERO).build();
@@ -375,7 +375,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(Database.class)
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void instancesThatCreateTheTableAtTheSameTimeAllSucceed(Database database) {
 		List<JdbcLockBackend> stores = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {

@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -31,6 +33,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Locks that live in transactions, in real databases.
  */
+@Tag("merge")
 class TransactionLocksIntegrationTests {
 
 	private static final LockKey KEY = LockKey.of("stock", "espresso-machine");
@@ -38,7 +41,7 @@ class TransactionLocksIntegrationTests {
 	private static final LockKey OTHER = LockKey.of("stock", "grinder");
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void lockEndsWithItsTransactionAndNotBefore(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(3);
 				Connection one = transaction(pool);
@@ -83,7 +86,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void waiterGetsTheLockWhenTheTransactionOfItsHolderIsOver(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(3);
 				Connection one = transaction(pool);
@@ -118,7 +121,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void transactionThatFailedToLockGoesOn(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(3);
 				Connection one = transaction(pool);
@@ -135,7 +138,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@MethodSource("dev.distributedlock.backend.jdbc.Database#tested")
 	void connectionWithoutATransactionIsRefused(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(1)) {
 			TransactionLocks locks = locks(pool);

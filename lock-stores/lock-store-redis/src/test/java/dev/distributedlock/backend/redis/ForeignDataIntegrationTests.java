@@ -16,6 +16,7 @@ import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Keys of the library's names that another application has filled with data of its own.
  */
+@Tag("merge")
 class ForeignDataIntegrationTests {
 
 	private static final LockRequest REQUEST = LockRequest.of("orders", 42);
@@ -49,8 +51,10 @@ class ForeignDataIntegrationTests {
 
 	@AfterAll
 	static void stop() {
-		client.shutdown();
-		server.close();
+		if (client != null) {
+			client.shutdown();
+			server.close();
+		}
 	}
 
 	@AfterEach

@@ -7,6 +7,7 @@ import java.time.Duration;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RespClient;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * What a subscriber hears of a grant that its server took back as nobody was there to
  * receive it.
  */
+@Tag("merge")
 class GrantToNobodyIntegrationTests {
 
 	// A master that was demoted keeps its subscribers, and hears what its new master

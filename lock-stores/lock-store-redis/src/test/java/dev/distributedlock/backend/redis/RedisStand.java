@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.redisson.api.RedissonClient;
 
 /**
@@ -35,8 +36,12 @@ record RedisStand(List<RedisServer> servers, RedissonClient firstClient, Redisso
 	}
 
 	private static RedisStand on(List<RedisServer> servers, Supplier<RedissonClient> clients, AutoCloseable end) {
-		try (RedisServer lost = RedisServer.start()) {
-			return new RedisStand(servers, clients.get(), clients.get(), Clients.connect(lost), end);
+		// A closed proxy instead of a killed server, so that a container is sufficient.
+		RedisServer shared = RedisServer.shared();
+		try (TcpProxy lost = new TcpProxy(shared.host(), shared.port())) {
+			RedissonClient orphan = Clients.connect(shared,
+					(config) -> config.useSingleServer().setAddress("redis://127.0.0.1:" + lost.port()));
+			return new RedisStand(servers, clients.get(), clients.get(), orphan, end);
 		}
 	}
 

@@ -45,12 +45,12 @@ class FaultContractsFindBugsTests {
 
 	@Test
 	void slowStorePasses() {
-		new Subject(new SlowStore(Duration.ofMinutes(1)), false).burstCostsNoHeldLockAndEndsWithTheLoad();
+		new Subject(this.memory, new SlowStore(Duration.ofMinutes(1)), false).burstCostsNoHeldLockAndEndsWithTheLoad();
 	}
 
 	@Test
 	void storeThatHidesItsBacklogIsFound() {
-		Subject subject = new Subject(new SlowStore(Duration.ofMillis(50)), false);
+		Subject subject = new Subject(this.memory, new SlowStore(Duration.ofMillis(50)), false);
 		assertThatExceptionOfType(ConditionTimeoutException.class)
 			.isThrownBy(subject::burstCostsNoHeldLockAndEndsWithTheLoad)
 			.withMessageContaining("ten calls in a row");
@@ -58,13 +58,13 @@ class FaultContractsFindBugsTests {
 
 	@Test
 	void driverThatReportsALostReplyPasses() {
-		new Subject(this.memory, false).releaseWhoseReplyIsLostIsNotReportedAsALostLock();
+		new Subject(this.memory, this.memory, false).releaseWhoseReplyIsLostIsNotReportedAsALostLock();
 	}
 
 	@Test
 	void driverThatRepeatsARequestIsFound() {
 		assertThatExceptionOfType(AssertionError.class)
-			.isThrownBy(new Subject(this.memory, true)::releaseWhoseReplyIsLostIsNotReportedAsALostLock)
+			.isThrownBy(new Subject(this.memory, this.memory, true)::releaseWhoseReplyIsLostIsNotReportedAsALostLock)
 			.withMessageContaining("has ended the grant");
 	}
 
@@ -117,7 +117,9 @@ class FaultContractsFindBugsTests {
 
 	}
 
-	private final class Subject implements OverloadContract, LostRepliesContract, StoreView {
+	private static final class Subject implements OverloadContract, LostRepliesContract, StoreView {
+
+		private final InMemoryLockBackend memory;
 
 		private final LockBackend backend;
 
@@ -125,7 +127,8 @@ class FaultContractsFindBugsTests {
 
 		private CompletableFuture<Object> reset = CompletableFuture.completedFuture(true);
 
-		Subject(LockBackend backend, boolean repeats) {
+		Subject(InMemoryLockBackend memory, LockBackend backend, boolean repeats) {
+			this.memory = memory;
 			this.backend = backend;
 			this.repeats = repeats;
 		}
@@ -166,12 +169,12 @@ class FaultContractsFindBugsTests {
 
 		@Override
 		public Optional<Duration> remaining(LockKey key) {
-			return await(FaultContractsFindBugsTests.this.memory.holder(key)).map(LockHolder::remaining);
+			return await(this.memory.holder(key)).map(LockHolder::remaining);
 		}
 
 		@Override
 		public Set<String> entries() {
-			return await(FaultContractsFindBugsTests.this.memory.list(null, 10)).stream()
+			return await(this.memory.list(null, 10)).stream()
 				.map((lock) -> lock.key().value())
 				.collect(Collectors.toSet());
 		}

@@ -18,6 +18,7 @@ import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.StartupFailure;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the database and schema in which the store keeps its locks.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("merge")
 class LockLocationTests {
 
 	private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();

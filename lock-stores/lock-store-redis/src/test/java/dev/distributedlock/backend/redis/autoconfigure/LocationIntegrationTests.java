@@ -23,6 +23,7 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,7 +62,7 @@ class LocationIntegrationTests {
 
 	private static final String UNVERIFIED = "Could not verify";
 
-	private static final RedisServer server = RedisServer.start();
+	private static RedisServer server;
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withConfiguration(
@@ -71,9 +72,16 @@ class LocationIntegrationTests {
 				// The first connection takes long on a busy machine.
 				"distributed-lock.command-timeout=15s", "distributed-lock.redis.connect-timeout=15s");
 
+	@BeforeAll
+	static void start() {
+		server = RedisServer.start();
+	}
+
 	@AfterAll
 	static void stop() {
-		server.close();
+		if (server != null) {
+			server.close();
+		}
 	}
 
 	@ParameterizedTest

@@ -57,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @ExtendWith(OutputCaptureExtension.class)
 class RedisLockBackendAutoConfigurationIntegrationTests {
 
-	private static final RedisServer server = RedisServer.shared();
+	private final RedisServer server = RedisServer.shared();
 
 	private final String prefix = "ac-" + UUID.randomUUID();
 
@@ -71,13 +71,13 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 
 	@Test
 	void locksAreHeldInTheRedisOfSpringBoot() {
-		this.contexts.withPropertyValues(at(server)).run((context) -> {
+		this.contexts.withPropertyValues(at(this.server)).run((context) -> {
 			assertThat(context).hasSingleBean(LockBackend.class).hasSingleBean(RedissonLockBackend.class);
 			assertThat(context).doesNotHaveBean(RedissonClient.class);
 			StoreMatrix.assertDescribes(context.getBean(LockBackend.class));
 			LockKey key = LockKey.of("a");
 			assertThat(acquire(context, key)).isInstanceOf(AcquireResult.Acquired.class);
-			assertThat(server.send("KEYS", this.prefix + ":*:lock:a")).asInstanceOf(InstanceOfAssertFactories.LIST)
+			assertThat(this.server.send("KEYS", this.prefix + ":*:lock:a")).asInstanceOf(InstanceOfAssertFactories.LIST)
 				.hasSize(1);
 			assertThat(release(context, key)).isTrue();
 		});
@@ -86,7 +86,7 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 	@Test
 	void fewThreadsAreAddedAndNoneIsLeft() {
 		Set<Thread> before = threads();
-		this.contexts.withPropertyValues(at(server)).run((context) -> {
+		this.contexts.withPropertyValues(at(this.server)).run((context) -> {
 			AutoCloseable subscription = context.getBean(RedissonLockBackend.class)
 				.subscribe(new Silent(), Ticker.system());
 			assertThat(acquire(context, LockKey.of("a"))).isInstanceOf(AcquireResult.Acquired.class);
@@ -121,7 +121,7 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "own", "distributedLockRedissonClient" })
 	void clientOfTheApplicationWinsAndStaysOpen(String name) {
-		RedissonClient client = client(server);
+		RedissonClient client = client(this.server);
 		try {
 			this.contexts.withAllowBeanDefinitionOverriding(true)
 				.withPropertyValues("spring.data.redis.port=1")
@@ -140,7 +140,7 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 
 	@Test
 	void clientOfTheApplicationIsEnoughWithoutSpringData() {
-		RedissonClient client = client(server);
+		RedissonClient client = client(this.server);
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.data.redis", "org.springframework.data"))
 			.withBean(RedissonClient.class, () -> client)
@@ -149,14 +149,14 @@ class RedisLockBackendAutoConfigurationIntegrationTests {
 
 	@Test
 	void detailsAreEnoughWithoutLettuce() {
-		this.contexts.withPropertyValues(at(server))
+		this.contexts.withPropertyValues(at(this.server))
 			.withClassLoader(new FilteredClassLoader("io.lettuce"))
 			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(RedissonLockBackend.class));
 	}
 
 	@Test
 	void propertiesAreEnoughWithoutSpringData() {
-		this.contexts.withPropertyValues(at(server))
+		this.contexts.withPropertyValues(at(this.server))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.data", "org.springframework.data"))
 			.run((context) -> {
 				assertThat(acquire(context, LockKey.of("f"))).isInstanceOf(AcquireResult.Acquired.class);
