@@ -1,9 +1,9 @@
 # Redis for the locks, Prometheus and Grafana to watch them. The shop itself runs on the host:
 #   docker compose up -d
-#   ./mvnw -pl sample-app -am -Dmaven.test.skip spring-boot:run -Dspring-boot.run.profiles=docker
+#   ./mvnw -q -pl sample-app -am -Dmaven.test.skip spring-boot:run -Dspring-boot.run.profiles=docker
 # Another store for the locks, by the name of its profile: zookeeper, etcd, consul, kafka, rabbitmq, cassandra, mongodb
 #   docker compose up -d etcd
-#   ./mvnw -pl sample-app -am -Dmaven.test.skip -Dstore=etcd spring-boot:run -Dspring-boot.run.profiles=etcd
+#   ./mvnw -q -pl sample-app -am -Dmaven.test.skip -Dstore=etcd spring-boot:run -Dspring-boot.run.profiles=etcd
 # Cassandra also needs a keyspace, a minute after its start:
 #   docker compose exec cassandra cqlsh -e "create keyspace shop with replication = {'class': 'SimpleStrategy', 'replication_factor': 1}"
 # Grafana: http://localhost:3000, dashboard "Distributed locks". Alerts: http://localhost:9090/alerts. Everything listens on this machine only.

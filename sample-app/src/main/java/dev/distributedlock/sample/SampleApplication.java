@@ -1,8 +1,11 @@
 package dev.distributedlock.sample;
 
+import org.slf4j.LoggerFactory;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
@@ -24,7 +27,9 @@ public class SampleApplication {
 		if (System.getProperty("h2.bindAddress") == null) {
 			System.setProperty("h2.bindAddress", "127.0.0.1");
 		}
-		SpringApplication.run(SampleApplication.class, args);
+		Environment environment = SpringApplication.run(SampleApplication.class, args).getEnvironment();
+		LoggerFactory.getLogger(SampleApplication.class)
+			.info("The shop is open at http://localhost:{}", environment.getProperty("local.server.port"));
 	}
 
 }
