@@ -36,6 +36,7 @@ import dev.distributedlock.backend.StoreTraits;
 import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * time-outs and interrupts. Each holder checks the guarantees at the resource. The
  * checker itself is tested with stores that have one planted bug each.
  */
+@Tag("merge")
 class EngineStressTests {
 
 	private static final int KEYS = 3;

@@ -29,6 +29,7 @@ import dev.distributedlock.backend.StoreFeature;
 import dev.distributedlock.backend.StoreTraits;
 import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that overload ends when the load ends. The store is as unhelpful as possible: it
  * has one unbounded queue for all commands, and executes those that have timed out, too.
  */
+@Tag("merge")
 class OverloadTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);

@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for elections with three instances on one store.
  */
+@Tag("merge")
 class LeaderElectionTests {
 
 	private final InMemoryLockBackend store = new InMemoryLockBackend();

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.testsupport.FixedLocks;
 import dev.distributedlock.testsupport.TestServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -124,6 +125,7 @@ class LocksPageEndpointTests {
 	}
 
 	@Test
+	@Tag("merge")
 	void pageShowsLocksInABrowserAndTheirNamesAsText() throws Exception {
 		String browser = browser();
 		try (ConfigurableApplicationContext context = start(WebApplicationType.SERVLET)) {

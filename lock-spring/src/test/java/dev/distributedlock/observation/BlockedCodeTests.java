@@ -39,6 +39,7 @@ import io.micrometer.core.instrument.cumulative.CumulativeCounter;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that locks are renewed whatever code of the application blocks: listeners,
  * meters, observations and appenders of the log.
  */
+@Tag("merge")
 class BlockedCodeTests {
 
 	private static final Duration LEASE = Duration.ofSeconds(4);

@@ -23,6 +23,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * is {@code false}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("merge")
 class OpenPersistenceContextTests {
 
 	private static final String WARNING = "Shop.sell(String) takes lock [stock] after these entities were read: "

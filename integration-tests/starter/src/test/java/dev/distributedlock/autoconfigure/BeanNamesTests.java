@@ -14,6 +14,7 @@ import dev.distributedlock.autoconfigure.store.KnownStores;
 import dev.distributedlock.backend.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import jakarta.persistence.EntityManagerFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that the library's beans coexist with those of an application.
  */
+@Tag("merge")
 class BeanNamesTests {
 
 	private static final String PACKAGE = "dev.distributedlock.";

@@ -18,8 +18,8 @@ class OperationsPageTests {
 
 	private static final Pattern MARKER = Pattern.compile("getMarker\\(\"(.+)\"\\)");
 
-	private static final Path LOG = Path.of("../..", "lock-core", "src", "main", "java", "dev", "distributedlock", "core",
-			"LockLog.java");
+	private static final Path LOG = Path.of("../..", "lock-core", "src", "main", "java", "dev", "distributedlock",
+			"core", "LockLog.java");
 
 	@Test
 	void allMarkersAreOnThePage() throws IOException {

@@ -14,6 +14,7 @@ import dev.distributedlock.leader.LeadershipEvent;
 import dev.distributedlock.testsupport.JavaProcess;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a locked method may end the application, which then ends as one without
  * locks. The shutdown timeout is too long to wait for.
  */
+@Tag("merge")
 class EndOfProcessIntegrationTests {
 
 	private final RedisKeys keys = new RedisKeys();

@@ -29,6 +29,7 @@ import dev.distributedlock.testsupport.LibraryThreads;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -53,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests a whole application context whose Redis fails under load and recovers.
  */
 @ExtendWith({ LibraryThreads.class, OutputCaptureExtension.class })
+@Tag("merge")
 class RedisOutageIntegrationTests {
 
 	/** Time limits that a busy machine keeps, too. */

@@ -14,6 +14,7 @@ import dev.distributedlock.backend.AcquireResult.Denied;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.StoreListener;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Random histories of owners that compete for a record, with late and lost messages,
  * holders that die, and wall clocks that are minutes apart.
  */
+@Tag("merge")
 class RecordHistoryTests {
 
 	private static final LockKey KEY = LockKey.of("orders");

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBusyException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests with a servlet and a reactive application on real ports. */
+@Tag("merge")
 class LockProblemDetailsIntegrationTests {
 
 	private static final String TYPES = "urn:problem-type:distributed-lock:";

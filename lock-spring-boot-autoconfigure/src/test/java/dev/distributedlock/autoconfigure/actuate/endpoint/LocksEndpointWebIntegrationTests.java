@@ -21,6 +21,7 @@ import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 		properties = { "management.endpoints.web.exposure.include=locks,health",
 				"management.endpoint.health.show-details=always", "distributed-lock.instance-name=inventory-3",
 				"distributed-lock.enabled=false" })
+@Tag("merge")
 class LocksEndpointWebIntegrationTests {
 
 	// printf %s orders:alice | sha256sum

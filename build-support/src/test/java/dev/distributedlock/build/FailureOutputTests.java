@@ -1,0 +1,79 @@
+package dev.distributedlock.build;
+
+import java.util.concurrent.CompletableFuture;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.testkit.engine.EngineTestKit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class FailureOutputTests {
+
+	@Test
+	void failureShowsWhatAllThreadsPrintedDuringItsOwnTest() {
+		assertThat(outputOfFailure(FailingTest.class)).contains("from another thread", "on the error stream")
+			.doesNotContain("from the test that passed");
+	}
+
+	@Test
+	void failedSetupShowsTheEndOfALongOutput() {
+		assertThat(outputOfFailure(FailingSetup.class)).contains("earlier bytes are in target/surefire-reports")
+			.doesNotContain("first line")
+			.endsWith("last line")
+			.hasSizeLessThan(FailureOutput.MAX_BYTES + 200);
+	}
+
+	private static String outputOfFailure(Class<?> tests) {
+		Throwable failure = EngineTestKit.engine("junit-jupiter")
+			.selectors(DiscoverySelectors.selectClass(tests))
+			.execute()
+			.allEvents()
+			.failed()
+			.stream()
+			.flatMap((event) -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream())
+			.findFirst()
+			.orElseThrow();
+		assertThat(failure.getSuppressed()).hasSize(1);
+		return failure.getSuppressed()[0].toString();
+	}
+
+	@ExtendWith(FailureOutput.class)
+	@TestMethodOrder(MethodOrderer.MethodName.class)
+	static class FailingTest {
+
+		@Test
+		void first() {
+			System.out.println("from the test that passed");
+		}
+
+		@Test
+		void second() {
+			CompletableFuture.runAsync(() -> System.out.println("from another thread")).join();
+			System.err.println("on the error stream");
+			throw new AssertionError("planted");
+		}
+
+	}
+
+	@ExtendWith(FailureOutput.class)
+	static class FailingSetup {
+
+		@BeforeAll
+		static void fail() {
+			System.out.print("first line\n" + "-\n".repeat(FailureOutput.MAX_BYTES) + "last line");
+			throw new IllegalStateException("planted");
+		}
+
+		@Test
+		void neverRuns() {
+		}
+
+	}
+
+}
