@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 
@@ -39,9 +40,11 @@ enum ServerContainer {
 	RABBITMQ("rabbitmq:4.1-alpine", 5552, "rabbitmq-stream://127.0.0.1:%d", "RABBITMQ_ENABLED_PLUGINS=rabbitmq_stream",
 			"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-rabbitmq_stream advertised_host localhost advertised_port %d"),
 
-	MONGODB("mongo:8.0", 27017, "mongodb://127.0.0.1:%d"),
+	MONGODB("mongo:8.0", 27017, "mongodb://127.0.0.1:%d/?directConnection=true"),
 
 	CASSANDRA("cassandra:5.0", 9042, "127.0.0.1:%d", "MAX_HEAP_SIZE=400M", "HEAP_NEWSIZE=100M");
+
+	private static @Nullable Boolean engineUsable;
 
 	private final String image;
 
@@ -79,8 +82,25 @@ enum ServerContainer {
 	private static Optional<ServerContainer> available(String kind) {
 		return Stream.of(values())
 			.filter((server) -> server.name().equalsIgnoreCase(kind))
-			.filter((server) -> server.isAllowed() && server.hasDriver() && Engine.REACHABLE)
+			.filter((server) -> server.isAllowed() && server.hasDriver() && isEngineUsable())
 			.findFirst();
+	}
+
+	/**
+	 * Searches once. Testcontainers throws if it finds an engine on which its own helper
+	 * container does not start, for example without access to a registry.
+	 */
+	private static synchronized boolean isEngineUsable() {
+		if (engineUsable == null) {
+			try {
+				engineUsable = DockerClientFactory.instance().isDockerAvailable();
+			}
+			catch (RuntimeException ex) {
+				LoggerFactory.getLogger(ServerContainer.class).warn("The container engine cannot be used", ex);
+				engineUsable = false;
+			}
+		}
+		return engineUsable;
 	}
 
 	private boolean hasDriver() {
@@ -111,13 +131,6 @@ enum ServerContainer {
 		container.setWaitStrategy(null);
 		container.start();
 		return this.url.formatted(published);
-	}
-
-	/** Searches for an engine once, and only if a server is missing. */
-	private static final class Engine {
-
-		static final boolean REACHABLE = DockerClientFactory.instance().isDockerAvailable();
-
 	}
 
 }

@@ -117,12 +117,12 @@ public abstract class TestServer {
 	}
 
 	/**
-	 * Returns whether the server has an address, is installed, or can run in a container.
-	 * Does not start it.
-	 * @return whether {@link #assumePresent()} finds a server
+	 * Returns whether the server is required, has an address, is installed, or can run in
+	 * a container. Does not start it.
+	 * @return whether tests should try to use the server
 	 */
-	public final boolean isPresent() {
-		return setting("url") != null || isInstalled() || ServerContainer.canStart(this.kind);
+	public final boolean isExpected() {
+		return isRequired(this.kind) || setting("url") != null || isInstalled() || ServerContainer.canStart(this.kind);
 	}
 
 	/**
@@ -260,11 +260,15 @@ public abstract class TestServer {
 	 */
 	public static void missing(String kind, String text) {
 		String message = "No " + kind + " on this machine: " + text;
-		String required = System.getProperty("test.servers.required", System.getenv("TEST_SERVERS_REQUIRED"));
-		if (required != null && List.of(required.split(",")).contains(kind)) {
+		if (isRequired(kind)) {
 			throw new AssertionError(message);
 		}
 		Assumptions.abort(message);
+	}
+
+	private static boolean isRequired(String kind) {
+		String required = System.getProperty("test.servers.required", System.getenv("TEST_SERVERS_REQUIRED"));
+		return required != null && List.of(required.split(",")).contains(kind);
 	}
 
 	@Override

@@ -62,10 +62,11 @@ public record TlsMaterial(Path certificate, Path key, Path keyStore) {
 		Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
 				"-genkeypair", "-alias", ALIAS, "-keyalg", "EC", "-dname", "CN=localhost", "-ext", "san=" + names,
 				"-storetype", "PKCS12", "-storepass", PASSWORD, "-keystore", store.toString())
-			.inheritIO()
+			.redirectErrorStream(true)
 			.start();
+		String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		if (keytool.waitFor() != 0) {
-			throw new IllegalStateException("keytool failed");
+			throw new IllegalStateException("keytool failed: " + output);
 		}
 		KeyStore keys = load(store);
 		byte[] certificate = keys.getCertificate(ALIAS).getEncoded();

@@ -52,7 +52,7 @@ enum Database {
 	 * server. Tests for the others are reported as skipped without one.
 	 */
 	boolean isTested() {
-		return (this != SQLSERVER && this != ORACLE) || server().isPresent();
+		return (this != SQLSERVER && this != ORACLE) || server().isExpected();
 	}
 
 	/** A pool of connections to the database; skips the test if that is not there. */

@@ -33,6 +33,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Tests for {@link MongoLockBackendAutoConfiguration} with a real MongoDB.
@@ -80,6 +81,7 @@ class MongoLockBackendAutoConfigurationIntegrationTests {
 
 	@Test
 	void busyPoolOfTheApplicationDoesNotDelayLocks() {
+		assumeTrue(MongoServer.SHARED.url().contains("replicaSet="), "A change stream needs a replica set");
 		this.contexts
 			.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1",
 					"spring.mongodb.database=pool")
