@@ -1,14 +1,20 @@
 package dev.distributedlock.build;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.Charset;
 
 import org.junit.jupiter.api.extension.AfterAllCallback;
-import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -19,10 +25,13 @@ import org.opentest4j.TestAbortedException;
  * The class is compiled with the tests of each module, so that a module can be tested
  * without building another one first.
  */
-public final class FailureOutput implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+public final class FailureOutput implements BeforeAllCallback, AfterAllCallback, TestWatcher, InvocationInterceptor {
 
 	/** Only the end of a longer output is shown. */
 	static final int MAX_BYTES = 32 * 1024;
+
+	/** Set if Surefire prints no test classes, because it then prints no stack traces. */
+	private static final String PRINT_FAILURES = "distributedlock.printFailures";
 
 	private static final Tail TAIL = new Tail();
 
@@ -37,20 +46,59 @@ public final class FailureOutput implements BeforeAllCallback, AfterEachCallback
 	}
 
 	@Override
-	public void afterEach(ExtensionContext context) {
-		attachOutput(context);
+	public void testSuccessful(ExtensionContext context) {
+		TAIL.drain();
+	}
+
+	@Override
+	public void testAborted(ExtensionContext context, Throwable cause) {
+		TAIL.drain();
+	}
+
+	/** Unlike a callback after each test, this also sees a test that cannot be created. */
+	@Override
+	public void testFailed(ExtensionContext context, Throwable cause) {
+		report(context, cause);
+	}
+
+	@Override
+	public void interceptDynamicTest(Invocation<Void> invocation, DynamicTestInvocationContext test,
+			ExtensionContext context) throws Throwable {
+		try {
+			invocation.proceed();
+			TAIL.drain();
+		}
+		catch (Throwable ex) {
+			report(context, ex);
+			throw ex;
+		}
 	}
 
 	@Override
 	public void afterAll(ExtensionContext context) {
-		attachOutput(context);
+		context.getExecutionException().ifPresent((failure) -> report(context, failure));
 	}
 
-	private static void attachOutput(ExtensionContext context) {
+	private static void report(ExtensionContext context, Throwable failure) {
 		String output = TAIL.drain();
-		context.getExecutionException()
-			.filter((failure) -> !output.isBlank() && !(failure instanceof TestAbortedException))
-			.ifPresent((failure) -> failure.addSuppressed(new Output(output)));
+		if (failure instanceof TestAbortedException) {
+			return;
+		}
+		if (!output.isBlank()) {
+			failure.addSuppressed(new Output(output));
+		}
+		if (context.getConfigurationParameter(PRINT_FAILURES, Boolean::valueOf).orElse(false)) {
+			print(context, failure);
+		}
+	}
+
+	/** Bypasses {@code System.err}, which Surefire redirects. */
+	private static void print(ExtensionContext context, Throwable failure) {
+		StringWriter text = new StringWriter();
+		PrintWriter writer = new PrintWriter(text);
+		writer.printf("FAILED: %s %s%n", context.getTestClass().map(Class::getName).orElse("dynamic test"), context.getDisplayName());
+		failure.printStackTrace(writer);
+		new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(text);
 	}
 
 	private static PrintStream tee(PrintStream original) {

@@ -3,8 +3,10 @@ package dev.distributedlock.build;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.platform.engine.TestExecutionResult;
@@ -27,6 +29,16 @@ class FailureOutputTests {
 			.doesNotContain("first line")
 			.endsWith("last line")
 			.hasSizeLessThan(FailureOutput.MAX_BYTES + 200);
+	}
+
+	@Test
+	void failedConstructorShowsItsOutput() {
+		assertThat(outputOfFailure(FailingConstructor.class)).contains("while starting");
+	}
+
+	@Test
+	void failedDynamicTestShowsItsOutput() {
+		assertThat(outputOfFailure(FailingDynamicTest.class)).contains("from the dynamic test");
 	}
 
 	private static String outputOfFailure(Class<?> tests) {
@@ -57,6 +69,33 @@ class FailureOutputTests {
 			CompletableFuture.runAsync(() -> System.out.println("from another thread")).join();
 			System.err.println("on the error stream");
 			throw new AssertionError("planted");
+		}
+
+	}
+
+	@ExtendWith(FailureOutput.class)
+	static class FailingConstructor {
+
+		FailingConstructor() {
+			System.out.println("while starting");
+			throw new IllegalStateException("planted");
+		}
+
+		@Test
+		void neverRuns() {
+		}
+
+	}
+
+	@ExtendWith(FailureOutput.class)
+	static class FailingDynamicTest {
+
+		@TestFactory
+		DynamicTest fails() {
+			return DynamicTest.dynamicTest("planted", () -> {
+				System.out.println("from the dynamic test");
+				throw new AssertionError("planted");
+			});
 		}
 
 	}
