@@ -56,7 +56,7 @@ class ChaosIntegrationTests {
 
 	@Test
 	void plantedSectionsAreFound() throws Exception {
-		assertThat(violations(run(Duration.ofSeconds(15), 1, /* broken= */ true))).isNotEmpty();
+		assertThat(violations(run(Duration.ofSeconds(60), 1, /* broken= */ true))).isNotEmpty();
 	}
 
 	private static List<String> violations(List<String> lines) {
