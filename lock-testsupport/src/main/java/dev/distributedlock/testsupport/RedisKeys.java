@@ -3,6 +3,7 @@ package dev.distributedlock.testsupport;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
@@ -16,6 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * nothing is left of them in the {@linkplain RedisServer#shared() shared server}.
  */
 public final class RedisKeys implements AfterEachCallback {
+
+	private static final Pattern PROBE = Pattern.compile(".*:\\{b\\d\\d}:probe:[0-9a-f-]{36}");
 
 	private final String prefix;
 
@@ -43,12 +46,20 @@ public final class RedisKeys implements AfterEachCallback {
 	/**
 	 * Returns the keys.
 	 * @param redis the server
-	 * @return the keys that are there now
+	 * @return the keys that are there now, without those of probes that expire
 	 */
 	public List<String> on(RedisServer redis) {
 		List<?> keys = (List<?>) redis.send("KEYS", this.prefix + ":*");
 		assertThat(keys).isNotNull();
-		return keys.stream().map(String::valueOf).toList();
+		return keys.stream().map(String::valueOf).filter((key) -> !isExpiringProbe(redis, key)).toList();
+	}
+
+	/**
+	 * The store probes for shards in the background. A test can see these keys at any
+	 * time, and a cut connection leaves them in place until they expire.
+	 */
+	private static boolean isExpiringProbe(RedisServer redis, String key) {
+		return PROBE.matcher(key).matches() && !Long.valueOf(-1).equals(redis.send("PTTL", key));
 	}
 
 	/**

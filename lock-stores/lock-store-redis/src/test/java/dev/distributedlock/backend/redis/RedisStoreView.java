@@ -74,8 +74,7 @@ final class RedisStoreView implements StoreView {
 	Set<String> all() {
 		Set<String> names = new TreeSet<>();
 		for (RedisServer server : this.servers) {
-			List<?> found = (List<?>) Objects.requireNonNull(server.send("KEYS", this.prefix + ":*"));
-			found.forEach((name) -> names.add((String) name));
+			names.addAll(new dev.distributedlock.testsupport.RedisKeys(this.prefix).on(server));
 		}
 		return names;
 	}

@@ -20,6 +20,7 @@ import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.redis.RedissonLockBackend;
 import dev.distributedlock.backend.redlock.RedlockLockBackend.Member;
 import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -168,8 +169,7 @@ class RedlockIntegrationTests {
 	}
 
 	private List<String> keys(RedisServer server) {
-		List<?> names = (List<?>) server.send("KEYS", this.prefix + "*");
-		return names.stream().map(String::valueOf).toList();
+		return new RedisKeys(this.prefix).on(server);
 	}
 
 	private Instance instance(String name) {

@@ -26,6 +26,7 @@ import dev.distributedlock.backend.tck.HolderLookupContract;
 import dev.distributedlock.backend.tck.LockBackendContract;
 import dev.distributedlock.backend.tck.SharedGrantsContract;
 import dev.distributedlock.backend.tck.StoreView;
+import dev.distributedlock.testsupport.RedisKeys;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -212,8 +213,7 @@ class RedlockLockBackendIntegrationTests extends LockBackendContract
 	}
 
 	private List<String> names(int server) {
-		List<?> names = (List<?>) Objects.requireNonNull(servers.get(server).send("KEYS", this.prefix + ":*"));
-		return names.stream().map(String::valueOf).toList();
+		return new RedisKeys(this.prefix).on(servers.get(server));
 	}
 
 }
