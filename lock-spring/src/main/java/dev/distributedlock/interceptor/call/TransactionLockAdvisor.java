@@ -119,7 +119,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		catch (LockBusyException ex) {
 			return operation.whenBusy().answer(ex);
 		}
-		return invocation.proceed();
+		return operation.requireFinished(invocation.proceed());
 	}
 
 	private Call call(LockOperation operation, MethodInvocation invocation) {

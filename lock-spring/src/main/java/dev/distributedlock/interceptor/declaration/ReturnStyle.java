@@ -1,17 +1,11 @@
 package dev.distributedlock.interceptor.declaration;
 
-import java.util.Iterator;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Future;
-import java.util.stream.BaseStream;
 
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.KotlinFunctions;
-import dev.distributedlock.interceptor.TypeHierarchy;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
@@ -45,16 +39,6 @@ public enum ReturnStyle {
 	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
 	/**
-	 * What Spring MVC completes on another thread, and what Kotlin computes when it is
-	 * read.
-	 */
-	private static final Set<String> LATER = Set.of("kotlin.Function", "kotlin.Lazy", "kotlin.sequences.Sequence",
-			"kotlinx.coroutines.Deferred", "org.springframework.web.context.request.async.DeferredResult",
-			"org.springframework.web.context.request.async.WebAsyncTask",
-			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
-			"org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody");
-
-	/**
 	 * Returns when a call of a method ends. Rejects methods whose work would go on
 	 * without the lock.
 	 */
@@ -69,7 +53,7 @@ public enum ReturnStyle {
 						"Add " + missing + " to the class path.");
 			}
 		}
-		Class<?> inner = (suspending && goesOn(returned)) ? returned : inner(generic, DEEPEST);
+		Class<?> inner = (suspending && UnfinishedWork.isPromisedBy(returned)) ? returned : inner(generic, DEEPEST);
 		if (inner != null) {
 			throw refused(declaration, "returns a " + returned.getName() + " of " + inner.getName());
 		}
@@ -84,10 +68,10 @@ public enum ReturnStyle {
 		}
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(returned);
 		if (adapter != null && adapter.getReactiveType() == returned && adapter.getDescriptor().isDeferred()
-				&& !isLater(returned)) {
+				&& !returned.getName().equals("kotlinx.coroutines.Deferred")) {
 			return PUBLISHER;
 		}
-		if (goesOn(returned)) {
+		if (UnfinishedWork.isPromisedBy(returned)) {
 			throw refused(declaration, "returns a " + returned.getName());
 		}
 		return VALUE;
@@ -104,25 +88,17 @@ public enum ReturnStyle {
 	 * or future is available.
 	 */
 	private static @Nullable Class<?> inner(ResolvableType outer, int levels) {
+		if (outer.toClass() == Class.class) {
+			return null;
+		}
 		for (ResolvableType generic : outer.getGenerics()) {
-			Class<?> found = goesOn(generic.toClass()) ? generic.toClass()
+			Class<?> found = UnfinishedWork.isPromisedBy(generic.toClass()) ? generic.toClass()
 					: (levels > 1) ? inner(generic, levels - 1) : null;
 			if (found != null) {
 				return found;
 			}
 		}
 		return null;
-	}
-
-	private static boolean goesOn(Class<?> type) {
-		return Future.class.isAssignableFrom(type) || CompletionStage.class.isAssignableFrom(type)
-				|| BaseStream.class.isAssignableFrom(type) || Iterator.class.isAssignableFrom(type)
-				|| Callable.class.isAssignableFrom(type) || type.getPackageName().equals("java.util.function")
-				|| isLater(type) || ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
-	}
-
-	private static boolean isLater(Class<?> type) {
-		return TypeHierarchy.of(type).stream().map(Class::getName).anyMatch(LATER::contains);
 	}
 
 }

@@ -9,6 +9,7 @@
  *   DeclaredLockParser     converts one annotation to a DeclaredLock; DeclaredText
  *   JobCheck               what a scheduled job must be
  *   ReturnStyle            when a call ends, determined by its return type
+ * UnfinishedWork           results whose work would continue without the lock
  * ContainerMethods         methods that are not called through the proxy of their bean
  * LockHintsAotProcessor    registers hints for native images
  * </pre>
