@@ -1,5 +1,11 @@
 /**
- * Scheduled jobs: how long the instance that ran a job keeps its lock.
+ * Scheduled jobs.
+ *
+ * <pre>
+ * JobLocks       runs a job under its two locks: the claim of a run, and the execution lock
+ * JobSchedules   derives the times of these locks from the schedule
+ * ScheduledRun   tells a call of the scheduler from a manual one
+ * </pre>
  */
 @Internal
 @NullMarked

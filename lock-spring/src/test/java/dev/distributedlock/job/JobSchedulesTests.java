@@ -4,22 +4,26 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLeases;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.backend.DelegatingLockBackend;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.testsupport.RecordingLockRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,6 +56,10 @@ class JobSchedulesTests {
 	private static final DeclarationSite JOB = new DeclarationSite(
 			ReflectionUtils.findMethod(JobSchedulesTests.class, "runIsTriedAgainUntilTheStoreAnswers"),
 			JobSchedulesTests.class, "@ScheduledLock");
+
+	private static final LockRequest CLAIM = LockRequest.of("report").waitTime(Duration.ZERO);
+
+	private static final LockSettings SETTINGS = new LockSettings(LockOptions.NONE, Map.of());
 
 	private static final Runnable NAMED = new Runnable() {
 
@@ -99,17 +107,17 @@ class JobSchedulesTests {
 	}
 
 	@Test
-	void runIsTriedAgainUntilTheStoreAnswers() {
+	void runIsTriedAgainUntilTheStoreAnswers() throws Throwable {
 		Away store = new Away(Duration.ofMinutes(1), 5);
-		assertThat(nightly(store).acquire(JOB, store)).isSameAs(LockLeases.none());
-		assertThat(store.attempts).isEqualTo(6);
+		assertThat(run(nightly(store), store)).isEqualTo("ran");
+		assertThat(store.attempts).as("for the claim and the execution lock").isEqualTo(7);
 	}
 
 	@Test
 	void runIsTriedForTenMinutesAtMost() {
 		Away store = new Away(Duration.ofMinutes(1), Integer.MAX_VALUE);
 		JobSchedules jobs = nightly(store);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> jobs.acquire(JOB, store));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.now).isEqualTo(THREE.plus(Duration.ofMinutes(10)));
 	}
 
@@ -117,7 +125,7 @@ class JobSchedulesTests {
 	void runIsTriedForATenthOfAShortPeriod() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = jobs(store, new FixedRateTask(NAMED, Duration.ofMinutes(1), Duration.ZERO));
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> jobs.acquire(JOB, store));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.attempts).isEqualTo(6);
 	}
 
@@ -126,7 +134,7 @@ class JobSchedulesTests {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		store.retryable = false;
 		JobSchedules jobs = nightly(store);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> jobs.acquire(JOB, store));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.attempts).isOne();
 	}
 
@@ -135,14 +143,14 @@ class JobSchedulesTests {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = nightly(store);
 		Thread.currentThread().interrupt();
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> jobs.acquire(JOB, store));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(store.attempts).isOne();
 	}
 
 	/** Another instance that asks after the lease would repeat the run. */
 	@Test
-	void runBeginsOnlyWhenTheStoreKeepsItsLockUntilTheNextOne() {
+	void runBeginsOnlyWhenTheStoreKeepsItsLockUntilTheNextOne() throws Throwable {
 		Away store = new Away(Duration.ofSeconds(1), 0);
 		AtomicInteger renewals = new AtomicInteger();
 		LockBackend silentOnce = new DelegatingLockBackend(new InMemoryLockBackend()) {
@@ -154,12 +162,27 @@ class JobSchedulesTests {
 		};
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(silentOnce).build()) {
 			LockTemplate template = new LockTemplate(registry);
-			LockLeases held = nightly(store).acquire(JOB,
-					() -> template.acquire("report", List.of(LockRequest.of("report").waitTime(Duration.ZERO))));
-			assertThat(renewals).hasValue(2);
-			assertThat(held.all().get(0).remaining()).isGreaterThan(Duration.ofHours(20));
-			held.rollBack(new IllegalStateException());
+			new JobLocks(nightly(store), SETTINGS)
+				.run(new JobLocks.Call(JOB, CLAIM, (request) -> template.acquire("report", List.of(request)), () -> {
+					assertThat(renewals).hasValueGreaterThanOrEqualTo(2);
+					assertThat(registry.findHolder(CLAIM.key()).orElseThrow().remaining())
+						.isGreaterThan(Duration.ofHours(20));
+					return null;
+				}, null), ScheduledRun.onCurrentThread(JOB.method()));
 		}
+	}
+
+	@Test
+	void runOfALongIntervalMayBeSomeSecondsEarly() {
+		CronTask daily = cron("0 0 3 * * *");
+		assertThat(JobSchedules.isLate(daily, THREE.minusSeconds(4))).isFalse();
+		assertThat(JobSchedules.keptUntil(daily, THREE.minusSeconds(4), THREE)).isEqualTo("2026-12-23T02:58:00Z");
+		assertThat(JobSchedules.isLate(daily, THREE.minusSeconds(6))).isTrue();
+	}
+
+	private static Object run(JobSchedules jobs, Away store) throws Throwable {
+		return new JobLocks(jobs, SETTINGS).run(new JobLocks.Call(JOB, CLAIM, store, () -> "ran", null),
+				ScheduledRun.onCurrentThread(JOB.method()));
 	}
 
 	private static JobSchedules nightly(Away store) {
@@ -178,7 +201,7 @@ class JobSchedulesTests {
 	}
 
 	/** A store that fails, while its clock goes on with each attempt. */
-	private static final class Away implements Supplier<LockLeases> {
+	private static final class Away implements Function<LockRequest, LockLeases> {
 
 		private final Duration timeout;
 
@@ -196,12 +219,12 @@ class JobSchedulesTests {
 		}
 
 		@Override
-		public LockLeases get() {
+		public LockLeases apply(LockRequest request) {
 			this.now = this.now.plus(this.timeout);
 			if (this.attempts++ < this.failures) {
 				throw new LockBackendException("planned by test", null, this.retryable);
 			}
-			return LockLeases.none();
+			return new LockTemplate(new RecordingLockRegistry()).acquire("report", List.of(request));
 		}
 
 	}

@@ -47,8 +47,8 @@ class ComposedLockTests {
 	void scheduledLockTriesOnceAndSkips() {
 		LockedBeans.with(this.runner, Jobs.class, Jobs.class, (jobs, locks) -> {
 			jobs.scheduled();
-			assertThat(locks.last().key()).as("its own").isEqualTo(LockKey.of("report", "@ScheduledLock"));
-			assertThat(locks.last().options())
+			assertThat(locks.requests().get(0).key()).as("its own").isEqualTo(LockKey.of("report", "@ScheduledLock"));
+			assertThat(locks.requests().get(0).options())
 				.isEqualTo(LockOptions.builder().waitTime(Duration.ZERO).holdAtLeast(Duration.ofMinutes(10)).build());
 			locks.state(State.BUSY);
 			jobs.scheduled();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockContext;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockMonitor;
@@ -21,6 +22,7 @@ import dev.distributedlock.job.JobSchedules;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -72,11 +74,12 @@ class ScheduledLockTests {
 
 	/** The run of the last time has ended, and its lock is free for the next one. */
 	@Test
-	void runWhoseLockIsGrantedShortlyBeforeTheNextTimeIsSkipped() {
+	void runWhoseLockIsGrantedShortlyBeforeTheNextTimeIsSkipped(CapturedOutput output) {
 		this.runner.withUserConfiguration(SlowStore.class).run((context) -> {
 			Jobs jobs = context.getBean(Jobs.class);
 			run(jobs, "report");
 			assertThat(jobs.runs()).isZero();
+			assertThat(output).contains("Skipped a run of job Jobs.report", "so late");
 			context.getBean(SlowStore.class).now = THREE;
 			run(jobs, "report");
 			assertThat(jobs.runs()).isOne();
@@ -112,7 +115,7 @@ class ScheduledLockTests {
 	}
 
 	@Test
-	void otherCallsHaveNoLock() {
+	void manualCallsRunAlthoughTheScheduledRunIsDone() {
 		this.runner.run((context) -> {
 			Jobs jobs = context.getBean(Jobs.class);
 			run(jobs, "report");
@@ -167,6 +170,9 @@ class ScheduledLockTests {
 
 		private Duration remaining = Duration.ZERO;
 
+		@Autowired
+		private LockMonitor monitor;
+
 		public Duration remaining() {
 			return this.remaining;
 		}
@@ -179,7 +185,11 @@ class ScheduledLockTests {
 		@ScheduledLock(name = "report")
 		public void report() {
 			this.runs.incrementAndGet();
-			this.remaining = LockContext.leases().stream().findFirst().map(LockLease::remaining).orElse(Duration.ZERO);
+			LockKey claim = LockKey.of("report", "@ScheduledLock");
+			this.remaining = LockContext.find((lease) -> lease.key().equals(claim))
+				.map(LockLease::remaining)
+				.or(() -> this.monitor.findHolder(claim).map(LockHolder::remaining))
+				.orElse(Duration.ZERO);
 		}
 
 		@Scheduled(cron = "0 0 3 1 1 *")

@@ -8,7 +8,7 @@ import dev.distributedlock.LockTemplate;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.interceptor.declaration.LockOperation;
 import dev.distributedlock.interceptor.declaration.LockOperationSource;
-import dev.distributedlock.job.JobSchedules;
+import dev.distributedlock.job.JobLocks;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient Supplier<ReactiveLockTransactions> reactiveTransactions;
 
-	private final transient Supplier<JobSchedules> jobs;
+	private final transient Supplier<JobLocks> jobs;
 
 	private final transient Supplier<LockTemplate> template;
 
@@ -50,14 +50,14 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param transactions determine when locks acquired in a transaction are released;
 	 * requested once, by the first call that needs them
 	 * @param reactiveTransactions the same for the transactions of subscriptions
-	 * @param jobs keep the locks of scheduled jobs; requested once, by the first run
+	 * @param jobs runs scheduled jobs; requested once, by the first run
 	 * @param locksInTransaction acquires the locks that live in transactions, further
 	 * inside
 	 * @param order the order among other advisors; a smaller value is further outside
 	 */
 	public DistributedLockAdvisor(LockOperationSource operations, Supplier<LockRegistry> registry,
 			Supplier<LockTransactions> transactions, Supplier<ReactiveLockTransactions> reactiveTransactions,
-			Supplier<JobSchedules> jobs, TransactionLockAdvisor locksInTransaction, int order) {
+			Supplier<JobLocks> jobs, TransactionLockAdvisor locksInTransaction, int order) {
 		this.operations = operations;
 		this.registry = SingletonSupplier.of(registry);
 		this.transactions = SingletonSupplier.of(transactions);
@@ -81,7 +81,8 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return this.locksInTransaction.runInLine(operation, invocation, this.transactions.get());
 		}
 		return switch (operation.returns()) {
-			case VALUE -> BlockingCall.run(this.template, this.jobs, operation, invocation);
+			case VALUE -> operation.job() ? JobCalls.run(this.template.get(), this.jobs.get(), operation, invocation)
+					: BlockingCall.run(this.template, operation, invocation);
 			case STAGE -> (REACTOR_IS_PRESENT && Schedulers.isInNonBlockingThread())
 					? PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation)
 					: StageCall.run(this.registry, this.transactions, operation, invocation);

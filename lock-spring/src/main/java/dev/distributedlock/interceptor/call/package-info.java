@@ -4,6 +4,7 @@
  * <pre>
  * DistributedLockAdvisor       selects the locked methods, and the kind of call by their return type:
  *   BlockingCall               until the method has returned
+ *   JobCalls                   the same for scheduled jobs, through JobLocks
  *   StageCall                  until its stage is complete; on an event loop, PublisherCall
  *   PublisherCall              until the subscription has ended; LocksOfSubscription
  *   CoroutineCall              until the coroutine has ended: suspending functions and flows,

@@ -1,0 +1,310 @@
+package dev.distributedlock.interceptor;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.job.JobSchedules;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.core.task.TaskExecutor;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for jobs that other code calls as well as their scheduler, and for the log of
+ * skipped runs.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class ManualJobCallTests {
+
+	private static final String YEARLY = "0 0 3 1 1 *";
+
+	private static final ZonedDateTime DUE = ZonedDateTime.of(2026, 1, 1, 3, 0, 0, 0, ZoneId.systemDefault());
+
+	private static final AtomicInteger runs = new AtomicInteger();
+
+	private static volatile ZonedDateTime now = DUE;
+
+	private final ApplicationContextRunner runner = LockedBeans.engine()
+		.withPropertyValues("distributed-lock.defaults.wait-time=0s")
+		.withUserConfiguration(Scheduling.class);
+
+	@BeforeEach
+	void reset() {
+		runs.set(0);
+		now = DUE;
+	}
+
+	@Test
+	void manualCallDoesNotCountAsTheScheduledRun() {
+		this.runner.withBean(Report.class).run((context) -> {
+			context.getBean(Report.class).run();
+			schedule(context.getBean(Report.class));
+			assertThat(runs).hasValue(2);
+		});
+	}
+
+	@Test
+	void manualCallFailsWhileTheJobRuns() {
+		this.runner.withBean(Report.class).run((context) -> {
+			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+				assertThatExceptionOfType(LockBusyException.class).isThrownBy(context.getBean(Report.class)::run);
+			}
+			assertThat(runs).hasValue(0);
+		});
+	}
+
+	@Test
+	void scheduledRunWaitsForAManualCall() {
+		this.runner.withBean(Report.class).run((context) -> {
+			CompletableFuture<Void> run;
+			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+				run = CompletableFuture.runAsync(() -> schedule(context.getBean(Report.class)));
+				Awaitility.await().until(() -> !context.getBean(LockMonitor.class).waiting().isEmpty());
+				assertThat(runs).hasValue(0);
+			}
+			run.join();
+			assertThat(runs).hasValue(1);
+		});
+	}
+
+	@Test
+	void scheduledRunThatHasWaitedInVainIsLogged(CapturedOutput output) {
+		this.runner.withBean(ReportEachSecond.class).run((context) -> {
+			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+				schedule(context.getBean(ReportEachSecond.class));
+			}
+			assertThat(runs).hasValue(0);
+			assertThat(output).contains("WARN", "Skipped a run of job ReportEachSecond.run", "has not ended");
+		});
+	}
+
+	@Test
+	void runThatAnotherInstanceHasClaimedIsSkippedWithoutAWarning(CapturedOutput output) {
+		this.runner.withBean(Report.class).run((context) -> {
+			try (LockLease claim = elsewhere(context, "@ScheduledLock")) {
+				schedule(context.getBean(Report.class));
+			}
+			assertThat(runs).hasValue(0);
+			assertThat(output).doesNotContain("Skipped");
+		});
+	}
+
+	@Test
+	void runThatTheClaimOfTheSameInstanceBlocksIsLogged(CapturedOutput output) {
+		this.runner.withBean(Report.class).run((context) -> {
+			schedule(context.getBean(Report.class));
+			schedule(context.getBean(Report.class));
+			assertThat(runs).hasValue(1);
+			assertThat(output).contains("Skipped a run of job Report.run", "too recent");
+		});
+	}
+
+	/** The first run is late, so its claim ends only after the second one is due. */
+	@Test
+	void punctualRunWaitsForTheEndOfTheClaimOfALateOne(CapturedOutput output) {
+		this.runner.withBean(ReportEachSecond.class).run((context) -> {
+			schedule(context.getBean(ReportEachSecond.class));
+			now = now.plus(Duration.ofMillis(850));
+			schedule(context.getBean(ReportEachSecond.class));
+			assertThat(runs).hasValue(2);
+			assertThat(output).doesNotContain("Skipped");
+		});
+	}
+
+	@Test
+	void callFromAnAsynchronousMethodIsManual() {
+		this.runner.withBean(Report.class).withBean(Button.class).run((context) -> {
+			schedule(context.getBean(Report.class));
+			context.getBean(Button.class).press(context.getBean(Report.class));
+			assertThat(runs).hasValue(2);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void callFromAnotherJobWithTheSameMethodNameIsManual(boolean subclasses) {
+		this.runner.withPropertyValues("spring.aop.proxy-target-class=" + subclasses)
+			.withBean("report", Report.class)
+			.withBean("all", AllReports.class)
+			.run((context) -> {
+				schedule(context.getBean("report"));
+				schedule(context.getBean("report"));
+				assertThat(runs).hasValue(1);
+				schedule(context.getBean("all"));
+				assertThat(runs).hasValue(2);
+			});
+	}
+
+	@Test
+	void asynchronousJobRunsOnceByScheduleAndEachTimeByHand() {
+		this.runner.withBean(AsynchronousReport.class).run((context) -> {
+			AsynchronousReport report = context.getBean(AsynchronousReport.class);
+			schedule(report);
+			schedule(report);
+			assertThat(runs).hasValue(1);
+			report.run();
+			assertThat(runs).hasValue(2);
+		});
+	}
+
+	@Test
+	void retryOfARunIsNotSkipped() {
+		this.runner.withBean(RetriedReport.class).run((context) -> {
+			schedule(context.getBean(RetriedReport.class));
+			assertThat(runs).hasValue(2);
+			schedule(context.getBean(RetriedReport.class));
+			assertThat(runs).hasValue(2);
+		});
+	}
+
+	private static LockLease elsewhere(ApplicationContext context, Object... key) {
+		return context.getBean(LockRegistry.class)
+			.acquireAsync(LockRequest.of("report", key))
+			.toCompletableFuture()
+			.join();
+	}
+
+	/** Calls a job as the scheduler does. */
+	private static void schedule(Object job) {
+		try {
+			new ScheduledMethodRunnable(job, "run").run();
+		}
+		catch (NoSuchMethodException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static int count() {
+		assertThat(LockContext.current().key()).isEqualTo(LockKey.of("report", "@ScheduledLock", "running"));
+		return runs.incrementAndGet();
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableScheduling
+	@EnableAsync
+	@EnableResilientMethods
+	static class Scheduling {
+
+		@Bean
+		@Primary
+		JobSchedules jobs(ScheduledTaskHolder tasks) {
+			InstantSource clock = () -> now.toInstant();
+			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), clock, Duration.ZERO,
+					() -> Duration.ofDays(1));
+		}
+
+		/** Runs each task on another thread, and waits for it. */
+		@Bean
+		TaskExecutor taskExecutor() {
+			return (task) -> CompletableFuture.runAsync(task, new SimpleAsyncTaskExecutor()).join();
+		}
+
+	}
+
+	static class Report implements Runnable {
+
+		@Override
+		@Scheduled(cron = YEARLY)
+		@ScheduledLock(name = "report")
+		public void run() {
+			count();
+		}
+
+	}
+
+	static class ReportEachSecond {
+
+		@Scheduled(fixedRate = 1000, initialDelay = 3_600_000)
+		@ScheduledLock(name = "report")
+		public void run() {
+			count();
+		}
+
+	}
+
+	static class AsynchronousReport {
+
+		@Async
+		@Scheduled(cron = YEARLY)
+		@ScheduledLock(name = "report")
+		public void run() {
+			count();
+		}
+
+	}
+
+	static class RetriedReport {
+
+		@Retryable(delay = 1)
+		@Scheduled(cron = YEARLY)
+		@ScheduledLock(name = "report")
+		public void run() {
+			if (count() == 1) {
+				throw new IllegalStateException("planned by test");
+			}
+		}
+
+	}
+
+	static class AllReports implements Runnable {
+
+		private final ApplicationContext context;
+
+		AllReports(ApplicationContext context) {
+			this.context = context;
+		}
+
+		@Override
+		@Scheduled(cron = YEARLY)
+		@ScheduledLock(name = "all")
+		public void run() {
+			this.context.getBean("report", Runnable.class).run();
+		}
+
+	}
+
+	static class Button {
+
+		@Async
+		public void press(Runnable job) {
+			job.run();
+		}
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package dev.distributedlock.interceptor.call;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockTemplate;
+import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.interceptor.declaration.LockOperation;
+import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.job.JobLocks;
+import dev.distributedlock.job.ScheduledRun;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+
+/**
+ * The calls of scheduled jobs. As a post-processor, adds the advice that tells scheduled
+ * runs from manual calls.
+ */
+// That advice must be the outermost one: behind @Async, both kinds of calls look the
+// same.
+// This post-processor has no order, so it runs after those that add @Async and
+// @Retryable.
+public final class JobCalls implements BeanPostProcessor {
+
+	private static final String RUN = ScheduledRun.class.getName();
+
+	private final LockOperationSource operations;
+
+	/**
+	 * Creates the post-processor.
+	 * @param operations which methods are jobs
+	 */
+	public JobCalls(LockOperationSource operations) {
+		this.operations = operations;
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (bean instanceof Advised advised && !advised.isFrozen() && hasJobs(advised)) {
+			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor((MethodInterceptor) this::noteCaller) {
+
+				@Override
+				public boolean matches(Method method, Class<?> targetClass) {
+					return JobCalls.this.operations.find(method, targetClass).filter(LockOperation::job).isPresent();
+				}
+
+			});
+		}
+		return bean;
+	}
+
+	private boolean hasJobs(Advised proxy) {
+		Class<?> type = proxy.getTargetClass();
+		return type != null && Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance)
+				&& this.operations.of(type).values().stream().anyMatch(LockOperation::job);
+	}
+
+	private @Nullable Object noteCaller(MethodInvocation invocation) throws Throwable {
+		((ProxyMethodInvocation) invocation).setUserAttribute(RUN,
+				Optional.ofNullable(ScheduledRun.onCurrentThread(site(this.operations.of(invocation)).method())));
+		return invocation.proceed();
+	}
+
+	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockOperation operation,
+			MethodInvocation invocation) throws Throwable {
+		DeclarationSite job = site(operation);
+		ScheduledRun run = (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof Optional<?> noted)
+				? (ScheduledRun) noted.orElse(null) : ScheduledRun.onCurrentThread(job.method());
+		try {
+			return jobs.run(new JobLocks.Call(job, operation.requestsFor(invocation).get(0),
+					(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
+					() -> operation.requireFinished(invocation.proceed()), operation.whenBusy().value()), run);
+		}
+		catch (LockLostException ex) {
+			throw ex.outOfBody();
+		}
+	}
+
+	private static DeclarationSite site(LockOperation operation) {
+		return operation.locks().get(0).declaration();
+	}
+
+}

@@ -1,0 +1,303 @@
+package dev.distributedlock.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLeases;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.interceptor.DeclarationSite;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs jobs under their locks. Thread-safe.
+ */
+public final class JobLocks {
+
+	/*-
+	 * A job has two locks, because it makes two promises.
+	 *
+	 * The claim makes a scheduled run happen once. The first instance acquires it, and it
+	 * stays taken until shortly before the next run. The other instances find it taken and
+	 * skip the run. That is the only skip without a log line.
+	 *
+	 * The execution lock prevents overlaps. It is held while the method runs, by scheduled
+	 * runs and by manual calls. Manual calls ignore the claim.
+	 *
+	 * The claim does not outlast its interval if a run is slow or its instance dies. The
+	 * next run is then claimed as usual, finds the execution lock taken, and can say so.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(JobLocks.class);
+
+	/** The time that a store may need to end a claim. */
+	private static final Duration RELEASE = Duration.ofSeconds(1);
+
+	private final JobSchedules schedules;
+
+	private final LockSettings settings;
+
+	private final Map<LockKey, Claim> lastClaims = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates an instance.
+	 * @param schedules the times of the jobs
+	 * @param settings the options that are configured for the names of jobs
+	 */
+	public JobLocks(JobSchedules schedules, LockSettings settings) {
+		this.schedules = schedules;
+		this.settings = settings;
+	}
+
+	/**
+	 * Runs one call of a job on the current thread.
+	 * @param call the call
+	 * @param run the scheduled run that the call belongs to, {@code null} for a manual
+	 * call
+	 * @return the result of the method, or that of a skipped run
+	 * @throws LockBusyException if a manual call has waited for a running one in vain
+	 * @throws Throwable what the method or the store throws
+	 */
+	public @Nullable Object run(Call call, @Nullable ScheduledRun run) throws Throwable {
+		if (run == null) {
+			try (LockLeases execution = call.locks().apply(execution(call.declared(), null))) {
+				return call.method().proceed();
+			}
+		}
+		// Advice around the locks, such as a retry, calls again.
+		if (run.isClaimed()) {
+			return execute(call);
+		}
+		LockLeases claim = claim(call);
+		if (claim == null) {
+			return call.skipped();
+		}
+		run.markClaimed();
+		if (this.schedules.canClaimInAdvance(call.job())) {
+			// Its minimum hold time keeps it.
+			claim.close();
+			return execute(call);
+		}
+		Instant started = this.schedules.clock().instant();
+		try (claim) {
+			try {
+				return execute(call);
+			}
+			finally {
+				prolong(call, claim.all().get(0), started);
+			}
+		}
+	}
+
+	private @Nullable LockLeases claim(Call call) {
+		if (!this.schedules.isLate(call.job())) {
+			try {
+				LockLeases claim = retrying(call.job(), () -> kept(call, acquireClaim(call)));
+				if (claim != null) {
+					return claim;
+				}
+			}
+			catch (LockBusyException ex) {
+				if (isOwn(call, ex)) {
+					logger.warn("Skipped a run of job {}, because its previous run on this instance was too recent",
+							call.job().label());
+				}
+				else {
+					logger.debug("Skipped a run of job {}, because another instance has claimed it",
+							call.job().label());
+				}
+				return null;
+			}
+		}
+		logger.warn("Skipped a run of job {}, because it is so late that the next one is almost due. If the scheduler "
+				+ "was busy with other jobs, increase spring.task.scheduling.pool.size", call.job().label());
+		return null;
+	}
+
+	/**
+	 * Acquires the claim. If the previous run was late or the store is slow, the claim of
+	 * that run may not quite have ended.
+	 */
+	private LockLeases acquireClaim(Call call) {
+		try {
+			return call.locks().apply(claimOf(call));
+		}
+		catch (LockBusyException ex) {
+			Claim last = this.lastClaims.get(call.declared().key());
+			if (last == null || !isOwn(call, ex)) {
+				throw ex;
+			}
+			Duration left = Duration.between(this.schedules.clock().instant(), last.until());
+			if (left.compareTo(this.schedules.patience(call.job())) > 0) {
+				throw ex;
+			}
+			return call.locks().apply(claimOf(call).waitTime(left.isNegative() ? RELEASE : left.plus(RELEASE)));
+		}
+	}
+
+	private boolean isOwn(Call call, LockBusyException busy) {
+		Claim last = this.lastClaims.get(call.declared().key());
+		return last != null && busy.holder()
+			.map((holder) -> holder.token() == last.token())
+			.orElseGet(() -> this.schedules.clock().instant().isBefore(last.until()));
+	}
+
+	/**
+	 * Keeps a claim until shortly before the next run. The store must confirm that before
+	 * the run begins: instances that it has not answered yet ask again later, perhaps
+	 * after the lease.
+	 * @return the claim, or {@code null} if the store has granted it too late
+	 */
+	private @Nullable LockLeases kept(Call call, LockLeases claim) {
+		try {
+			if (this.schedules.isLate(call.job())) {
+				claim.all().forEach(LockLease::giveBack);
+				return null;
+			}
+			keep(call, claim.all().get(0), this.schedules.clock().instant());
+			return claim;
+		}
+		catch (RuntimeException ex) {
+			claim.rollBack(ex);
+			throw ex;
+		}
+	}
+
+	private void keep(Call call, LockLease claim, Instant started) {
+		Optional<Duration> time = this.schedules.timeToClaim(call.job(), started);
+		Instant scheduled = this.schedules.clock().instant().plus(time.orElse(Duration.ZERO));
+		Instant declared = started
+			.plus(Objects.requireNonNullElse(claimOf(call).options().holdAtLeast(), Duration.ZERO));
+		time.map(this.schedules::allowed).ifPresent(claim::holdAtLeast);
+		this.lastClaims.put(claim.key(), new Claim(claim.token(), declared.isAfter(scheduled) ? declared : scheduled));
+	}
+
+	private void prolong(Call call, LockLease claim, Instant started) {
+		try {
+			keep(call, claim, started);
+		}
+		catch (LockLostException ex) {
+			// The caller gets this when the lease is closed.
+		}
+		catch (DistributedLockException ex) {
+			logger.warn("The store has not confirmed that it keeps the lock of job '{}' until the next run: another "
+					+ "instance may repeat this one. {}", call.declared().name(), ex.getMessage());
+		}
+	}
+
+	private @Nullable Object execute(Call call) throws Throwable {
+		LockRequest request = execution(call.declared(), this.schedules.patience(call.job()));
+		LockLeases execution;
+		try {
+			execution = retrying(call.job(), () -> call.locks().apply(request));
+		}
+		catch (LockBusyException ex) {
+			logger.warn(
+					"Skipped a run of job {}, because an earlier run or a manual call has not ended, or its "
+							+ "instance has died and the lease has not expired: {}",
+					call.job().label(), ex.getMessage());
+			return call.skipped();
+		}
+		try (execution) {
+			return call.method().proceed();
+		}
+	}
+
+	/**
+	 * Returns the request for the claim. It has a name of its own, so that the meters of
+	 * the job count only runs, but the options that are configured for the job.
+	 */
+	private LockRequest claimOf(Call call) {
+		LockRequest job = call.declared();
+		LockOptions options = this.settings.configured(job.name()).orElse(job.options());
+		return new LockRequest(job.name() + ".claim", job.key(), options).waitTime(Duration.ZERO);
+	}
+
+	/** Returns the request for the execution lock; the default applies without a time. */
+	private static LockRequest execution(LockRequest job, @Nullable Duration waitTime) {
+		LockOptions options = LockOptions.builder()
+			.waitTime(waitTime)
+			.maxHold(job.options().maxHold())
+			.holdAtLeast(Duration.ZERO)
+			.build();
+		return new LockRequest(job.name(), job.key().with("running"), options);
+	}
+
+	/** Repeats an attempt while the store is unavailable, and blocks meanwhile. */
+	private <T extends @Nullable Object> T retrying(DeclarationSite job, Supplier<T> attempt) {
+		Instant end = this.schedules.clock().instant().plus(this.schedules.patience(job));
+		for (boolean first = true;; first = false) {
+			try {
+				return attempt.get();
+			}
+			catch (LockBackendException ex) {
+				if (!ex.isRetryable() || this.schedules.clock().instant().plus(this.schedules.pause()).isAfter(end)) {
+					throw ex;
+				}
+				if (first) {
+					logger.warn("Job {} cannot start yet and is tried again until {}: {}", job.label(), end,
+							ex.getMessage());
+				}
+				pauseAfter(ex);
+			}
+		}
+	}
+
+	private void pauseAfter(LockBackendException failure) {
+		try {
+			TimeUnit.MILLISECONDS.sleep(this.schedules.pause().toMillis());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw failure;
+		}
+	}
+
+	/**
+	 * One call of a job.
+	 *
+	 * @param job the method of the job
+	 * @param declared the lock that its annotation declares
+	 * @param locks acquires a lock for the current thread
+	 * @param method calls the method
+	 * @param skipped the result of a skipped run
+	 */
+	public record Call(DeclarationSite job, LockRequest declared, Function<LockRequest, LockLeases> locks,
+			Method method, @Nullable Object skipped) {
+
+	}
+
+	/** The method of a job, with the advice that is inside its locks. */
+	@FunctionalInterface
+	public interface Method {
+
+		/**
+		 * Calls the method.
+		 * @return its result
+		 * @throws Throwable what it throws
+		 */
+		@Nullable Object proceed() throws Throwable;
+
+	}
+
+	private record Claim(long token, Instant until) {
+
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.distributedlock.job;
+
+import java.lang.StackWalker.StackFrame;
+import java.lang.reflect.Method;
+import java.util.Iterator;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.SpringProxy;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * A call of a job by its scheduler, as opposed to a manual call. Thread-safe.
+ */
+public final class ScheduledRun {
+
+	private volatile boolean claimed;
+
+	private ScheduledRun() {
+	}
+
+	/**
+	 * Returns the run that the current thread is starting.
+	 * @param job the method of the job, whose proxy is being called
+	 * @return a new run, or {@code null} if other code than the scheduler calls the job.
+	 * Each call is a run if it is not Spring that schedules the method
+	 */
+	// Spring passes nothing from the scheduler to the bean. The alternatives to reading
+	// the
+	// stack would replace the scheduler or the observation registry of the application.
+	public static @Nullable ScheduledRun onCurrentThread(Method job) {
+		boolean run = !isScheduled(job) || StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+			.walk((frames) -> isCalledByScheduler(job, frames.iterator()));
+		return run ? new ScheduledRun() : null;
+	}
+
+	private static boolean isCalledByScheduler(Method job, Iterator<StackFrame> frames) {
+		String callee = "";
+		while (frames.hasNext()) {
+			StackFrame frame = frames.next();
+			if (frame.getDeclaringClass() == ScheduledMethodRunnable.class) {
+				return callee.equals(job.getName());
+			}
+			if (isBodyOfAnotherJob(frame, job)) {
+				return false;
+			}
+			callee = frame.getMethodName();
+		}
+		return false;
+	}
+
+	/** Needed for jobs whose methods have the same name, such as {@code run}. */
+	private static boolean isBodyOfAnotherJob(StackFrame frame, Method job) {
+		Class<?> type = frame.getDeclaringClass();
+		if (!frame.getMethodName().equals(job.getName()) || SpringProxy.class.isAssignableFrom(type)) {
+			return false;
+		}
+		Method method = ReflectionUtils.findMethod(type, job.getName());
+		return method != null && isScheduled(method);
+	}
+
+	private static boolean isScheduled(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+	}
+
+	boolean isClaimed() {
+		return this.claimed;
+	}
+
+	void markClaimed() {
+		this.claimed = true;
+	}
+
+}
