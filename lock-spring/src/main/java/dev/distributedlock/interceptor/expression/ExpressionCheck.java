@@ -3,6 +3,8 @@ package dev.distributedlock.interceptor.expression;
 import java.lang.reflect.Modifier;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.interceptor.DeclarationSite;
@@ -10,26 +12,38 @@ import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.expression.EvaluationException;
 import org.springframework.expression.Expression;
 import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.Assign;
+import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.OpDec;
+import org.springframework.expression.spel.ast.OpInc;
+import org.springframework.expression.spel.ast.OpPlus;
 import org.springframework.expression.spel.ast.Projection;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.Selection;
+import org.springframework.expression.spel.ast.StringLiteral;
+import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.ClassUtils;
 
 /**
  * Finds the usual mistakes in the expression of a key before the first call: a misspelt
- * parameter or property, and a constant without quotes.
+ * parameter, property, bean or class, a constant without quotes, and a parameter within
+ * quotes.
  *
  * @param source the whole expression
  * @param variables the parameters of the method
+ * @param beans the beans that the expression may refer to
  * @param declaration where the lock is declared
  */
-record ExpressionCheck(String source, LockVariables variables, DeclarationSite declaration) {
+record ExpressionCheck(String source, LockVariables variables, BeanFactory beans, DeclarationSite declaration) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ExpressionCheck.class);
 
@@ -38,9 +52,16 @@ record ExpressionCheck(String source, LockVariables variables, DeclarationSite d
 	/** Types that say nothing about the properties of their values. */
 	private static final Set<Class<?>> OPEN = Set.of(Object.class, Optional.class, Class.class);
 
+	/** Matches {@code #id} and <code>{id}</code>. */
+	private static final Pattern VARIABLE = Pattern
+		.compile("[#{](\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
+
 	void check(Expression part) {
 		if (part instanceof SpelExpression expression) {
 			check(expression.getAST(), /* onRoot= */ true);
+		}
+		else {
+			checkLiteral(part.getExpressionString());
 		}
 	}
 
@@ -48,12 +69,30 @@ record ExpressionCheck(String source, LockVariables variables, DeclarationSite d
 		if (node instanceof VariableReference) {
 			checkVariable(node.toStringAST().substring(1), node.getStartPosition());
 		}
-		if (node instanceof CompoundExpression path && path.getChild(0) instanceof VariableReference variable) {
-			int parameter = this.variables.indexOf(variable.toStringAST().substring(1));
-			if (parameter >= 0) {
-				checkPath(path, ResolvableType.forMethodParameter(this.declaration.method(), parameter,
-						this.declaration.type()));
-			}
+		if (node instanceof CompoundExpression) {
+			typeOf(node, this::refuse);
+		}
+		if (node instanceof StringLiteral literal) {
+			checkLiteral(String.valueOf(literal.getLiteralValue().getValue()));
+		}
+		if (node instanceof BeanReference) {
+			checkBean(node.toStringAST().replaceAll("^@|'", ""));
+		}
+		if (node instanceof TypeReference) {
+			checkClass(node.getChild(0).toStringAST());
+		}
+		if (node instanceof Assign || node instanceof OpInc || node instanceof OpDec) {
+			throw this.declaration.invalid("key", this.source,
+					"changes a value (at position " + node.getStartPosition() + ")", "Compare values with ==.");
+		}
+		if (node instanceof OpPlus && node.getChildCount() == 2 && isNumber(node.getChild(0))
+				&& isNumber(node.getChild(1))) {
+			warn("adds two numbers, so that 1 and 2 have the same lock as 3 and 0. For a key of two parts, write "
+					+ "#{#first}/#{#second}");
+		}
+		if (onRoot && node instanceof PropertyOrFieldReference property && Root.PROPERTIES.contains(property.getName())
+				&& this.variables.contains(property.getName())) {
+			warn("reads #root." + property.getName() + ". The parameter is written as #" + property.getName());
 		}
 		if (onRoot && node instanceof PropertyOrFieldReference property
 				&& !Root.PROPERTIES.contains(property.getName())) {
@@ -87,22 +126,74 @@ record ExpressionCheck(String source, LockVariables variables, DeclarationSite d
 						: "Compile with -parameters, or use the position, as in #p0.");
 	}
 
-	/** Follows the properties of a parameter as long as their types are known. */
-	private void checkPath(CompoundExpression path, ResolvableType start) {
-		ResolvableType owner = start;
-		for (int i = 1; i < path.getChildCount()
-				&& path.getChild(i) instanceof PropertyOrFieldReference property; i++) {
-			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(owner.resolve(Object.class));
-			if (OPEN.contains(type) || type.isArray()) {
-				return;
+	private void checkLiteral(String text) {
+		VARIABLE.matcher(text)
+			.results()
+			.map((variable) -> variable.group(1))
+			.filter(this.variables::contains)
+			.findFirst()
+			.ifPresent(
+					(name) -> warn("has '" + name + "' in a constant, so all values of that parameter share one lock. "
+							+ "Use a template, as in order-#{#" + name + "}"));
+	}
+
+	private void checkBean(String name) {
+		if (!this.beans.containsBean(name)) {
+			throw this.declaration.invalid("key", this.source,
+					"refers to the bean '" + name + "', which does not exist", "Use the name of a bean.");
+		}
+	}
+
+	private void checkClass(String name) {
+		try {
+			if (ClassUtils.resolvePrimitiveClassName(name) == null) {
+				new StandardTypeLocator().findType(name);
+			}
+		}
+		catch (EvaluationException ex) {
+			throw this.declaration.invalid("key", this.source,
+					"refers to the class '" + name + "', which does not exist",
+					"Write the name of the class with its package.");
+		}
+	}
+
+	private void warn(String problem) {
+		logger.warn("The key \"{}\" of {} {}.", this.source, this.declaration.location(), problem);
+	}
+
+	private boolean isNumber(SpelNode node) {
+		return Number.class.isAssignableFrom(typeOf(node, (property, owner) -> {
+		}));
+	}
+
+	/**
+	 * Follows the properties of a parameter as long as their types are known.
+	 * @param missing receives a property that its owner does not have
+	 * @return the type of the last one, {@code Object} if it is not known
+	 */
+	private Class<?> typeOf(SpelNode path, BiConsumer<PropertyOrFieldReference, Class<?>> missing) {
+		SpelNode first = (path instanceof CompoundExpression) ? path.getChild(0) : path;
+		int parameter = (first instanceof VariableReference) ? this.variables.indexOf(first.toStringAST().substring(1))
+				: -1;
+		if (parameter < 0) {
+			return Object.class;
+		}
+		ResolvableType owner = ResolvableType.forMethodParameter(this.declaration.method(), parameter,
+				this.declaration.type());
+		for (int i = 1; i < path.getChildCount(); i++) {
+			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(owner.toClass());
+			if (!(path.getChild(i) instanceof PropertyOrFieldReference property) || OPEN.contains(type)
+					|| type.isArray()) {
+				return Object.class;
 			}
 			ResolvableType next = PROPERTIES.typeOf(property.getName(), type, owner);
 			if (next == null) {
-				refuse(property, type);
-				return;
+				missing.accept(property, type);
+				return Object.class;
 			}
 			owner = next;
 		}
+		return ClassUtils.resolvePrimitiveIfNecessary(owner.toClass());
 	}
 
 	private void refuse(PropertyOrFieldReference property, Class<?> type) {

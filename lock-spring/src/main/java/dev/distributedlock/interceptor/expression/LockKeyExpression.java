@@ -48,6 +48,8 @@ public final class LockKeyExpression implements LockKeys {
 		this.shared.setBeanResolver(new BeanFactoryResolver(beans));
 		this.shared.setTypeConverter(new KeyTexts());
 		this.shared.setPropertyAccessors(List.of(new KotlinProperties()));
+		this.shared.setMethodResolvers(List.of(new StableMethods()));
+		this.shared.setTypeComparator(new EnumComparator());
 	}
 
 	/**
@@ -62,7 +64,7 @@ public final class LockKeyExpression implements LockKeys {
 			DeclarationSite declaration) {
 		LockVariables variables = new LockVariables(declaration.method(), declaration.type());
 		List<Expression> parts = parts(source, declaration);
-		parts.forEach((part) -> new ExpressionCheck(source, variables, declaration).check(part));
+		parts.forEach((part) -> new ExpressionCheck(source, variables, beans, declaration).check(part));
 		return new LockKeyExpression(parts, variables,
 				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans);
 	}

@@ -1,0 +1,37 @@
+package dev.distributedlock.interceptor.expression;
+
+import java.util.Arrays;
+
+import dev.distributedlock.InvalidLockKeyException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.expression.spel.support.StandardTypeComparator;
+
+/**
+ * Compares an enum with a string by its name. For SpEL, {@code #region == 'EU'} is false
+ * for all regions, which would select the wrong key.
+ */
+final class EnumComparator extends StandardTypeComparator {
+
+	@Override
+	public boolean canCompare(@Nullable Object left, @Nullable Object right) {
+		return super.canCompare(constant(left, right), constant(right, left));
+	}
+
+	@Override
+	public int compare(@Nullable Object left, @Nullable Object right) {
+		return super.compare(constant(left, right), constant(right, left));
+	}
+
+	private static @Nullable Object constant(@Nullable Object value, @Nullable Object other) {
+		if (!(value instanceof CharSequence name && other instanceof Enum<?> known)) {
+			return value;
+		}
+		return Arrays.stream(known.getDeclaringClass().getEnumConstants())
+			.filter((constant) -> constant.name().contentEquals(name))
+			.findFirst()
+			.orElseThrow(() -> new InvalidLockKeyException(known.getDeclaringClass().getTypeName()
+					+ " has no constant with the name that it is compared with"));
+	}
+
+}

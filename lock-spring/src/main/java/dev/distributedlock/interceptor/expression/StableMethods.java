@@ -1,0 +1,137 @@
+package dev.distributedlock.interceptor.expression;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import dev.distributedlock.InvalidLockKeyException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.expression.AccessException;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.MethodExecutor;
+import org.springframework.expression.TypedValue;
+import org.springframework.expression.spel.support.ReflectiveMethodExecutor;
+import org.springframework.expression.spel.support.ReflectiveMethodResolver;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Resolves the methods that a key expression calls, and rejects results that depend on
+ * the identity of an object or on chance. Equal calls would get different keys. Messages
+ * contain types, never values.
+ */
+final class StableMethods extends ReflectiveMethodResolver {
+
+	private static final Set<String> UNREPEATABLE = Set.of("java.util.UUID.randomUUID", "java.lang.Math.random",
+			"java.lang.System.nanoTime", "java.lang.System.identityHashCode", "java.lang.Thread.currentThread");
+
+	/** The static methods that combine the hash codes of their arguments. */
+	private static final Set<String> HASHES = Set.of("java.util.Objects.hash", "java.util.Objects.hashCode",
+			"java.util.Arrays.hashCode", "java.util.Arrays.deepHashCode", "com.google.common.base.Objects.hashCode",
+			"org.springframework.util.ObjectUtils.nullSafeHash",
+			"org.springframework.util.ObjectUtils.nullSafeHashCode");
+
+	private static final int MAX_DEPTH = 4;
+
+	@Override
+	public @Nullable MethodExecutor resolve(EvaluationContext context, Object target, String name,
+			List<TypeDescriptor> argumentTypes) throws AccessException {
+		MethodExecutor executor = super.resolve(context, target, name, argumentTypes);
+		if (!(executor instanceof ReflectiveMethodExecutor reflective)) {
+			return executor;
+		}
+		Method method = reflective.getMethod();
+		String qualified = method.getDeclaringClass().getName() + "." + name;
+		if (UNREPEATABLE.contains(qualified)) {
+			throw new InvalidLockKeyException(name + "() differs between calls, which would not exclude each other. "
+					+ "Use a property that identifies what is locked, such as its id");
+		}
+		boolean hashesTarget = ReflectionUtils.isHashCodeMethod(method);
+		boolean hashesArguments = HASHES.contains(qualified);
+		return (evaluation, receiver, arguments) -> {
+			// SpEL converts the arguments in place.
+			@Nullable Object[] given = arguments.clone();
+			if (hashesTarget) {
+				requireStableHash(receiver, MAX_DEPTH);
+			}
+			if (hashesArguments) {
+				// The only argument may be the array of the values.
+				Stream<?> values = (given.length == 1 && given[0] != null && given[0].getClass().isArray()
+						&& !qualified.equals("java.util.Objects.hashCode")) ? parts(given[0]) : Arrays.stream(given);
+				values.forEach((value) -> requireStableHash(value, MAX_DEPTH));
+			}
+			TypedValue result = executor.execute(evaluation, receiver, arguments);
+			if (result.getValue() instanceof CharSequence text && text.toString().indexOf('@') >= 0) {
+				requireNoIdentity(text.toString(), receiver, MAX_DEPTH);
+				requireNoIdentity(text.toString(), given, MAX_DEPTH);
+			}
+			return result;
+		};
+	}
+
+	private static void requireStableHash(@Nullable Object value, int depth) {
+		if (value == null || depth == 0) {
+			return;
+		}
+		Class<?> declaring = ClassUtils.getMethod(value.getClass(), "hashCode").getDeclaringClass();
+		if (declaring == Object.class || declaring == Enum.class) {
+			throw new InvalidLockKeyException("the hash code of a " + value.getClass().getTypeName()
+					+ " differs between objects or between instances of the application. Use a property that "
+					+ "identifies it, such as its id or name, or combine several values with digest(...)");
+		}
+		parts(value).forEach((part) -> requireStableHash(part, depth - 1));
+	}
+
+	/** Rejects what {@link Object#toString()} returns for a value or one of its parts. */
+	private static void requireNoIdentity(String text, @Nullable Object value, int depth) {
+		if (value == null || value instanceof CharSequence || depth == 0) {
+			return;
+		}
+		String type = value.getClass().getName();
+		if (text.contains(type + '@' + Integer.toHexString(System.identityHashCode(value)))) {
+			throw new InvalidLockKeyException("the text of a " + value.getClass().getTypeName()
+					+ " contains its identity hash, which differs for each object. Use a property that identifies it, "
+					+ "such as its id");
+		}
+		parts(value).forEach((part) -> requireNoIdentity(text, part, depth - 1));
+	}
+
+	/** Returns the values from which the text and the hash code of a value are made. */
+	private static Stream<?> parts(Object value) {
+		if (value instanceof Object[] array) {
+			return Arrays.stream(array);
+		}
+		if (value instanceof Optional<?> optional) {
+			return optional.stream();
+		}
+		// Other collections may be lazy.
+		boolean ofJdk = value.getClass().getName().startsWith("java.");
+		if (ofJdk && value instanceof Collection<?> all) {
+			return all.stream();
+		}
+		if (ofJdk && value instanceof Map<?, ?> map) {
+			return Stream.concat(map.keySet().stream(), map.values().stream());
+		}
+		// The compiler makes the hashCode() that it generates final.
+		if (value instanceof Record
+				&& Modifier.isFinal(ClassUtils.getMethod(value.getClass(), "hashCode").getModifiers())) {
+			return Arrays.stream(value.getClass().getRecordComponents())
+				.map(RecordComponent::getAccessor)
+				.filter(Method::trySetAccessible)
+				.map((accessor) -> ReflectionUtils.invokeMethod(accessor, value))
+				.filter(Objects::nonNull);
+		}
+		return Stream.empty();
+	}
+
+}
