@@ -42,6 +42,15 @@ public final class InvalidLockDeclarationException extends IllegalStateException
 	}
 
 	/**
+	 * Creates an exception for a mistake that does not concern a single method.
+	 * @param mistake the mistake
+	 * @return the exception
+	 */
+	public static InvalidLockDeclarationException of(Mistake mistake) {
+		return new InvalidLockDeclarationException(mistake, null);
+	}
+
+	/**
 	 * Combines several exceptions into one, which contains each mistake once, ordered by
 	 * location.
 	 * @param found the exceptions, at least one

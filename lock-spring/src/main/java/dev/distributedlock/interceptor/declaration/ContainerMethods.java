@@ -4,12 +4,15 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.interceptor.TypeHierarchy;
 
+import org.springframework.beans.factory.Aware;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Rejects locks on the methods that the container calls to create, initialize and destroy
@@ -18,7 +21,7 @@ import org.springframework.util.ClassUtils;
 final class ContainerMethods {
 
 	private static final List<String> ANNOTATIONS = List.of("jakarta.annotation.PostConstruct",
-			"jakarta.annotation.PreDestroy", "org.springframework.context.annotation.Bean");
+			"jakarta.annotation.PreDestroy", "org.springframework.context.annotation.Bean", "org.apache.camel.Consume");
 
 	private static final List<Class<?>> INTERFACES = List.of(InitializingBean.class, DisposableBean.class,
 			FactoryBean.class);
@@ -28,7 +31,8 @@ final class ContainerMethods {
 
 	static void refuse(DeclarationSite declaration) {
 		Method method = declaration.method();
-		if (ANNOTATIONS.stream().anyMatch((annotation) -> AnnotatedElementUtils.isAnnotated(method, annotation))
+		if (ReflectionUtils.isEqualsMethod(method) || ReflectionUtils.isHashCodeMethod(method) || isAwareSetter(method)
+				|| ANNOTATIONS.stream().anyMatch((annotation) -> AnnotatedElementUtils.isAnnotated(method, annotation))
 				|| INTERFACES.stream()
 					.anyMatch((callback) -> callback.isAssignableFrom(method.getDeclaringClass())
 							&& ClassUtils.hasMethod(callback, method))) {
@@ -37,6 +41,13 @@ final class ContainerMethods {
 					"Use LockOperations in its body, or have it call a locked method of another bean; work at start-up "
 							+ "can also wait for the ApplicationReadyEvent.");
 		}
+	}
+
+	private static boolean isAwareSetter(Method method) {
+		return TypeHierarchy.of(method.getDeclaringClass())
+			.stream()
+			.filter((type) -> type.isInterface() && List.of(type.getInterfaces()).contains(Aware.class))
+			.anyMatch((aware) -> ClassUtils.hasMethod(aware, method));
 	}
 
 }

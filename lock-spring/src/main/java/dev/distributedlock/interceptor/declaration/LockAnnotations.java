@@ -1,5 +1,6 @@
 package dev.distributedlock.interceptor.declaration;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.stream.Collectors;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.interceptor.InvalidLockDeclarationException;
+import dev.distributedlock.interceptor.InvalidLockDeclarationException.Mistake;
 import dev.distributedlock.interceptor.TypeHierarchy;
 
 import org.springframework.core.annotation.AliasFor;
@@ -46,15 +49,31 @@ public final class LockAnnotations {
 	private boolean isDeclaredIn(Class<?> type) {
 		Boolean known = this.declaring.get(type);
 		if (known == null) {
-			known = AnnotationUtils.isCandidateClass(type, DistributedLock.class)
-					&& Arrays.stream(type.getDeclaredMethods()).anyMatch(LockAnnotations::isDeclaredOn);
+			known = AnnotationUtils.isCandidateClass(type, DistributedLock.class) && (isDeclaredOn(type)
+					|| Arrays.stream(type.getDeclaredMethods()).anyMatch(LockAnnotations::isDeclaredOn));
 			this.declaring.put(type, known);
 		}
 		return known;
 	}
 
-	private static boolean isDeclaredOn(Method method) {
-		return MergedAnnotations.from(method).isPresent(DistributedLock.class);
+	private static boolean isDeclaredOn(AnnotatedElement element) {
+		return MergedAnnotations.from(element).isPresent(DistributedLock.class);
+	}
+
+	/**
+	 * Finds locks on a class or its supertypes. The compiler allows them if they are part
+	 * of an annotation without a {@code @Target}.
+	 */
+	static List<InvalidLockDeclarationException> misplacedIn(Class<?> type) {
+		return TypeHierarchy.of(type)
+			.stream()
+			.flatMap((annotated) -> MergedAnnotations.from(annotated)
+				.stream(DistributedLock.class)
+				.map((lock) -> InvalidLockDeclarationException.of(new Mistake(
+						"@" + lock.getRoot().getType().getSimpleName(), annotated.getName(), "the annotation",
+						"is on a type, where it has no effect: the methods would run without the lock",
+						"Put it on each method that needs the lock, and give it @Target(ElementType.METHOD)."))))
+			.toList();
 	}
 
 	/**

@@ -8,10 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +28,7 @@ import org.springframework.core.env.PropertyResolver;
 import org.springframework.util.ClassUtils;
 
 /**
- * The locked methods of the application's beans. A class is inspected once, when its
+ * The locked methods of the application's beans. A class is inspected once, before its
  * first bean is created. All of its annotations are parsed and checked at that time, so
  * that mistakes are found before the first call.
  */
@@ -42,10 +41,6 @@ public final class LockOperationSource implements LockDefinitions {
 	private final Map<Class<?>, Map<Method, LockOperation>> byClass = new ConcurrentHashMap<>();
 
 	private final Map<MethodClassKey, Optional<LockOperation>> byCall = new ConcurrentHashMap<>();
-
-	private final Queue<InvalidLockDeclarationException> mistakes = new ConcurrentLinkedQueue<>();
-
-	private volatile boolean started;
 
 	/**
 	 * Creates a source.
@@ -121,45 +116,49 @@ public final class LockOperationSource implements LockDefinitions {
 	/**
 	 * Returns the locked methods of a class. The first call inspects the class.
 	 * @param beanClass the class
-	 * @return the operations by method, without those that cannot work
-	 * @throws InvalidLockDeclarationException if one of the declarations cannot work, and
-	 * the application has started
+	 * @return the operations by method
+	 * @throws InvalidLockDeclarationException if one of the declarations cannot work
 	 */
 	public Map<Method, LockOperation> of(Class<?> beanClass) {
+		List<InvalidLockDeclarationException> found = new ArrayList<>();
+		Map<Method, LockOperation> operations = inspect(beanClass, found::add);
+		if (!found.isEmpty()) {
+			throw InvalidLockDeclarationException.ofAll(found);
+		}
+		return operations;
+	}
+
+	/**
+	 * Does the same without throwing, so that all mistakes can be reported together.
+	 * @param beanClass the class
+	 * @param mistakes receives the declarations that cannot work
+	 * @return the other operations by method
+	 */
+	public Map<Method, LockOperation> inspect(Class<?> beanClass, Consumer<InvalidLockDeclarationException> mistakes) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
 		if (!this.annotations.areAnywhereIn(type)) {
 			return Map.of();
 		}
 		Map<Method, LockOperation> known = this.byClass.get(type);
-		if (known == null) {
-			List<InvalidLockDeclarationException> found = new ArrayList<>();
-			Map<Method, LockOperation> valid = new HashMap<>();
-			for (Method method : CalledMethod.allOf(type)) {
-				try {
-					parse(method, type).ifPresent((operation) -> valid.put(method, operation));
-				}
-				catch (InvalidLockDeclarationException ex) {
-					found.add(ex);
-				}
+		if (known != null) {
+			return known;
+		}
+		List<InvalidLockDeclarationException> found = new ArrayList<>(LockAnnotations.misplacedIn(type));
+		Map<Method, LockOperation> valid = new HashMap<>();
+		for (Method method : CalledMethod.allOf(type)) {
+			try {
+				parse(method, type).ifPresent((operation) -> valid.put(method, operation));
 			}
-			if (this.started && !found.isEmpty()) {
-				throw InvalidLockDeclarationException.ofAll(found);
+			catch (InvalidLockDeclarationException ex) {
+				found.add(ex);
 			}
-			this.mistakes.addAll(found);
-			known = Map.copyOf(valid);
+		}
+		known = Map.copyOf(valid);
+		if (found.isEmpty()) {
 			this.byClass.put(type, known);
 		}
+		found.forEach(mistakes);
 		return known;
-	}
-
-	/**
-	 * Returns the mistakes of all classes inspected so far. They stop the start of the
-	 * application, so that developers see all of them together. Further ones are thrown.
-	 * @return the mistakes
-	 */
-	public Collection<InvalidLockDeclarationException> endOfStart() {
-		this.started = true;
-		return this.mistakes;
 	}
 
 	private Optional<LockOperation> parse(Method called, Class<?> type) {

@@ -3,49 +3,115 @@ package dev.distributedlock.interceptor.validation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.interceptor.CalledMethod;
-import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockAnnotations;
 import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.core.KotlinDetector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 
 /**
- * Rejects methods that a call of their bean reaches without the lock. Looks at the bean
- * that others get, whatever the reason is: a method that a proxy cannot override, or a
- * bean without a proxy.
+ * Rejects methods that a call of their bean reaches without the lock. Looks at the object
+ * that other beans get, whatever the reason is: a method that a proxy cannot override, or
+ * a bean without a proxy. Thread-safe.
  */
-record ReachCheck(LockOperationSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
+final class ReachCheck implements StartupCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReachCheck.class);
 
 	/** Exists if a test replaces beans, which then have the definitions of the beans. */
 	private static final String REPLACEMENTS = "org.springframework.test.context.bean.override."
 			+ "internalBeanOverrideRegistry";
 
+	private final LockOperationSource operations;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	/** The beans that were seen with a proxy that locks. */
+	private final Set<String> proxied = ConcurrentHashMap.newKeySet();
+
+	/** The beans whose proxy was created before them, for a circular reference. */
+	private final Set<String> referredEarly = ConcurrentHashMap.newKeySet();
+
+	private volatile boolean started;
+
+	ReachCheck(LockOperationSource operations, ConfigurableListableBeanFactory beans) {
+		this.operations = operations;
+		this.beans = beans;
+	}
+
+	/** Checks the singletons, including those that no post-processor has seen. */
 	@Override
 	public void check(Mistakes mistakes) {
 		for (String name : this.beans.getSingletonNames()) {
 			Object bean = this.beans.getSingleton(name);
 			if (bean != null) {
-				check(name, bean, mistakes);
+				mistakes.collect(() -> check(name, bean, mistakes));
 			}
+		}
+		this.started = true;
+	}
+
+	void checkEarlyReference(String name, Object reference) {
+		if (isLocking(reference)) {
+			this.referredEarly.add(name);
+			Mistakes.throwAll(List.of((mistakes) -> check(name, reference, mistakes)));
 		}
 	}
 
-	void check(String name, Object bean, Mistakes mistakes) {
-		if (!AopUtils.isAopProxy(bean)) {
+	/** Checks a bean of any scope, or the product of a factory bean. */
+	void checkCreated(String name, Object bean) {
+		Mistakes mistakes = new Mistakes();
+		if (this.referredEarly.remove(name) && !AopUtils.isAopProxy(bean)) {
 			Class<?> type = ClassUtils.getUserClass(bean);
-			if (isCreated(name, type)) {
-				this.operations.of(type).keySet().forEach((method) -> mistakes.add(withoutProxy(method, type, name)));
-			}
+			this.operations.of(type).keySet().forEach((method) -> checkCaller(method, type, mistakes));
+		}
+		// Singletons without a proxy are reported together, at the end of the startup.
+		else if (this.started || AopUtils.isAopProxy(bean) || !isSingletonDefinition(name)) {
+			check(name, bean, mistakes);
+		}
+		mistakes.throwIfAny();
+	}
+
+	private boolean isSingletonDefinition(String name) {
+		return this.beans.containsBeanDefinition(name) && this.beans.getMergedBeanDefinition(name).isSingleton();
+	}
+
+	/**
+	 * In a circular reference, the post-processors that register jobs and listeners get
+	 * the bean itself instead of its proxy.
+	 */
+	private static void checkCaller(Method method, Class<?> type, Mistakes mistakes) {
+		boolean scheduled = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+		(scheduled ? Optional.of("@Scheduled") : CallersReport.messageListener(method))
+			.ifPresent((caller) -> mistakes.add(LockAnnotations.site(method, type)
+				.invalid(
+						"is called by " + caller + " on the bean itself and not on its proxy, because the bean is part "
+								+ "of a circular reference, so it would run without the lock",
+						"Remove the circular reference, or put @Lazy on one of its injection points.")));
+	}
+
+	private void check(String name, Object bean, Mistakes mistakes) {
+		if (!AopUtils.isAopProxy(bean)) {
+			checkWithoutProxy(name, ClassUtils.getUserClass(bean), mistakes);
 			return;
 		}
 		// The behavior of an opaque proxy is unknown. The target of a scoped proxy is a
@@ -58,20 +124,50 @@ record ReachCheck(LockOperationSource operations, ConfigurableListableBeanFactor
 			check(name, target, mistakes);
 			return;
 		}
+		this.proxied.add(name);
 		Class<?> type = ClassUtils.getUserClass(target);
+		boolean unmapped = isController(type) && !isController(bean.getClass());
 		for (Method method : this.operations.of(type).keySet()) {
 			if (!isReached(method, type, bean)) {
-				mistakes.add(unreachable(method, type));
+				mistakes.add(ProxyRules.unreachable(method, type));
+			}
+			else if (unmapped) {
+				mistakes.add(LockAnnotations.site(method, type)
+					.invalid(
+							"is in a @Controller whose proxy has only its interfaces, so none of its URLs would be found",
+							"Remove spring.aop.proxy-target-class=false, or move the lock to another bean."));
 			}
 		}
 	}
 
+	private static boolean isController(Class<?> type) {
+		return AnnotatedElementUtils.hasAnnotation(type, Controller.class);
+	}
+
+	private void checkWithoutProxy(String name, Class<?> type, Mistakes mistakes) {
+		// A post-processor may wrap a proxy in an object of its own.
+		if (this.proxied.contains(name) || this.beans.containsBean(REPLACEMENTS)) {
+			return;
+		}
+		Set<Method> locked = this.operations.of(type).keySet();
+		if (isCreated(name, type)) {
+			locked.forEach((method) -> mistakes.add(withoutProxy(method, type, name)));
+		}
+		else if (!locked.isEmpty()) {
+			logger.warn(
+					"Bean '{}' of type {} has locked methods but no proxy that locks them, so they run WITHOUT the "
+							+ "lock: {}. It was registered as a finished object. Let the container create it, or use "
+							+ "LockOperations in these methods.",
+					name, type.getName(), locked.stream().map(Method::getName).sorted().toList());
+		}
+	}
+
 	/**
-	 * Returns whether the container has created the object of a bean. Others are mocks,
-	 * or replacements that may call the locked bean.
+	 * Returns whether the container has created the object of a bean. Others may be
+	 * mocks.
 	 */
 	private boolean isCreated(String name, Class<?> type) {
-		return this.beans.containsBeanDefinition(name) && !this.beans.containsBean(REPLACEMENTS)
+		return this.beans.containsBeanDefinition(name)
 				&& this.beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition definition
 				&& definition.getTargetType() != null && ClassUtils.getUserClass(definition.getTargetType()) == type;
 	}
@@ -99,29 +195,15 @@ record ReachCheck(LockOperationSource operations, ConfigurableListableBeanFactor
 		}
 	}
 
-	private static InvalidLockDeclarationException unreachable(Method method, Class<?> type) {
-		int kind = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
-		String what = (kind != 0) ? "is " + Modifier.toString(kind) : "cannot be overridden";
-		return site(method, type).invalid(
-				what + ": the bean's proxy cannot intercept it, so it would run without the lock",
-				"Make it a public, non-final instance method that the proxy has"
-						+ (KotlinDetector.isKotlinType(type)
-								? " (open, which the compiler plugin kotlin-spring adds for you)" : "")
-						+ ", or use LockOperations in its body.");
-	}
-
 	private static InvalidLockDeclarationException withoutProxy(Method method, Class<?> type, String name) {
-		return site(method, type).invalid(
-				"would run without the lock, because the bean '" + name
-						+ "' has no proxy: it was created too early, for "
-						+ "a BeanPostProcessor or BeanFactoryPostProcessor that needs it, or is itself part of the "
-						+ "infrastructure, such as an aspect",
-				"Let the post-processor request the bean later, with @Lazy or an ObjectProvider, move the method to "
-						+ "another bean, or use LockOperations in its body.");
-	}
-
-	private static DeclarationSite site(Method method, Class<?> type) {
-		return LockAnnotations.site(method, type);
+		return LockAnnotations.site(method, type)
+			.invalid(
+					"would run without the lock, because the bean '" + name
+							+ "' has no proxy: it was created too early, for "
+							+ "a BeanPostProcessor or BeanFactoryPostProcessor that needs it, or is itself part of the "
+							+ "infrastructure, such as an aspect",
+					"Let the post-processor request the bean later, with @Lazy or an ObjectProvider, move the method to "
+							+ "another bean, or use LockOperations in its body.");
 	}
 
 }

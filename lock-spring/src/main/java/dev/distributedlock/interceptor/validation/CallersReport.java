@@ -1,0 +1,107 @@
+package dev.distributedlock.interceptor.validation;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+import dev.distributedlock.interceptor.TypeHierarchy;
+import dev.distributedlock.interceptor.declaration.LockOperation;
+import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+
+/**
+ * Warns about locks that do not suit the framework that calls their method. Frameworks
+ * are recognized by the names of their types, because applications have few of them.
+ */
+record CallersReport(LockOperationSource operations) implements StartupCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(CallersReport.class);
+
+	/** The listener annotations of Kafka, RabbitMQ, JMS, Pulsar and SQS contain it. */
+	private static final String MESSAGE_MAPPING = "org.springframework.messaging.handler.annotation.MessageMapping";
+
+	private static final String SERVICE_ACTIVATOR = "org.springframework.integration.annotation.ServiceActivator";
+
+	private static final Set<String> BATCH_STEPS = Set.of("org.springframework.batch.core.step.tasklet.Tasklet",
+			"org.springframework.batch.item.ItemWriter", "org.springframework.batch.infrastructure.item.ItemWriter");
+
+	@Override
+	public void check(Mistakes mistakes) {
+		Set<String> skipping = new TreeSet<>();
+		Set<String> responding = new TreeSet<>();
+		this.operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
+			if (operation.whenBusy().skips() && !operation.job()) {
+				messageListener(method).or(() -> eventListener(method))
+					.or(() -> batchStep(method, type))
+					.ifPresent((caller) -> skipping.add(operation.location() + " (" + caller + ")"));
+			}
+			if (respondsThroughObserver(method, operation)) {
+				responding.add(operation.location());
+			}
+		}));
+		if (!skipping.isEmpty()) {
+			logger.warn("These methods are skipped when their lock is busy: {}. Their caller treats a call that "
+					+ "returns as done, so the message, the event or the step is lost. Let them wait for the lock "
+					+ "(waitTime) and throw (onFailure = THROW).", skipping);
+		}
+		if (!responding.isEmpty()) {
+			logger.warn("These locked methods respond through a StreamObserver: {}. The client gets the response "
+					+ "before the lock is checked and the transaction commits, and is not notified of a lost lock. "
+					+ "Move the lock to a method of another bean that returns the result.", responding);
+		}
+	}
+
+	private static boolean respondsThroughObserver(Method method, LockOperation operation) {
+		return !operation.job() && Arrays.stream(method.getParameterTypes())
+			.flatMap((parameter) -> TypeHierarchy.of(parameter).stream())
+			.anyMatch((parameter) -> parameter.getName().equals("io.grpc.stub.StreamObserver"));
+	}
+
+	/** Returns the annotation of a message listener, as written in the source. */
+	static Optional<String> messageListener(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.stream()
+			.filter((annotation) -> annotation.getType().getName().equals(SERVICE_ACTIVATOR)
+					|| (annotation.getType().getName().equals(MESSAGE_MAPPING) && annotation.isMetaPresent()))
+			.findFirst()
+			.map(CallersReport::written);
+	}
+
+	/**
+	 * Events of Spring, such as that of the startup, occur on each instance, so it may be
+	 * intended that only one of them handles them.
+	 */
+	private static Optional<String> eventListener(Method method) {
+		MergedAnnotation<EventListener> listener = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.get(EventListener.class);
+		if (!listener.isPresent()) {
+			return Optional.empty();
+		}
+		Class<?>[] declared = listener.getClassArray("classes");
+		boolean ofSpring = Arrays.stream((declared.length > 0) ? declared : method.getParameterTypes())
+			.anyMatch((event) -> event.getName().startsWith("org.springframework."));
+		return ofSpring ? Optional.empty() : Optional.of(written(listener));
+	}
+
+	private static Optional<String> batchStep(Method method, Class<?> type) {
+		return TypeHierarchy.of(type)
+			.stream()
+			.filter((contract) -> BATCH_STEPS.contains(contract.getName())
+					&& Arrays.stream(contract.getMethods()).anyMatch((step) -> step.getName().equals(method.getName())))
+			.findFirst()
+			.map(Class::getSimpleName);
+	}
+
+	private static String written(MergedAnnotation<?> annotation) {
+		return "@" + annotation.getRoot().getType().getSimpleName();
+	}
+
+}
