@@ -1,0 +1,300 @@
+package dev.distributedlock.interceptor;
+
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import dev.distributedlock.interceptor.MistakenBeans.Assigns;
+import dev.distributedlock.interceptor.MistakenBeans.AwareSetter;
+import dev.distributedlock.interceptor.MistakenBeans.CallsFinalAtStartup;
+import dev.distributedlock.interceptor.MistakenBeans.CallsTypoAtStartup;
+import dev.distributedlock.interceptor.MistakenBeans.Cart;
+import dev.distributedlock.interceptor.MistakenBeans.ClientStream;
+import dev.distributedlock.interceptor.MistakenBeans.Closing;
+import dev.distributedlock.interceptor.MistakenBeans.DefaultStep;
+import dev.distributedlock.interceptor.MistakenBeans.DestroyMethod;
+import dev.distributedlock.interceptor.MistakenBeans.Envelope;
+import dev.distributedlock.interceptor.MistakenBeans.Export;
+import dev.distributedlock.interceptor.MistakenBeans.Factory;
+import dev.distributedlock.interceptor.MistakenBeans.FinalClass;
+import dev.distributedlock.interceptor.MistakenBeans.FinalMethod;
+import dev.distributedlock.interceptor.MistakenBeans.FinalOfPrototype;
+import dev.distributedlock.interceptor.MistakenBeans.FinalTemplate;
+import dev.distributedlock.interceptor.MistakenBeans.HiddenFinalClass;
+import dev.distributedlock.interceptor.MistakenBeans.InferredClose;
+import dev.distributedlock.interceptor.MistakenBeans.InheritsSelfCall;
+import dev.distributedlock.interceptor.MistakenBeans.InitMethod;
+import dev.distributedlock.interceptor.MistakenBeans.JobInCircle;
+import dev.distributedlock.interceptor.MistakenBeans.Keys;
+import dev.distributedlock.interceptor.MistakenBeans.LazyTypo;
+import dev.distributedlock.interceptor.MistakenBeans.ListenerInCircle;
+import dev.distributedlock.interceptor.MistakenBeans.NoBean;
+import dev.distributedlock.interceptor.MistakenBeans.NoClass;
+import dev.distributedlock.interceptor.MistakenBeans.NoInferredClose;
+import dev.distributedlock.interceptor.MistakenBeans.OnInterface;
+import dev.distributedlock.interceptor.MistakenBeans.OnType;
+import dev.distributedlock.interceptor.MistakenBeans.Order;
+import dev.distributedlock.interceptor.MistakenBeans.ParameterAsRoot;
+import dev.distributedlock.interceptor.MistakenBeans.ParameterInTemplate;
+import dev.distributedlock.interceptor.MistakenBeans.Partner;
+import dev.distributedlock.interceptor.MistakenBeans.PrivateOfPrototype;
+import dev.distributedlock.interceptor.MistakenBeans.QuotedParameter;
+import dev.distributedlock.interceptor.MistakenBeans.Registered;
+import dev.distributedlock.interceptor.MistakenBeans.ReplacesCaller;
+import dev.distributedlock.interceptor.MistakenBeans.RespondsThroughObserver;
+import dev.distributedlock.interceptor.MistakenBeans.Results;
+import dev.distributedlock.interceptor.MistakenBeans.ReturnsRunnable;
+import dev.distributedlock.interceptor.MistakenBeans.ServiceInCircle;
+import dev.distributedlock.interceptor.MistakenBeans.SkipsEvents;
+import dev.distributedlock.interceptor.MistakenBeans.SkipsMessages;
+import dev.distributedlock.interceptor.MistakenBeans.SkipsStartup;
+import dev.distributedlock.interceptor.MistakenBeans.Step;
+import dev.distributedlock.interceptor.MistakenBeans.Sum;
+import dev.distributedlock.interceptor.MistakenBeans.Typo;
+import dev.distributedlock.interceptor.MistakenBeans.UntypedFactory;
+import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.http.ResponseEntity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+/**
+ * The table of mistakes with which annotated code would run without its lock or under the
+ * wrong key, each with the way in which the user finds out. It also has the correct
+ * declarations that resemble them, which must work without a warning.
+ * <p>
+ * Before a check is removed, its rows must still pass.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+class SilentMistakesTests {
+
+	@BeforeEach
+	void forgetWork() {
+		MistakenBeans.KEYS.clear();
+	}
+
+	static Stream<Row> keys() {
+		return Stream.of(key(Keys::text).failsAtCall("identity hash"), key(Keys::hash).failsAtCall("hash code"),
+				key(Keys::textInList).failsAtCall("identity hash"), key(Keys::hashOfText).failsAtCall("identity hash"),
+				key(Keys::hashOfEnum).failsAtCall("hash code", "Region", "digest"),
+				key(Keys::hashOfRecordWithEnum).failsAtCall("hash code", "Region"),
+				key(Keys::hashOfArguments).failsAtCall("hash code"), key(Keys::format).failsAtCall("identity hash"),
+				key(Keys::helperThatPrints).failsAtCall("identity hash"),
+				key(Keys::random).failsAtCall("randomUUID() differs between calls"),
+				key(Keys::unknownConstant).failsAtCall("no constant"), key(Keys::enumByName).locks("o:eu"),
+				key(Keys::concatenation).locks("o:order-42"), key(Keys::template).locks("o:EU/42"),
+				key(Keys::constantOfClass).locks("o:shop42"), key(Keys::helper).locks("o:order-42"),
+				key(Keys::hashOfValues).locks("o:4010"), key(Keys::shard).locks("o:11"),
+				key(Keys::formatOfValues).locks("o:pat@example.com/42"), key(Keys::textOfNumber).locks("o:42"),
+				key(Keys::chinese).locks("o:订单42"), row(Assigns.class).failsAtStartup("changes a value", "=="),
+				row(NoBean.class).failsAtStartup("bean 'tenant', which does not exist"),
+				row(NoClass.class).failsAtStartup("class 'Constants', which does not exist"),
+				row(QuotedParameter.class).warns("has 'id' in a constant", "order-#{#id}"),
+				row(ParameterInTemplate.class).warns("has 'id' in a constant"),
+				row(Sum.class).warns("adds two numbers"), row(ParameterAsRoot.class).warns("written as #method"),
+				row(Typo.class, CallsTypoAtStartup.class).failsAtStartup("#shema"),
+				row(LazyTypo.class).failsAtStartup("#shema"));
+	}
+
+	static Stream<Row> results() {
+		Supplier<Mono<String>> mono = () -> Mono.fromCallable(MistakenBeans::work);
+		Supplier<InputStream> bytes = () -> new ByteArrayInputStream(new byte[1]);
+		Supplier<InputStream> open = () -> new BufferedInputStream(bytes.get());
+		return Stream.of(result("Mono", mono).failsAtCall("Mono", "without the lock", "return type"),
+				result("Stream", () -> Stream.of(1).map((x) -> MistakenBeans.work())).failsAtCall("stream"),
+				result("future", CompletableFuture::new).failsAtCall("CompletableFuture"),
+				result("lambda", () -> (Runnable) MistakenBeans::work).failsAtCall("Lambda"),
+				result("Iterator", () -> List.of(1).iterator()).failsAtCall("without the lock"),
+				result("InputStream", open).failsAtCall("BufferedInputStream"),
+				result("response", () -> ResponseEntity.ok(mono.get())).failsAtCall("Mono"),
+				result("resource", () -> ResponseEntity.ok(new InputStreamResource(open.get()))).failsAtCall(
+						"BufferedInputStream"),
+				result("Optional", () -> Optional.of(mono.get())).failsAtCall("Mono"),
+				result("list", () -> List.of(new CompletableFuture<>())).failsAtCall("CompletableFuture"),
+				result("map", () -> Map.of("rows", Flux.empty())).failsAtCall("Flux"),
+				result("record", () -> new Export("a", Flux.empty())).failsAtCall("Flux"),
+				result("envelope", () -> new Envelope<>(Stream.of(1))).failsAtCall("stream"),
+				row(Results.class).named("InputStream, declared")
+					.calling((beans) -> beans.getBean(Results.class).download(open.get()))
+					.failsAtCall("BufferedInputStream"),
+				row(Results.class).named("Stream in a stage")
+					.calling((beans) -> beans.getBean(Results.class).later(Stream.of(1)).join())
+					.failsAtCall("stream"),
+				row(Results.class).named("Flux in a Mono")
+					.calling((beans) -> beans.getBean(Results.class).published(Flux.empty()).block())
+					.failsAtCall("Flux"),
+				result("finished future", () -> CompletableFuture.completedFuture(1)).locks(),
+				result("bytes", bytes).locks(),
+				result("bytes as a resource", () -> ResponseEntity.ok(new InputStreamResource(bytes.get()))).locks(),
+				result("values", () -> new Envelope<>(new ArrayList<>(List.of(new Order(), Map.of("a", 1))))).locks(),
+				row(ReturnsRunnable.class).failsAtStartup("returns a java.lang.Runnable"),
+				row(ClientStream.class).failsAtStartup("returns a io.grpc.stub.StreamObserver"),
+				row(RespondsThroughObserver.class).warns("StreamObserver", "another bean"));
+	}
+
+	static Stream<Row> proxies() {
+		return Stream.of(
+				row(JobInCircle.class, Partner.class).failsAtStartup("@Scheduled", "circular reference", "@Lazy"),
+				row(ListenerInCircle.class, Partner.class).failsAtStartup("@JmsListener", "circular reference"),
+				row(ServiceInCircle.class, Partner.class).calling((beans) -> beans.getBean(ServiceInCircle.class).pay())
+					.locks("o"),
+				row(InitMethod.class).failsAtStartup("initializes or destroys the bean 'migration'"),
+				row(DestroyMethod.class).failsAtStartup("initializes or destroys"),
+				row(InferredClose.class).failsAtStartup("initializes or destroys", "destroyMethod"),
+				row(Closing.class).failsAtStartup("initializes or destroys"),
+				row(NoInferredClose.class).calling((beans) -> beans.getBean(Closing.class).close()).locks("flush"),
+				row(AwareSetter.class).failsAtStartup("is a callback"),
+				row(FinalClass.class).failsAtStartup("pay()", "is in a final class"),
+				row(HiddenFinalClass.class).failsAtStartup("run()", "is in a final class"),
+				row(FinalMethod.class, CallsFinalAtStartup.class).failsAtStartup("is final"),
+				row(PrivateOfPrototype.class).failsAtStartup("is private"),
+				row(FinalOfPrototype.class).failsAtStartup("is final"), row(Factory.class).failsAtStartup("is final"),
+				row(UntypedFactory.class).calling((beans) -> beans.getBean("product")).failsAtCall("is final"),
+				row(Registered.class).warns("WITHOUT the lock", "migrate", "finished object"),
+				row(OnType.class).failsAtStartup("@OrderLock", "is on a type", "@Target"),
+				row(OnInterface.class).failsAtStartup("@OrderLock", "is on a type"),
+				row(Cart.class).with("spring.aop.proxy-target-class=false").failsAtStartup("@Controller", "URLs"),
+				row(Cart.class).calling((beans) -> beans.getBean(Cart.class).run()).locks("o"),
+				row(InheritsSelfCall.class).warns("all() calls one"), row(Step.class).warns("run() calls step"),
+				row(DefaultStep.class).warns("run() calls step"),
+				row(ReplacesCaller.class).calling((beans) -> beans.getBean(ReplacesCaller.class).one()).locks("o"),
+				row(FinalTemplate.class).calling((beans) -> beans.getBean(FinalTemplate.class).run()).locks("o"),
+				row(SkipsEvents.class).warns("@EventListener", "is lost"),
+				row(SkipsMessages.class).warns("@JmsListener", "is lost"), row(SkipsStartup.class).locks("o"));
+	}
+
+	@ParameterizedTest(name = "{0}")
+	@MethodSource({ "keys", "results", "proxies" })
+	void userFindsOut(Row row, CapturedOutput output) {
+		row.runner.run((context) -> {
+			Throwable atStartup = context.getStartupFailure();
+			Throwable atCall = (atStartup != null) ? null : catchThrowable(() -> row.call.accept(context));
+			List<String> warnings = output.getAll()
+				.lines()
+				.filter((line) -> line.contains("WARN dev.distributedlock.interceptor"))
+				.toList();
+			Outcome outcome = (atStartup != null) ? Outcome.FAILS_AT_STARTUP
+					: (atCall != null) ? Outcome.FAILS_AT_CALL : warnings.isEmpty() ? Outcome.LOCKS : Outcome.WARNS;
+			String said = messages(atStartup) + messages(atCall) + warnings;
+			assertThat(outcome).as(said).isEqualTo(row.outcome);
+			if (outcome == Outcome.LOCKS) {
+				assertThat(MistakenBeans.KEYS).containsExactly(row.expected);
+			}
+			else {
+				assertThat(said).contains(row.expected);
+				assertThat(MistakenBeans.KEYS).as("the work that has run").isEmpty();
+			}
+		});
+	}
+
+	private static String messages(Throwable failure) {
+		return (failure != null) ? failure.getMessage() + "\n" + messages(failure.getCause()) : "";
+	}
+
+	private static Row row(Class<?>... beans) {
+		return new Row(beans);
+	}
+
+	private static Row key(KeyCall method) {
+		return row(Keys.class).named("key").calling((beans) -> method.call(beans.getBean(Keys.class), new Order()));
+	}
+
+	private static Row result(String name, Supplier<?> result) {
+		return row(Results.class).named(name).calling((beans) -> beans.getBean(Results.class).locked(result));
+	}
+
+	private enum Outcome {
+
+		FAILS_AT_STARTUP, FAILS_AT_CALL, WARNS, LOCKS
+
+	}
+
+	@FunctionalInterface
+	private interface KeyCall {
+
+		void call(Keys bean, Order order);
+
+	}
+
+	static final class Row {
+
+		private ApplicationContextRunner runner;
+
+		private String name;
+
+		private ThrowingConsumer<ApplicationContext> call = (beans) -> {
+		};
+
+		private Outcome outcome = Outcome.LOCKS;
+
+		private String[] expected = {};
+
+		private Row(Class<?>... beans) {
+			this.runner = LockedBeans.engine().withAllowCircularReferences(true).withUserConfiguration(beans);
+			this.name = beans[0].getSimpleName();
+		}
+
+		Row named(String name) {
+			this.name = name;
+			return this;
+		}
+
+		Row with(String property) {
+			this.runner = this.runner.withPropertyValues(property);
+			return this;
+		}
+
+		Row calling(ThrowingConsumer<ApplicationContext> call) {
+			this.call = call;
+			return this;
+		}
+
+		Row failsAtStartup(String... message) {
+			return expecting(Outcome.FAILS_AT_STARTUP, message);
+		}
+
+		Row failsAtCall(String... message) {
+			return expecting(Outcome.FAILS_AT_CALL, message);
+		}
+
+		Row warns(String... message) {
+			return expecting(Outcome.WARNS, message);
+		}
+
+		Row locks(String... keys) {
+			return expecting(Outcome.LOCKS, keys);
+		}
+
+		private Row expecting(Outcome outcome, String[] expected) {
+			this.outcome = outcome;
+			this.expected = expected;
+			return this;
+		}
+
+		@Override
+		public String toString() {
+			return this.name + ": " + this.outcome + " " + List.of(this.expected);
+		}
+
+	}
+
+}
