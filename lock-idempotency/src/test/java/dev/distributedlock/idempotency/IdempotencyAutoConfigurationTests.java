@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.testsupport.StartupFailure;
@@ -116,6 +117,8 @@ class IdempotencyAutoConfigurationTests {
 	void answerThatJsonCannotRestoreIsRefusedAtTheStart() {
 		refuses(Purchases.class, "Purchases.buy", "returns a ", "Purchase", "such as its id");
 		refuses(Vouchers.class, "Vouchers.buy", "'code'");
+		refuses(Accounts.class, "Accounts.open", "'password'");
+		refuses(Shapes.class, "Shapes.draw", "Till$Shape", "@JsonTypeInfo");
 	}
 
 	@Test
@@ -289,6 +292,29 @@ class IdempotencyAutoConfigurationTests {
 				return this.code;
 			}
 
+		}
+
+	}
+
+	static class Accounts {
+
+		@Transactional
+		@Idempotent(name = "accounts", key = "#p0")
+		public Account open(String name) {
+			return new Account("secret");
+		}
+
+		record Account(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+		}
+
+	}
+
+	static class Shapes {
+
+		@Transactional
+		@Idempotent(name = "shapes", key = "#p0")
+		public List<Till.Shape> draw(String order) {
+			return List.of();
 		}
 
 	}

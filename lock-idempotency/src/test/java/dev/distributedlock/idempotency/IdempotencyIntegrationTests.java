@@ -449,7 +449,7 @@ class IdempotencyIntegrationTests {
 	void answerThatCannotBeKeptFailsTheFirstCall() throws Exception {
 		String id = UUID.randomUUID().toString();
 		assertThatIllegalStateException().isThrownBy(() -> this.payments.unreadable(id))
-			.withMessageContainingAll("'unreadable'", "Shape", "record");
+			.withMessageContainingAll("'unreadable'", "Drawing", "record");
 		assertThatIllegalStateException().isThrownBy(() -> this.payments.large(id, AnswerTable.LARGEST))
 			.withMessageContainingAll("'large'", "such as an id");
 		assertThat(this.payments.count(id)).isZero();

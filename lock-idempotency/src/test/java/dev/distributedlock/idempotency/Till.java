@@ -53,6 +53,9 @@ class Till {
 	record Circle(int radius) implements Shape {
 	}
 
+	record Drawing(Shape shape) {
+	}
+
 	/** What tests know and decide of calls. */
 	static final class Course {
 
@@ -140,9 +143,9 @@ class Till {
 
 		@Transactional
 		@Idempotent(name = "unreadable", key = "#id")
-		public Shape unreadable(String id) throws Exception {
+		public Drawing unreadable(String id) throws Exception {
 			write(new Payment(id, 1));
-			return new Circle(3);
+			return new Drawing(new Circle(3));
 		}
 
 		/** Not even the exception for a large answer may be followed by a commit. */

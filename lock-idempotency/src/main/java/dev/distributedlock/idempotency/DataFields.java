@@ -1,0 +1,126 @@
+package dev.distributedlock.idempotency;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * The fields that hold the data of a class, as opposed to caches and bookkeeping. When in
+ * doubt, a field is data: comparing too much refuses a call, but comparing too little
+ * returns the result of another request.
+ *
+ * @param fields the fields, including inherited ones, in the same order in every JVM
+ * @param getters the getters of those fields that have one, with their fields
+ */
+record DataFields(List<Field> fields, Map<Method, Field> getters) {
+
+	/** The fields of their collections only store the elements. */
+	private static final Pattern COLLECTION_LIBRARIES = Pattern
+		.compile("(kotlinx?|scala|com\\.google|org\\.(apache|bson|eclipse|hibernate|springframework))\\..*");
+
+	private static final Map<Class<?>, DataFields> cache = new ConcurrentReferenceHashMap<>();
+
+	static DataFields of(Class<?> type) {
+		return cache.computeIfAbsent(type, DataFields::find);
+	}
+
+	private static DataFields find(Class<?> type) {
+		boolean collection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
+		List<Field> fields = new ArrayList<>();
+		for (Class<?> each = type; each != null && !isJdk(each); each = each.getSuperclass()) {
+			if (!collection || !COLLECTION_LIBRARIES.matcher(each.getName()).matches()) {
+				Arrays.stream(each.getDeclaredFields())
+					.filter((field) -> isData(field, type))
+					.sorted(Comparator.comparing(Field::getName))
+					.forEach(fields::add);
+			}
+		}
+		Map<Method, Field> getters = new LinkedHashMap<>();
+		fields.forEach((field) -> getter(field, type).ifPresent((getter) -> getters.putIfAbsent(getter, field)));
+		return new DataFields(fields, getters);
+	}
+
+	/** By class loader, so that {@code --add-opens} does not change any digest. */
+	@SuppressWarnings("ReferenceEquality")
+	static boolean isJdk(Class<?> type) {
+		return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+	}
+
+	private static boolean isData(Field field, Class<?> type) {
+		int modifiers = field.getModifiers();
+		String name = field.getName();
+		// The variables that a local class captures are synthetic, but they are its data.
+		if (Modifier.isStatic(modifiers) || (field.isSynthetic() && !name.startsWith("val$"))) {
+			return false;
+		}
+		boolean memoized = field.getType().isPrimitive() && !Modifier.isFinal(modifiers) && name.startsWith("memoized");
+		if (memoized || name.startsWith("$$_hibernate_") || field.getType().getName().equals("kotlin.Lazy")) {
+			return false;
+		}
+		// Secrets are often transient, and so is all state of a class that serializes
+		// itself.
+		return !Modifier.isTransient(modifiers) || field.isAnnotationPresent(JsonProperty.class)
+				|| getter(field, type).isPresent() || method(type, 1, "set" + StringUtils.capitalize(name)).isPresent()
+				|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+					.anyMatch((method) -> !isJdk(method.getDeclaringClass())
+							&& method.getName().matches("write(Object|Replace|External)"));
+	}
+
+	static Optional<Method> getter(Field field, Class<?> type) {
+		String name = StringUtils.capitalize(field.getName());
+		return method(type, 0, "get" + name).or(() -> method(type, 0, "is" + name));
+	}
+
+	private static Optional<Method> method(Class<?> type, int parameters, String name) {
+		return Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
+			.filter((method) -> method.getName().equals(name) && method.getParameterCount() == parameters)
+			.findFirst();
+	}
+
+	/** Returns whether a field is named and typed like a cached hash code. */
+	static boolean mayCacheHashCode(Field field) {
+		return (field.getType() == int.class || field.getType() == Integer.class)
+				&& field.getName().toLowerCase(Locale.ROOT).contains("hash") && !field.getDeclaringClass().isRecord();
+	}
+
+	/** Returns whether a getter returns a default for a field that stays {@code null}. */
+	boolean returnsDefault(Method getter, Object owner) throws ReflectiveOperationException {
+		Field field = this.getters.get(getter);
+		return field != null && field.getType() == getter.getReturnType() && field.trySetAccessible()
+				&& getter.trySetAccessible() && getter.invoke(owner) != null && field.get(owner) == null;
+	}
+
+	/**
+	 * Calls the getters, so that a lazily initialized field has the same value whether or
+	 * not the application has read it.
+	 */
+	void initialize(Object owner) {
+		for (Method getter : this.getters.keySet()) {
+			try {
+				getter.setAccessible(true);
+				getter.invoke(owner);
+			}
+			catch (ReflectiveOperationException ex) {
+				// A getter may refuse a field that is not set. The field still counts.
+			}
+		}
+	}
+
+}

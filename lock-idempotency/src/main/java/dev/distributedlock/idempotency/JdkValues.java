@@ -1,0 +1,85 @@
+package dev.distributedlock.idempotency;
+
+import java.io.Serializable;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.sql.Timestamp;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.Base64;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.TimeZone;
+import java.util.UUID;
+
+import org.springframework.util.SerializationUtils;
+
+/**
+ * The data of JDK objects, whose fields are closed to reflection.
+ */
+final class JdkValues {
+
+	/** Their {@code toString()} is complete, and the same in every JVM. */
+	private static final List<Class<?>> PRINTABLE = List.of(CharSequence.class, Number.class, Boolean.class,
+			Character.class, UUID.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class, Locale.class,
+			URI.class, URL.class, Path.class, Charset.class, OptionalInt.class, OptionalLong.class,
+			OptionalDouble.class);
+
+	private JdkValues() {
+	}
+
+	/**
+	 * Returns a string that differs for different values of a class.
+	 * @throws IllegalArgumentException if the object is not a value
+	 */
+	@SuppressWarnings("JavaUtilDate")
+	static String text(Object value) {
+		// The decimal digits of some values have changed in JDK 19.
+		if (value instanceof Double || value instanceof Float) {
+			return Double.toHexString(((Number) value).doubleValue());
+		}
+		if (PRINTABLE.stream().anyMatch((type) -> type.isInstance(value))) {
+			return value.toString();
+		}
+		if (value instanceof Date date) {
+			return (date instanceof Timestamp) ? date.toInstant().toString() : Long.toString(date.getTime());
+		}
+		if (value instanceof Calendar calendar) {
+			return calendar.getTimeInMillis() + " " + calendar.getTimeZone().getID();
+		}
+		if (value instanceof TimeZone zone) {
+			return zone.getID();
+		}
+		if (value instanceof InetAddress address) {
+			return address.getHostAddress();
+		}
+		return Base64.getEncoder().encodeToString(bytes(value));
+	}
+
+	private static byte[] bytes(Object value) {
+		if (value instanceof byte[] bytes) {
+			return bytes;
+		}
+		if (value instanceof ByteBuffer buffer) {
+			byte[] bytes = new byte[buffer.remaining()];
+			buffer.duplicate().get(bytes);
+			return bytes;
+		}
+		byte[] serialized = (value instanceof Serializable) ? SerializationUtils.serialize(value) : null;
+		if (serialized == null) {
+			throw new IllegalArgumentException("Not serializable");
+		}
+		return serialized;
+	}
+
+}

@@ -1,0 +1,319 @@
+package dev.distributedlock.idempotency;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Computes digests of all data that is reachable from a value: its actual classes, their
+ * {@link DataFields fields} and the elements of collections. Values have equal digests,
+ * in any JVM, if and only if they have the same data.
+ */
+/*-
+ * There is a digest for each path of fields, such as "payment.card.number", so that a
+ * deployment can add a field without changing the digests of the others. Indexes and map
+ * keys are not part of a path, because clients choose them. All values at a path go into
+ * its digest in the order of the walk. This is unambiguous because every token has a
+ * length, and the classes and sizes in the shorter paths determine where a value belongs.
+ */
+final class ObjectGraph {
+
+	/** A type may contain itself, as often as a client likes. */
+	private static final int LONGEST_PATH = 200;
+
+	/** As in Jackson, and well below what overflows the stack. */
+	private static final int MAX_DEPTH = 500;
+
+	/** Shared objects are visited once for each way to them, which can be exponential. */
+	private static final int MAX_REVISITS = 1_000_000;
+
+	/** Types whose fields change with use, and the methods that lead to their data. */
+	private static final Map<String, List<String>> ACCESSORS = Map.of("org.hibernate.proxy.HibernateProxy",
+			List.of("getHibernateLazyInitializer", "getImplementation"), "com.google.protobuf.MessageLite",
+			List.of("toByteArray"), "org.springframework.util.MimeType", List.of("toString"));
+
+	/** Their data is in a stream, in a server or behind a proxy. */
+	private static final Set<String> NO_VALUES = Set.of("jakarta.servlet.ServletRequest",
+			"jakarta.servlet.ServletResponse", "jakarta.servlet.http.HttpSession", "jakarta.servlet.http.Part",
+			"org.springframework.web.context.request.RequestAttributes",
+			"org.springframework.core.io.InputStreamSource", "org.springframework.aop.SpringProxy");
+
+	private final boolean scaleCounts;
+
+	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
+
+	private final Set<Object> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+	private int revisits;
+
+	private Map<String, MessageDigest> digests = new TreeMap<>();
+
+	private ObjectGraph(boolean scaleCounts) {
+		this.scaleCounts = scaleCounts;
+	}
+
+	/**
+	 * Returns the digests of an argument by path. {@code 10.0} and {@code 10.00} are the
+	 * same amount, as in keys.
+	 * @throws UnreadableException if a part of it is not a value
+	 */
+	static SortedMap<String, String> ofArgument(String name, ResolvableType declared, @Nullable Object value) {
+		return new ObjectGraph(false).digests(name, declared, value);
+	}
+
+	/**
+	 * Returns the digests of a result by path.
+	 * @throws UnreadableException if a part of it is not a value
+	 */
+	static SortedMap<String, String> ofResult(ResolvableType declared, @Nullable Object value) {
+		return new ObjectGraph(true).digests("result", declared, value);
+	}
+
+	private SortedMap<String, String> digests(String path, ResolvableType declared, @Nullable Object value) {
+		Map<String, MessageDigest> outer = this.digests;
+		this.digests = new TreeMap<>();
+		add(path, declared, value);
+		SortedMap<String, String> found = new TreeMap<>();
+		this.digests.forEach((each, digest) -> found.put(each, HexFormat.of().formatHex(digest.digest())));
+		this.digests = outer;
+		return found;
+	}
+
+	private void add(String path, ResolvableType declared, @Nullable Object value) {
+		if (value == null) {
+			write(path, "null");
+			return;
+		}
+		try {
+			if (value instanceof Enum<?> constant) {
+				writeClass(path, declared, constant.getDeclaringClass());
+				write(path, constant.name());
+			}
+			else if (DataFields.isJdk(value.getClass()) && !isContainer(value)) {
+				writeClass(path, declared, value.getClass());
+				write(path, JdkValues.text((value instanceof BigDecimal number && !this.scaleCounts)
+						? number.stripTrailingZeros() : value));
+			}
+			else if (this.ancestors.containsKey(value)) {
+				write(path, "cycle " + (this.ancestors.size() - this.ancestors.get(value)));
+			}
+			else {
+				enter(path, value);
+				addParts(path, declared, value);
+				this.ancestors.remove(value);
+			}
+		}
+		catch (UnreadableException ex) {
+			throw ex;
+		}
+		catch (ReflectiveOperationException | RuntimeException ex) {
+			throw unreadable(path, value, ex);
+		}
+	}
+
+	private static boolean isContainer(Object value) {
+		return value instanceof Collection || value instanceof Map || value instanceof Map.Entry
+				|| value instanceof Optional || value instanceof AtomicReference
+				|| (value.getClass().isArray() && !(value instanceof byte[]));
+	}
+
+	private void enter(String path, Object value) {
+		if (this.ancestors.size() >= MAX_DEPTH || (!this.visited.add(value) && ++this.revisits > MAX_REVISITS)) {
+			throw new UnreadableException("'" + path + "' is nested more than " + MAX_DEPTH
+					+ " levels deep, or has too many references to the same objects", null);
+		}
+		this.ancestors.put(value, this.ancestors.size());
+	}
+
+	private void addParts(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
+		Class<?> type = value.getClass();
+		if (value instanceof Collection || value instanceof Map) {
+			addElements(path, declared, value);
+			if (!DataFields.of(type).fields().isEmpty()) {
+				addFields(path, declared, value);
+			}
+			write(path, "end");
+		}
+		else if (type.isArray()) {
+			writeClass(path, declared, type);
+			write(path, Integer.toString(Array.getLength(value)));
+			for (int i = 0; i < Array.getLength(value); i++) {
+				add(path, declared.getComponentType(), Array.get(value, i));
+			}
+		}
+		else if (!DataFields.isJdk(type)) {
+			addObject(path, declared, value);
+		}
+		else if (value instanceof Map.Entry<?, ?> entry) {
+			write(path, "entry");
+			add(path, declared.getGeneric(0), entry.getKey());
+			add(path, declared.getGeneric(1), entry.getValue());
+		}
+		else {
+			writeClass(path, declared, type);
+			add(path, declared.getGeneric(0), (value instanceof Optional<?> optional) ? optional.orElse(null)
+					: ((AtomicReference<?>) value).get());
+		}
+	}
+
+	private void addElements(String path, ResolvableType declared, Object value) {
+		if (value instanceof Map<?, ?> map) {
+			addEntries(path, declared.asMap(), map);
+			return;
+		}
+		ResolvableType element = declared.asCollection().getGeneric(0);
+		List<?> elements = new ArrayList<>((Collection<?>) value);
+		if (value instanceof Set) {
+			List<String> sorted = new ArrayList<>();
+			for (Object each : elements) {
+				sorted.add(digests(path, element, each).toString());
+			}
+			Collections.sort(sorted);
+			write(path, "set " + sorted);
+			return;
+		}
+		write(path, "list " + elements.size());
+		for (Object each : elements) {
+			add(path, element, each);
+		}
+	}
+
+	private void addEntries(String path, ResolvableType declared, Map<?, ?> map) {
+		SortedMap<String, List<@Nullable Object>> sorted = new TreeMap<>();
+		for (Map.Entry<?, ?> entry : map.entrySet()) {
+			String key = digests(path, declared.getGeneric(0), entry.getKey()).toString();
+			sorted.computeIfAbsent(key, (same) -> new ArrayList<>()).add(entry.getValue());
+		}
+		write(path, "map " + sorted.keySet());
+		ResolvableType type = declared.getGeneric(1);
+		for (List<@Nullable Object> values : sorted.values()) {
+			if (values.size() == 1) {
+				add(path, type, values.get(0));
+			}
+			else {
+				// Keys without equals() may have the same data, and then have no order.
+				write(path, "values "
+						+ values.stream().map((each) -> digests(path, type, each).toString()).sorted().toList());
+			}
+		}
+	}
+
+	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
+		for (Class<?> type : supertypes(value.getClass())) {
+			List<String> accessors = ACCESSORS.get(type.getName());
+			if (accessors != null) {
+				Object data = value;
+				for (String accessor : accessors) {
+					data = ClassUtils.getPubliclyAccessibleMethodIfPossible(data.getClass().getMethod(accessor), null)
+						.invoke(data);
+				}
+				// A lazy proxy is the same as its entity.
+				if (DataFields.isJdk(data.getClass())) {
+					writeClass(path, declared, value.getClass());
+				}
+				else {
+					this.ancestors.remove(value);
+				}
+				add(path, declared, data);
+				return;
+			}
+			if (NO_VALUES.contains(type.getName()) || type.isHidden() || (DataFields.isJdk(type) && hasState(type))) {
+				throw unreadable(path, value, null);
+			}
+		}
+		addFields(path, declared, value);
+	}
+
+	private static List<Class<?>> supertypes(Class<?> type) {
+		List<Class<?>> all = new ArrayList<>(List.of(type));
+		for (int i = 0; i < all.size(); i++) {
+			Collections.addAll(all, all.get(i).getInterfaces());
+			Optional.ofNullable(all.get(i).getSuperclass()).ifPresent(all::add);
+		}
+		return all;
+	}
+
+	private static boolean hasState(Class<?> type) {
+		return Arrays.stream(type.getDeclaredFields()).anyMatch((field) -> !Modifier.isStatic(field.getModifiers()));
+	}
+
+	private void addFields(String path, ResolvableType declared, Object value) throws IllegalAccessException {
+		Class<?> type = value.getClass();
+		writeClass(path, declared, type);
+		ResolvableType owner = (declared.toClass() == type) ? declared : ResolvableType.forClass(type);
+		DataFields data = DataFields.of(type);
+		data.initialize(value);
+		for (Field field : data.fields()) {
+			String further = (path.length() < LONGEST_PATH) ? path + "." + field.getName() : path;
+			field.setAccessible(true);
+			// hashCode() is called first, which fills such a cache.
+			if (DataFields.mayCacheHashCode(field) && Integer.valueOf(value.hashCode()).equals(field.get(value))) {
+				write(further, "hash code");
+			}
+			else {
+				add(further, ResolvableType.forField(field, owner), field.get(value));
+			}
+		}
+	}
+
+	/** The declared class is not named, so that a deployment may rename or move it. */
+	private void writeClass(String path, ResolvableType declared, Class<?> actual) {
+		boolean same = ClassUtils.resolvePrimitiveIfNecessary(declared.toClass()) == actual;
+		write(path, same ? "declared" : "class " + actual.getName());
+	}
+
+	/** As UTF-16 code units: an encoder would replace unpaired surrogates. */
+	private void write(String path, String token) {
+		ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * token.length());
+		bytes.putInt(token.length()).asCharBuffer().put(token);
+		this.digests.computeIfAbsent(path, (first) -> sha256()).update(bytes.array());
+	}
+
+	private static MessageDigest sha256() {
+		try {
+			return MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static UnreadableException unreadable(String path, Object value, @Nullable Throwable cause) {
+		return new UnreadableException(
+				"'" + path + "' is a " + value.getClass().getName() + ", whose data cannot be read", cause);
+	}
+
+	/** Names the path and the class of a part that is not a value, but no content. */
+	static final class UnreadableException extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		UnreadableException(String message, @Nullable Throwable cause) {
+			super(message, cause);
+		}
+
+	}
+
+}

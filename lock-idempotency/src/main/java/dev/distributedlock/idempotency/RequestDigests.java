@@ -1,0 +1,104 @@
+package dev.distributedlock.idempotency;
+
+import java.lang.reflect.Method;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
+import dev.distributedlock.interceptor.DeclarationSite;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.ResolvableType;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * What identifies a request apart from its key: a line with a digest for each parameter,
+ * for each path of fields below it, and for the user.
+ */
+final class RequestDigests {
+
+	private static final boolean SECURITY = ClassUtils.isPresent(
+			"org.springframework.security.core.context.SecurityContextHolder", RequestDigests.class.getClassLoader());
+
+	/** Only the client that chose such a key knows it, whatever its user is called. */
+	private static final Pattern SECRET = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+	private static final int DIGEST_LENGTH = 16;
+
+	private RequestDigests() {
+	}
+
+	/**
+	 * Returns the digests of a call.
+	 * @param key the key of the call, without which nobody can guess an argument from its
+	 * digest
+	 * @throws IllegalStateException if an argument is not a value
+	 */
+	static String of(Method method, String key, @Nullable Object[] arguments) {
+		Map<String, String> found = new TreeMap<>();
+		try {
+			for (int i = 0; i < arguments.length; i++) {
+				found.putAll(ObjectGraph.ofArgument(method.getParameters()[i].getName(),
+						ResolvableType.forMethodParameter(method, i), arguments[i]));
+			}
+		}
+		catch (UnreadableException ex) {
+			throw new IllegalStateException("The arguments of " + DeclarationSite.location(method)
+					+ " cannot be compared with those of a repeated call, because " + ex.getMessage()
+					+ ": pass values, not requests, streams or services. If a field is not part of the request, make "
+					+ "it transient and remove its getter and setter", ex.getCause());
+		}
+		if (SECURITY && !SECRET.matcher(key).find()) {
+			found.put("", user());
+		}
+		return found.entrySet()
+			.stream()
+			.map((path) -> path.getKey() + " " + digest(key, path.getValue()))
+			.collect(Collectors.joining("\n"));
+	}
+
+	private static String digest(String key, String content) {
+		return LockKey.digest(key, ("=" + content).getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_LENGTH);
+	}
+
+	/**
+	 * Returns whether two requests differ at most by parameters and fields that a
+	 * deployment has added. Within one version they are then equal, because a request
+	 * with more paths has another class, size or {@code null} at a path that both have.
+	 */
+	static boolean isSame(String request, String other) {
+		return isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
+	}
+
+	/**
+	 * Returns whether a version of the application may just have added something. If both
+	 * have what the other one lacks, it was renamed, or is something else.
+	 */
+	static boolean isExtended(Set<String> one, Set<String> other) {
+		return one.containsAll(other) || other.containsAll(one);
+	}
+
+	/** Called only if the application has Spring Security. */
+	private static String user() {
+		Authentication user = SecurityContextHolder.getContext().getAuthentication();
+		if (user == null) {
+			return "";
+		}
+		String name = user.getName();
+		Object principal = user.getPrincipal();
+		if (principal != null && name.equals(ObjectUtils.identityToString(principal))) {
+			throw new IllegalStateException("A repeated call cannot be recognized as one of the same user: let "
+					+ principal.getClass().getName() + " implement AuthenticatedPrincipal");
+		}
+		return name;
+	}
+
+}

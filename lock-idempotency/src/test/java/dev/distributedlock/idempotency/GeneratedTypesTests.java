@@ -1,0 +1,173 @@
+package dev.distributedlock.idempotency;
+
+import java.io.ByteArrayOutputStream;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+import javax.tools.ToolProvider;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.ToStringSerializer;
+
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+import org.springframework.util.ClassUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Checks requests and results of random types against what the types say of their own
+ * data. The system property {@code types.seed} selects other types.
+ */
+@Tag("merge")
+class GeneratedTypesTests {
+
+	private static final long SEED = Long.getLong("types.seed", 1);
+
+	private static final int TYPES = 200;
+
+	private static final int INSTANCES = 5;
+
+	private static final List<JsonMapper> MAPPERS = List.of(JsonMapper.shared(),
+			JsonMapper.builder()
+				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+				.enable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+				.changeDefaultPropertyInclusion((all) -> JsonInclude.Value.ALL_NON_EMPTY)
+				.addModule(new SimpleModule().addSerializer(Long.class, ToStringSerializer.instance)
+					.addSerializer(LocalDateTime.class, new Choices.Stars()))
+				.build());
+
+	private static URLClassLoader types;
+
+	@BeforeAll
+	static void compile(@TempDir Path directory) throws Exception {
+		Path source = Files.writeString(directory.resolve("Types.java"), new TypeGenerator(SEED).source(TYPES));
+		ByteArrayOutputStream errors = new ByteArrayOutputStream();
+		int status = ToolProvider.getSystemJavaCompiler()
+			.run(null, errors, errors, "-proc:none", "-parameters", "-XDstringConcat=inline", "-cp",
+					System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+					source.toString());
+		assertThat(status).as(errors::toString).isZero();
+		types = new URLClassLoader(new URL[] { directory.toUri().toURL() }, Choices.class.getClassLoader());
+	}
+
+	@AfterAll
+	static void close() throws Exception {
+		types.close();
+	}
+
+	@Test
+	void requestsWithOtherDataDiffer() throws Exception {
+		assertForAllTypes((type, seed) -> {
+			Choices choices = new Choices(seed, -1, false);
+			Object one = create(type, choices);
+			String request = request(one);
+			for (int changed = 0; changed < choices.made(); changed++) {
+				Object other = create(type, new Choices(seed, changed, false));
+				if (RequestDigests.isSame(request, request(other)) != sameData(one, other)) {
+					return false;
+				}
+			}
+			return true;
+		});
+	}
+
+	@Test
+	void requestsWithEqualDataAreTheSame() throws Exception {
+		assertForAllTypes((type, seed) -> request(create(type, new Choices(seed, -1, false)))
+			.equals(request(create(type, new Choices(seed, -1, true)))));
+	}
+
+	@Test
+	void replayedResultHasAllDataOrIsRefused() throws Exception {
+		assertResults(true);
+	}
+
+	@Test
+	void ordinaryResultIsNeverRefused() throws Exception {
+		assertResults(false);
+	}
+
+	private void assertResults(boolean mayBeRefused) throws Exception {
+		for (JsonMapper mapper : MAPPERS) {
+			AnswerJson json = new AnswerJson(mapper);
+			assertForAllTypes((type, seed) -> {
+				IdempotentMethod method = new IdempotentMethod("generated", null, Duration.ofDays(1), type(type),
+						new DefaultTransactionAttribute());
+				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
+				String stored;
+				try {
+					stored = json.write(method, first);
+				}
+				catch (IllegalStateException ex) {
+					if (mayBeRefused || !TypeGenerator.isOrdinary(type)) {
+						return true;
+					}
+					throw ex;
+				}
+				return !mayBeRefused || sameData(first, json.read(method, stored));
+			});
+		}
+	}
+
+	private static void assertForAllTypes(Property property) throws Exception {
+		Set<Integer> failed = new TreeSet<>();
+		RuntimeException first = null;
+		for (int type = 0; type < TYPES; type++) {
+			for (int instance = 0; instance < INSTANCES; instance++) {
+				try {
+					if (!property.holds(type, 1000L * type + instance)) {
+						failed.add(type);
+					}
+				}
+				catch (RuntimeException ex) {
+					failed.add(type);
+					first = (first != null) ? first : ex;
+				}
+			}
+		}
+		if (!failed.isEmpty()) {
+			throw new AssertionError(failed.size() + " types of seed " + SEED + " fail: " + failed, first);
+		}
+	}
+
+	private static boolean sameData(Object one, Object other) {
+		return Choices.describe(one).equals(Choices.describe(other));
+	}
+
+	private static Class<?> type(int number) throws Exception {
+		return types.loadClass("Types$T" + number);
+	}
+
+	private static Object create(int type, Choices choices) throws Exception {
+		return type(type).getMethod("create", Choices.class).invoke(null, choices);
+	}
+
+	private static String request(Object argument) {
+		Method method = ClassUtils.getMethod(Choices.class, "describe", Object.class);
+		return RequestDigests.of(method, "7", new Object[] { argument });
+	}
+
+	private interface Property {
+
+		boolean holds(int type, long seed) throws Exception;
+
+	}
+
+}
