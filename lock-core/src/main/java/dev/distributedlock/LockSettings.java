@@ -24,8 +24,6 @@ public final class LockSettings {
 		.leaseTime(Duration.ofSeconds(30))
 		.renew(true)
 		.maxHold(Duration.ZERO)
-		// A quarter of the threads of a web server.
-		.maxWaiting(50)
 		.maxKeys(100)
 		.build();
 
@@ -40,8 +38,8 @@ public final class LockSettings {
 	/**
 	 * Creates settings.
 	 * @param defaults the options of locks that specify none; values missing here default
-	 * to a wait time of 5 s, the lease time of the store (usually 30 s) with renewal, 50
-	 * waiting callers for each name and 100 keys for each call
+	 * to a wait time of 5 s, the lease time of the store (usually 30 s) with renewal, and
+	 * 100 keys for each call
 	 * @param overrides options by lock name; names that differ only in case and
 	 * separators are the same, and the first one takes precedence
 	 */
@@ -89,6 +87,17 @@ public final class LockSettings {
 	public LockOptions resolve(String name, LockOptions requested) {
 		LockOptions asked = configured(name).orElse(requested);
 		return asked.orElse(this.defaults).consistent();
+	}
+
+	/**
+	 * Returns whether the code or the configuration specifies a wait time for a request.
+	 * @param name the lock's name
+	 * @param requested the options specified in the code
+	 * @return {@code false} if the built-in wait time applies
+	 */
+	@Internal
+	public boolean hasExplicitWaitTime(String name, LockOptions requested) {
+		return configured(name).orElse(requested).orElse(this.given).waitTime() != null;
 	}
 
 	/**

@@ -21,7 +21,6 @@ class LockOptionsTests {
 			.leaseTime(SECOND.multipliedBy(4))
 			.renew(false)
 			.maxHold(Duration.ZERO)
-			.maxWaiting(50)
 			.maxKeys(100)
 			.build();
 		assertThat(settings.resolve("orders", asked)).isEqualTo(LockOptions.builder()
@@ -29,7 +28,6 @@ class LockOptionsTests {
 			.leaseTime(SECOND.multipliedBy(4))
 			.renew(false)
 			.maxHold(Duration.ZERO)
-			.maxWaiting(50)
 			.maxKeys(100)
 			.build());
 		assertThat(settings.resolve("other", asked)).isEqualTo(asked);
@@ -38,7 +36,6 @@ class LockOptionsTests {
 			.leaseTime(Duration.ofSeconds(30))
 			.renew(true)
 			.maxHold(Duration.ZERO)
-			.maxWaiting(50)
 			.maxKeys(100)
 			.build());
 	}

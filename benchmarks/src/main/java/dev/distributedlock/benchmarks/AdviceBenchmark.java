@@ -11,6 +11,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTransactions;
+import dev.distributedlock.RequestThreads;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.DefaultLockRegistry;
@@ -192,8 +193,8 @@ public class AdviceBenchmark {
 						throw new IllegalStateException("There are no scheduled jobs");
 					}, new TransactionLockAdvisor(operations, () -> {
 						throw new IllegalStateException("There are no transactions");
-					}, () -> new LockSettings(LockOptions.NONE, Map.of()), LockKeyDisplay.FINGERPRINT,
-							System::nanoTime),
+					}, () -> new LockSettings(LockOptions.NONE, Map.of()), () -> RequestThreads.Lookup.NONE,
+							LockKeyDisplay.FINGERPRINT, System::nanoTime),
 					0));
 			this.proxy = (Service) factory.getProxy();
 		}

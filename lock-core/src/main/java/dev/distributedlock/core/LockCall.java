@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param renewed whether its lease is renewed
  * @param maxHold the maximum time for which renewal keeps it, zero for no limit
  * @param holdAtLeast the minimum time for which it stays held, zero for none
- * @param maxWaiting how many callers may wait for locks of its name, zero for no limit
+ * @param maxWaiting how many callers may wait for locks of its name, zero for no limit,
+ * {@code null} for the default limits
  * @param thread the thread that will hold it, {@code null} for none
  */
 record LockCall(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
-		Duration holdAtLeast, int maxWaiting, @Nullable Thread thread) {
+		Duration holdAtLeast, @Nullable Integer maxWaiting, @Nullable Thread thread) {
 
 	/** Returns the call for a request whose options are complete. */
 	static LockCall of(LockRequest request, LockOptions options, @Nullable Thread thread) {
 		return new LockCall(request, Objects.requireNonNull(options.waitTime()),
 				Objects.requireNonNull(options.leaseTime()), Objects.requireNonNull(options.renew()),
 				Objects.requireNonNull(options.maxHold()),
-				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO),
-				Objects.requireNonNullElse(options.maxWaiting(), 0), thread);
+				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO), options.maxWaiting(), thread);
 	}
 
 	/**

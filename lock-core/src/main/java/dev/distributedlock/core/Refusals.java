@@ -2,6 +2,7 @@ package dev.distributedlock.core;
 
 import java.time.Duration;
 
+import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
@@ -46,14 +47,17 @@ final class Refusals {
 	/**
 	 * Returns the refusal if another holder kept the lock for the whole wait time.
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
+	 * @param drained the caller's connection pool if waiting callers hold most of it
 	 */
-	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread) {
+	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread, @Nullable HeldPool drained) {
 		LockRequest request = call.request();
 		Duration waitTime = call.waitTime();
 		String tried = waitTime.isZero() ? "immediately" : "within " + Texts.duration(waitTime);
-		return new Refused(() -> new LockBusyException(
-				lock(request) + " not acquired " + tried + " (" + this.backend + Texts.heldBy(holder, thread) + ")",
-				request.name(), waitTime, holder));
+		String pool = (drained != null) ? ". Callers that wait for locks hold more than half of the " + drained.size()
+				+ " connections of a database pool, which deadlocks if the holder needs another one. "
+				+ PoolWatch.REMEDY : "";
+		return new Refused(() -> new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.backend
+				+ Texts.heldBy(holder, thread) + ")" + pool, request.name(), waitTime, holder));
 	}
 
 	/**
@@ -106,6 +110,14 @@ final class Refusals {
 		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "
 				+ callers + ". This call fails so that the others can continue. Acquire these locks in the same order "
 				+ "everywhere, or together"));
+	}
+
+	/** Returns the refusal for the caller that is chosen to free a connection. */
+	Refused poolDeadlock(LockRequest request, HeldPool pool) {
+		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
+				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
+				+ " connections belong to it or to callers that wait for it. This call fails to free one. "
+				+ PoolWatch.REMEDY));
 	}
 
 	UnsupportedOperationException unsupported(LockRequest request, String what) {

@@ -3,54 +3,102 @@ package dev.distributedlock.core;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the callers of this JVM that wait, and refuses those beyond a limit.
+ * Counts the callers of this JVM that wait, and rejects those beyond a limit.
  */
 final class WaitLimits {
 
 	/*-
-	 * Each blocked caller occupies a thread, and often a connection of the application's
-	 * database. Without a limit, callers of a few busy locks take them from all other
-	 * calls. A caller therefore counts for the name of its lock, whatever its key is, and
-	 * for the pool whose connection it holds. Callers that are granted their lock without
-	 * a wait never count.
+	 * An explicit max-waiting limits all callers of a lock name, and replaces the default
+	 * limits. These reject a caller only if its wait takes something from other requests:
+	 *
+	 * - a thread of the web server (RequestThreads);
+	 * - a database connection beyond half of the pool, unless the application has chosen a wait
+	 *   time. PoolWatch then warns, and resolves a deadlock of the pool;
+	 * - memory, which is all that limits asynchronous callers and virtual threads.
+	 *
+	 * Callers that are granted their lock without a wait never get here.
 	 */
+
+	/** The default limit for each lock name, which only bounds memory. */
+	private static final int MAX_WAITING = 100_000;
 
 	/** The number of waiting callers by the name of a lock, or by the id of a pool. */
 	private final ConcurrentHashMap<Object, Integer> waiting = new ConcurrentHashMap<>();
 
-	/**
-	 * Counts a caller that has to wait.
-	 * @param forStore whether it waits for a store that has failed, and not for a holder.
-	 * Such callers have no limit, or a short outage would refuse those of free locks
-	 * @return {@code null}, or why it must not wait; then it is not counted
-	 */
-	@Nullable String enter(Waiter waiter, boolean forStore) {
-		int most = forStore ? 0 : waiter.call.maxWaiting();
-		String name = waiter.call.request().name();
-		if (!enter(name, (most != 0) ? most : Integer.MAX_VALUE)) {
-			return most + " callers of this instance already wait for locks of this name. Next step: do less under "
-					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
-		}
-		HeldPool pool = waiter.pool;
-		if (pool == null || enter(pool.id(), Math.max(1, pool.size() / 2))) {
-			return null;
-		}
-		leave(name);
-		return "it is busy, and the callers that wait for locks already hold half of the " + pool.size()
-				+ " connections of a database pool, as this one does. Next step: acquire the lock before the "
-				+ "transaction or the first query; with JPA, set spring.jpa.open-in-view=false. If a listener begins the "
-				+ "transaction, use inTransaction = true";
+	private final LockSettings settings;
+
+	private final RequestThreads.Lookup servers;
+
+	WaitLimits(LockSettings settings, RequestThreads.Lookup servers) {
+		this.settings = settings;
+		this.servers = servers;
 	}
 
-	private boolean enter(Object what, int most) {
-		if (this.waiting.merge(what, 1, Integer::sum) <= most) {
-			return true;
+	/**
+	 * Counts a caller that has to wait.
+	 * @param holder the section that holds the lock in this JVM, if it is known
+	 * @param forStore whether it waits for a store that has failed, and not for a holder.
+	 * Only the connection pool limits such callers, or a short outage would reject those
+	 * of uncontended locks
+	 * @return {@code null}, or why it must not wait; then it is not counted
+	 */
+	@Nullable String enter(Waiter waiter, @Nullable Section holder, boolean forStore) {
+		LockRequest request = waiter.call.request();
+		String name = request.name();
+		Integer explicit = waiter.call.maxWaiting();
+		int most = (explicit != null) ? explicit : MAX_WAITING;
+		HeldPool pool = waiter.pool;
+		int ofName = this.waiting.merge(name, 1, Integer::sum);
+		int ofPool = (pool != null) ? this.waiting.merge(pool.id(), 1, Integer::sum) : 0;
+		String reason;
+		if (!forStore && most != 0 && ofName > most) {
+			reason = most + " callers of this instance already wait for locks of this name. Next step: do less under "
+					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
 		}
-		leave(what);
-		return false;
+		else if (pool != null && ofPool > half(pool) && explicit == null
+				&& !this.settings.hasExplicitWaitTime(name, request.options())) {
+			reason = "it is busy, and the callers that wait for locks already hold half of the " + pool.size()
+					+ " connections of a database pool, as this one does. " + PoolWatch.REMEDY
+					+ ". To wait with a connection anyway, set a wait time for the lock";
+		}
+		else {
+			reason = enterServer(waiter, holder, explicit == null && !forStore);
+		}
+		if (reason != null) {
+			leave(waiter);
+		}
+		return reason;
+	}
+
+	private @Nullable String enterServer(Waiter waiter, @Nullable Section holder, boolean limited) {
+		LockCall call = waiter.call;
+		RequestThreads server = serverOf(call.thread());
+		if (server == null) {
+			return null;
+		}
+		// Only the store knows the holders of fair and shared locks.
+		boolean heldHere = call.alone() || (holder != null && serverOf(holder.thread()) != null);
+		waiter.leaveServer = server.enter(call.request().name(), heldHere ? call.key() : null, limited);
+		return (waiter.leaveServer != null) ? null : server.rejection(call.request().name());
+	}
+
+	private @Nullable RequestThreads serverOf(@Nullable Thread thread) {
+		return (thread != null) ? this.servers.of(thread) : null;
+	}
+
+	/** Returns whether waiting callers hold more than half of a pool's connections. */
+	boolean holdMostOf(HeldPool pool) {
+		return this.waiting.getOrDefault(pool.id(), 0) > half(pool);
+	}
+
+	private static int half(HeldPool pool) {
+		return Math.max(1, pool.size() / 2);
 	}
 
 	/** Removes a caller that was counted. */
@@ -58,6 +106,10 @@ final class WaitLimits {
 		leave(waiter.call.request().name());
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
+		}
+		if (waiter.leaveServer != null) {
+			waiter.leaveServer.run();
+			waiter.leaveServer = null;
 		}
 	}
 

@@ -21,6 +21,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.RequestThreads;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.EventQueue;
@@ -79,7 +80,8 @@ class OverloadTests {
 		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
 		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, refusals, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), refusals, TIMEOUT.toNanos(),
-				gateway.traits, this.clock.random::nextLong, null);
+				gateway.traits, this.clock.random::nextLong, null,
+				new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
 		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");
 	}
 

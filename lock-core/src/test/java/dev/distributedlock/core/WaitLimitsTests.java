@@ -1,7 +1,6 @@
 package dev.distributedlock.core;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,12 +8,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.RequestThreads;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.core.FaultyBackend.Fault;
 import dev.distributedlock.core.FaultyBackend.Operation;
@@ -38,19 +37,13 @@ class WaitLimitsTests {
 	@RegisterExtension
 	private final Registries registries = new Registries();
 
-	private final DefaultLockRegistry registry = this.registries
-		.create((builder) -> builder.settings(settings(MOST)).heldPools(WaitLimitsTests::pool));
+	private final DefaultLockRegistry registry = this.registries.create((builder) -> builder.settings(settings(MOST)));
 
 	private final DefaultLockRegistry elsewhere = this.registries.create(this.registries.store,
 			(builder) -> builder.instance("elsewhere"));
 
 	private static LockSettings settings(int maxWaiting) {
 		return new LockSettings(LockOptions.builder().maxWaiting(maxWaiting).build(), Map.of());
-	}
-
-	/** Threads with this name hold a connection of a pool of four. */
-	private static HeldPool pool() {
-		return Thread.currentThread().getName().startsWith("connected") ? new HeldPool("pool", 4) : null;
 	}
 
 	private CompletableFuture<LockLease> call(LockRequest request) {
@@ -131,30 +124,13 @@ class WaitLimitsTests {
 	}
 
 	@Test
-	void callersThatHoldAConnectionTakeHalfOfItsPoolWhateverTheyWaitFor() {
-		LockLease first = this.elsewhere.acquire(LockRequest.of("orders", 1));
-		LockLease second = this.elsewhere.acquire(LockRequest.of("orders", 2));
-		List<CompletableFuture<Void>> waiting = new ArrayList<>();
-		waiting.add(blocked("connected-1", 1));
-		waiting.add(blocked("connected-2", 2));
-		Awaitility.await().until(() -> this.registry.waiting().size() == 2);
-		assertThat(blocked("connected-3", 1)).failsWithin(PATIENCE)
-			.withThrowableOfType(ExecutionException.class)
-			.withCauseInstanceOf(TooManyWaitersException.class)
-			.withMessageContaining("open-in-view");
-		waiting.add(blocked("free", 1));
-		Awaitility.await().until(() -> this.registry.waiting().size() == 3);
-		blocked("connected-4", 3).join();
-		first.close();
-		second.close();
-		waiting.forEach(CompletableFuture::join);
-	}
-
-	/** Acquires and releases a lock in a thread of the given name. */
-	private CompletableFuture<Void> blocked(String thread, int order) {
-		return CompletableFuture.runAsync(
-				() -> this.registry.acquire(LockRequest.of("orders", order).waitTime(PATIENCE)).close(),
-				(task) -> new Thread(task, thread).start());
+	void byDefaultOnlyMemoryLimitsCallersOutsideOfAWebServer() {
+		LockSettings defaults = new LockSettings(LockOptions.NONE, Map.of());
+		WaitLimits limits = new WaitLimits(defaults, RequestThreads.Lookup.NONE);
+		LockCall call = LockCall.of(LockRequest.of("orders", 42), defaults.resolve("orders", LockOptions.NONE), null);
+		assertThat(IntStream.range(0, 100_001)
+			.filter((i) -> limits.enter(new Waiter(call, 0, 0), null, false) == null)
+			.count()).isEqualTo(100_000);
 	}
 
 	/** How the lock is requested. */

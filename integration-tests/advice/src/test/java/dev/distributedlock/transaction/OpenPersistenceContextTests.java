@@ -1,12 +1,11 @@
 package dev.distributedlock.transaction;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockLease;
@@ -14,7 +13,6 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.annotation.DistributedLock;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
@@ -165,7 +163,7 @@ class OpenPersistenceContextTests {
 	}
 
 	@Test
-	void callersThatWaitWithAConnectionLeaveHalfOfThePoolToOthers() {
+	void callersThatWaitWithAConnectionAreServedWithAWarning(CapturedOutput output) {
 		with((context) -> {
 			LockLease held = context.getBean(LockRegistry.class).acquire(LockRequest.of("stock", "a")).detach();
 			List<CompletableFuture<Void>> sales = IntStream.range(0, 8)
@@ -175,17 +173,14 @@ class OpenPersistenceContextTests {
 				}), (sale) -> new Thread(sale).start()))
 				.toList();
 			LockMonitor monitor = context.getBean(LockMonitor.class);
-			Awaitility.await()
-				.until(() -> monitor.waiting().size() == 5
-						&& sales.stream().filter(CompletableFuture::isCompletedExceptionally).count() == 3);
-			// A pool has ten connections.
-			Stream.generate(() -> "a").limit(5).forEach(context.getBean(Shop.class)::read);
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> monitor.waiting().size() == 8);
 			assertThat(context.getBean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections())
-				.isEqualTo(5);
+				.isEqualTo(8);
 			held.close();
-			assertThat(sales.stream()
-				.map((sale) -> sale.handle((done, failure) -> (failure != null) ? failure.getCause() : null).join())
-				.filter(Objects::nonNull)).hasSize(3).allMatch(TooManyWaitersException.class::isInstance);
+			sales.forEach(CompletableFuture::join);
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.until(() -> output.getAll().contains("more than half of the 10 connections"));
 		});
 	}
 

@@ -1,19 +1,21 @@
 package dev.distributedlock.interceptor.call;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.RequestThreads;
 import dev.distributedlock.TooManyWaitersException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of this JVM that wait for a lock in a transaction before their transaction
@@ -33,20 +35,30 @@ final class TransactionLine {
 	// Waiting on a monitor would block the carrier of a virtual thread.
 	private final ReentrantLock access = new ReentrantLock(/* fair= */ true);
 
-	private final Condition moved = this.access.newCondition();
+	/** Where calls wait for each key, so that a release wakes only one of them. */
+	private final Map<LockKey, Condition> lines = new HashMap<>();
 
 	/** The call that has a transaction with this key, or is about to begin it. */
 	private final Map<LockKey, Call> begun = new HashMap<>();
 
-	/** The name of the lock of each waiting call. */
-	private final List<String> waiting = new ArrayList<>();
+	/** The number of waiting calls by the name of their lock. */
+	private final Map<String, Integer> waiting = new HashMap<>();
+
+	private final Supplier<RequestThreads.Lookup> servers;
+
+	TransactionLine(Supplier<RequestThreads.Lookup> servers) {
+		this.servers = servers;
+	}
 
 	/** Waits until no other call has one of its keys, or its time has elapsed. */
 	void enter(Call call) throws InterruptedException {
+		// May create a bean, which must not happen under the lock.
+		RequestThreads.Lookup lookup = this.servers.get();
 		this.access.lockInterruptibly();
 		try {
-			if (!call.left().isZero() && isBusy(call)) {
-				await(call);
+			LockKey busy = busyKey(call);
+			if (busy != null && !call.left().isZero()) {
+				await(call, busy, lookup);
 			}
 			call.keys().forEach((key) -> this.begun.putIfAbsent(key, call));
 		}
@@ -55,45 +67,96 @@ final class TransactionLine {
 		}
 	}
 
-	private boolean isBusy(Call call) {
-		return call.keys().stream().anyMatch(this.begun::containsKey);
+	private @Nullable LockKey busyKey(Call call) {
+		return call.keys().stream().filter(this.begun::containsKey).findFirst().orElse(null);
 	}
 
-	private void await(Call call) throws InterruptedException {
+	private void await(Call call, LockKey first, RequestThreads.Lookup lookup) throws InterruptedException {
 		String name = call.name();
-		if (call.maxWaiting != 0 && Collections.frequency(this.waiting, name) >= call.maxWaiting) {
-			throw new TooManyWaitersException("Lock '" + name + "' not acquired: " + call.maxWaiting
-					+ " callers of this instance already wait for locks of this name. Next step: do less under the "
-					+ "lock, or raise distributed-lock.locks." + name + ".max-waiting", name);
-		}
-		this.waiting.add(name);
+		Runnable leaveServer = admit(call, first, lookup.of(Thread.currentThread()));
+		this.waiting.merge(name, 1, Integer::sum);
 		try {
 			// Unlike toNanos(), this accepts an endless wait.
 			long left = TimeUnit.NANOSECONDS.convert(call.left());
-			while (left > 0 && isBusy(call)) {
-				left = this.moved.awaitNanos(left);
+			LockKey key = first;
+			while (left > 0 && key != null) {
+				left = awaitRelease(call, key, left);
+				key = busyKey(call);
 			}
 		}
 		finally {
-			this.waiting.remove(name);
+			this.waiting.computeIfPresent(name, (key, number) -> (number == 1) ? null : number - 1);
+			leaveServer.run();
+		}
+	}
+
+	/** Applies the limits on waiting callers. Returns the action that ends the wait. */
+	private Runnable admit(Call call, LockKey busy, @Nullable RequestThreads server) {
+		String name = call.name();
+		Integer most = call.maxWaiting;
+		if (most != null && most != 0 && this.waiting.getOrDefault(name, 0) >= most) {
+			throw tooMany(name, most + " callers of this instance already wait for locks of this name. Next step: do "
+					+ "less under the lock, or raise distributed-lock.locks." + name + ".max-waiting");
+		}
+		if (server == null) {
+			return () -> {
+			};
+		}
+		Runnable leave = server.enter(name, busy, /* limited= */ most == null);
+		if (leave == null) {
+			throw tooMany(name, server.rejection(name));
+		}
+		return leave;
+	}
+
+	private static TooManyWaitersException tooMany(String name, String reason) {
+		return new TooManyWaitersException("Lock '" + name + "' not acquired: " + reason, name);
+	}
+
+	// The loop is in the caller, because the next wait may be for another key.
+	@SuppressWarnings("WaitNotInLoop")
+	private long awaitRelease(Call call, LockKey key, long nanos) throws InterruptedException {
+		Condition line = this.lines.computeIfAbsent(key, (missing) -> this.access.newCondition());
+		try {
+			return line.awaitNanos(nanos);
+		}
+		finally {
+			if (!this.access.hasWaiters(line)) {
+				this.lines.remove(key, line);
+			}
+			// A call that goes on to wait for another key passes its turn to the next
+			// one.
+			if (busyKey(call) != null) {
+				wakeIfFree(key);
+			}
+		}
+	}
+
+	private void wakeIfFree(LockKey key) {
+		Condition line = this.lines.get(key);
+		if (line != null && !this.begun.containsKey(key)) {
+			line.signal();
 		}
 	}
 
 	/** Notes that the database has given its locks to a call, and so to no other one. */
 	void locked(Call call) {
-		change(() -> call.keys().forEach((key) -> this.begun.put(key, call)));
+		change(call, (key) -> this.begun.put(key, call));
 	}
 
 	/** Lets others follow a call whose transaction has ended. */
 	void leave(Call call) {
-		change(() -> call.keys().forEach((key) -> this.begun.remove(key, call)));
+		change(call, (key) -> {
+			if (this.begun.remove(key, call)) {
+				wakeIfFree(key);
+			}
+		});
 	}
 
-	private void change(Runnable change) {
+	private void change(Call call, Consumer<LockKey> change) {
 		this.access.lock();
 		try {
-			change.run();
-			this.moved.signalAll();
+			call.keys().forEach(change);
 		}
 		finally {
 			this.access.unlock();
@@ -105,10 +168,11 @@ final class TransactionLine {
 	 *
 	 * @param requests its locks; it counts for the name of the first one
 	 * @param waitTime how long it waits for all of them together
-	 * @param maxWaiting how many calls of this JVM may wait, zero for no limit
+	 * @param maxWaiting how many calls of this JVM may wait, zero for no limit,
+	 * {@code null} for the default limits
 	 * @param waited returns the time since it began to wait, in nanoseconds
 	 */
-	record Call(List<LockRequest> requests, Duration waitTime, int maxWaiting, LongSupplier waited) {
+	record Call(List<LockRequest> requests, Duration waitTime, @Nullable Integer maxWaiting, LongSupplier waited) {
 
 		String name() {
 			return this.requests.get(0).name();

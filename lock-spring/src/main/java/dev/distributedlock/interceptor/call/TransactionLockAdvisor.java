@@ -16,6 +16,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTransactions;
+import dev.distributedlock.RequestThreads;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
 import dev.distributedlock.interceptor.declaration.LockOperation;
 import dev.distributedlock.interceptor.declaration.LockOperationSource;
@@ -27,6 +28,7 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Acquires the locks that live in the transaction of a call. The transaction has already
@@ -51,21 +53,24 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient LongSupplier nanos;
 
-	private final transient TransactionLine line = new TransactionLine();
+	private final transient TransactionLine line;
 
 	/**
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
 	 * @param locking acquires the locks; requested by the first call
 	 * @param settings the options of locks; requested by the first call
+	 * @param servers finds the threads of the web server; requested by the first call
 	 * @param keys how keys are displayed
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockOperationSource operations, Supplier<TransactionLocking> locking,
-			Supplier<LockSettings> settings, LockKeyDisplay keys, LongSupplier nanos) {
+			Supplier<LockSettings> settings, Supplier<RequestThreads.Lookup> servers, LockKeyDisplay keys,
+			LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
 		this.settings = settings;
+		this.line = new TransactionLine(SingletonSupplier.of(servers));
 		this.keys = keys;
 		this.nanos = nanos;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
@@ -132,8 +137,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			.min(Comparator.naturalOrder())
 			.orElseThrow();
 		long start = this.nanos.getAsLong();
-		return new Call(requests, wait, Objects.requireNonNullElse(options.get(0).maxWaiting(), 0),
-				() -> this.nanos.getAsLong() - start);
+		return new Call(requests, wait, options.get(0).maxWaiting(), () -> this.nanos.getAsLong() - start);
 	}
 
 	private void lock(Call call) {

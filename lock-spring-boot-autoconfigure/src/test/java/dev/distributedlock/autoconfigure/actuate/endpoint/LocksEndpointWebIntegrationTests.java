@@ -81,7 +81,7 @@ class LocksEndpointWebIntegrationTests {
 				   "mode": "permits=3", "fair": false,
 				   "onFailure": "SKIP",
 				   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S",
-				     "maxWaiting": 50, "maxKeys": 100},
+				     "maxKeys": 100},
 				   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],
 				 "held": [{"name": "orders", "key": "%1$s", "token": 7, "state": "HELD", "thread": "http-1",
 				   "heldFor": "PT12S", "remaining": "PT18.5S", "mode": "exclusive"}],

@@ -1,0 +1,137 @@
+package dev.distributedlock.autoconfigure.web;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+
+import dev.distributedlock.RequestThreads;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletRequestEvent;
+import jakarta.servlet.ServletRequestListener;
+import org.apache.catalina.Container;
+import org.apache.catalina.Service;
+import org.apache.catalina.WebResourceRoot;
+import org.apache.catalina.connector.Connector;
+import org.apache.tomcat.util.threads.ResizableExecutor;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ThreadPool;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Finds the platform threads of a servlet container, and the size of their pool.
+ */
+final class ServletRequestThreads implements ServletRequestListener, RequestThreads.Lookup {
+
+	/*-
+	 * Only a real container calls a request listener, on its own thread and before all filters.
+	 * A filter would also see the threads of MockMvc, and RequestContextHolder those of an
+	 * executor to which a TaskDecorator has copied the request.
+	 */
+
+	/** The default of Tomcat and Jetty, assumed if the size of a pool is unknown. */
+	private static final int DEFAULT_SIZE = 200;
+
+	private static final boolean TOMCAT = isPresent("org.apache.catalina.WebResourceRoot");
+
+	private static final boolean JETTY = isPresent("org.eclipse.jetty.util.thread.ThreadPool");
+
+	private final Map<Thread, RequestThreads> byThread = Collections.synchronizedMap(new WeakHashMap<>());
+
+	private final Map<Executor, RequestThreads> byExecutor = new ConcurrentHashMap<>();
+
+	private final RequestThreads unknown = new RequestThreads(DEFAULT_SIZE);
+
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, ServletRequestThreads.class.getClassLoader());
+	}
+
+	@Override
+	public @Nullable RequestThreads of(Thread thread) {
+		return this.byThread.get(thread);
+	}
+
+	@Override
+	public void requestInitialized(ServletRequestEvent event) {
+		Thread thread = Thread.currentThread();
+		if (!isVirtual(thread) && !this.byThread.containsKey(thread)) {
+			this.byThread.put(thread, poolOf(event));
+		}
+	}
+
+	/** Java 17 has no {@code Thread.isVirtual()}, and reflection needs a native hint. */
+	private static boolean isVirtual(Thread thread) {
+		String type = thread.getClass().getName();
+		return type.startsWith("java.lang.") && type.endsWith("VirtualThread");
+	}
+
+	private RequestThreads poolOf(ServletRequestEvent event) {
+		Executor executor = (TOMCAT) ? Tomcat.executor(event) : null;
+		if (executor == null && event.getServletContext()
+			.getAttribute("org.eclipse.jetty.server.Executor") instanceof Executor own) {
+			executor = own;
+		}
+		return (executor != null) ? this.byExecutor.computeIfAbsent(executor, (key) -> new RequestThreads(size(key)))
+				: this.unknown;
+	}
+
+	private static int size(Executor executor) {
+		int size = (executor instanceof ThreadPoolExecutor pool) ? pool.getMaximumPoolSize() : 0;
+		if (size <= 0 && TOMCAT) {
+			size = Tomcat.size(executor);
+		}
+		if (size <= 0 && JETTY) {
+			size = Jetty.size(executor);
+		}
+		return (size > 0) ? size : DEFAULT_SIZE;
+	}
+
+	/** Is only loaded if Tomcat is present. */
+	private static final class Tomcat {
+
+		static @Nullable Executor executor(ServletRequestEvent event) {
+			Object resources = event.getServletContext().getAttribute("org.apache.catalina.resources");
+			Service service = (resources instanceof WebResourceRoot root) ? Container.getService(root.getContext())
+					: null;
+			Connector connector = (service != null) ? connector(service, event.getServletRequest()) : null;
+			return (connector != null) ? connector.getProtocolHandler().getExecutor() : null;
+		}
+
+		/** Falls back to the first one, because a proxy may report another port. */
+		private static @Nullable Connector connector(Service service, ServletRequest request) {
+			Connector[] connectors = service.findConnectors();
+			for (Connector connector : connectors) {
+				if (connector.getLocalPort() == request.getLocalPort()) {
+					return connector;
+				}
+			}
+			return (connectors.length > 0) ? connectors[0] : null;
+		}
+
+		static int size(Executor executor) {
+			if (executor instanceof org.apache.tomcat.util.threads.ThreadPoolExecutor pool) {
+				return pool.getMaximumPoolSize();
+			}
+			return (executor instanceof ResizableExecutor pool) ? pool.getMaxThreads() : 0;
+		}
+
+	}
+
+	/** Is only loaded if Jetty is present. */
+	private static final class Jetty {
+
+		static int size(Executor executor) {
+			// Acceptors and selectors take their threads from the same pool.
+			if (executor instanceof QueuedThreadPool pool) {
+				return pool.getMaxThreads() - pool.getLeasedThreads();
+			}
+			return (executor instanceof ThreadPool.SizedThreadPool pool) ? pool.getMaxThreads() : 0;
+		}
+
+	}
+
+}

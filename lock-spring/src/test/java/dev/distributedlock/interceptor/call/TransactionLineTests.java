@@ -1,0 +1,56 @@
+package dev.distributedlock.interceptor.call;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.FutureTask;
+
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.RequestThreads;
+import dev.distributedlock.interceptor.call.TransactionLine.Call;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link TransactionLine}.
+ */
+class TransactionLineTests {
+
+	private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+	private final TransactionLine line = new TransactionLine(() -> RequestThreads.Lookup.NONE);
+
+	@Test
+	void callThatStillNeedsAnotherKeyPassesItsTurn() throws InterruptedException {
+		Call first = call("a");
+		Call second = call("b");
+		this.line.enter(first);
+		this.line.enter(second);
+		FutureTask<Void> both = waiting(call("a", "b"));
+		FutureTask<Void> one = waiting(call("a"));
+		this.line.leave(first);
+		assertThat(one).succeedsWithin(PATIENCE);
+		assertThat(both).isNotDone();
+		this.line.leave(second);
+		assertThat(both).succeedsWithin(PATIENCE);
+	}
+
+	private static Call call(String... keys) {
+		return new Call(Arrays.stream(keys).map((key) -> LockRequest.of("stock", key)).toList(), Duration.ofHours(1),
+				null, () -> 0);
+	}
+
+	private FutureTask<Void> waiting(Call call) {
+		FutureTask<Void> task = new FutureTask<>(() -> {
+			this.line.enter(call);
+			this.line.leave(call);
+			return null;
+		});
+		Thread thread = new Thread(task);
+		thread.start();
+		Awaitility.await().atMost(PATIENCE).until(() -> thread.getState() == Thread.State.TIMED_WAITING);
+		return task;
+	}
+
+}
