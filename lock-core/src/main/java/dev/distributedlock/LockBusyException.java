@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown when another holder kept the lock for the whole wait time. The guarded code did
  * not run.
+ * <p>
+ * The message does not name the holder, because some frameworks send it to remote
+ * clients. {@link #holder()} and the stack trace do.
  */
 public class LockBusyException extends DistributedLockException {
 

@@ -26,21 +26,17 @@ final class Refusals {
 
 	private final String backend;
 
-	private final String instance;
-
 	private final Duration timeout;
 
 	/**
 	 * Creates refusals.
 	 * @param keys how keys are shown
 	 * @param backend the name of the store
-	 * @param instance the name of this instance
 	 * @param timeout how long to wait for an answer from the store
 	 */
-	Refusals(LockKeyDisplay keys, String backend, String instance, Duration timeout) {
+	Refusals(LockKeyDisplay keys, String backend, Duration timeout) {
 		this.keys = keys;
 		this.backend = backend;
-		this.instance = instance;
 		this.timeout = timeout;
 	}
 
@@ -56,8 +52,14 @@ final class Refusals {
 		String pool = (drained != null) ? ". Callers that wait for locks hold more than half of the " + drained.size()
 				+ " connections of a database pool, which deadlocks if the holder needs another one. "
 				+ PoolWatch.REMEDY : "";
-		return new Refused(() -> new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.backend
-				+ Texts.heldBy(holder, thread) + ")" + pool, request.name(), waitTime, holder));
+		return new Refused(() -> {
+			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " ("
+					+ this.backend + Texts.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
+			if (holder != null) {
+				busy.addSuppressed(new HeldBy(Texts.heldBy(holder, thread)));
+			}
+			return busy;
+		});
 	}
 
 	/**
@@ -145,7 +147,7 @@ final class Refusals {
 
 	/** Returns the refusal if the registry is closed. */
 	Refused closed() {
-		return new Refused(() -> new LockShutdownException("The lock registry of '" + this.instance + "' is closed"));
+		return new Refused(() -> new LockShutdownException("The lock registry is closed"));
 	}
 
 	/** Returns the failure if a command was not answered in time. */
@@ -170,6 +172,20 @@ final class Refusals {
 
 	private String lock(LockRequest request) {
 		return "Lock " + describe(request.name(), request.key());
+	}
+
+	/**
+	 * Names the holder in a logged stack trace. The message of the exception must not,
+	 * because frameworks such as MCP servers send it to remote clients.
+	 */
+	static final class HeldBy extends Exception {
+
+		private static final long serialVersionUID = 1L;
+
+		HeldBy(String holder) {
+			super(holder, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+		}
+
 	}
 
 }

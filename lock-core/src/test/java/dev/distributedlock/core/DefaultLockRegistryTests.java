@@ -156,13 +156,14 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void timeoutSaysWhoHoldsTheLock() {
+	void timeoutNamesTheHolderInItsStackTraceButNotInItsMessage() {
 		try (LockLease lease = this.there.acquire(ORDER)) {
 			this.time.advance(Duration.ofSeconds(12));
 			assertThatExceptionOfType(LockBusyException.class)
 				.isThrownBy(() -> this.here.acquire(ORDER.waitTime(Duration.ZERO)))
 				.withMessage(
-						"Lock 'orders' (key sha256/8a5f217d) not acquired immediately (faulty, held by there for 12s)");
+						"Lock 'orders' (key sha256/8a5f217d) not acquired immediately (faulty, held by another caller for 12s)")
+				.withStackTraceContaining("The holder is there");
 			assertThat(this.here.findHolder(ORDER.key())).hasValueSatisfying((holder) -> {
 				assertThat(holder.instance()).isEqualTo("there");
 				assertThat(holder.token()).isEqualTo(lease.token());

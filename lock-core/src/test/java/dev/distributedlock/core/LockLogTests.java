@@ -86,8 +86,9 @@ class LockLogTests {
 		}
 		assertThat(output).containsPattern("TRACE .*" + LOGGER)
 			.contains("Waiting for lock 'orders' (key sha256/8a5f217d) (exclusive)");
-		assertThat(output).contains("not acquired within 5s (faulty, held by this instance (thread "
-				+ Thread.currentThread().getName() + ") for 5s)");
+		assertThat(output)
+			.contains("not acquired within 5s (faulty, held by this instance for 5s). The holder is here (thread "
+					+ Thread.currentThread().getName() + ")");
 	}
 
 	@Test
@@ -103,7 +104,8 @@ class LockLogTests {
 		CompletableFuture<Void> other = CompletableFuture
 			.runAsync(() -> assertThatExceptionOfType(LockBusyException.class)
 				.isThrownBy(() -> this.registry.acquire(ORDER.waitTime(Duration.ZERO)))
-				.withMessageContaining("held by this instance (thread main) for 0.3s")
+				.withMessageEndingWith("held by this instance for 0.3s)")
+				.withStackTraceContaining("The holder is here (thread main)")
 				.satisfies((failure) -> assertThat(failure.holder()).hasValueSatisfying((holder) -> {
 					assertThat(holder.token()).isEqualTo(lease.token());
 					assertThat(holder.instance()).isEqualTo("here");

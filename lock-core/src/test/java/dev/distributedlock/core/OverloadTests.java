@@ -76,7 +76,7 @@ class OverloadTests {
 	private int keys;
 
 	private Engine engine() {
-		Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "slow", "shop", TIMEOUT);
+		Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
 		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
 		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, refusals, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), refusals, TIMEOUT.toNanos(),

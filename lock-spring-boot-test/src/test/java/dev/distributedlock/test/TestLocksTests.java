@@ -51,7 +51,7 @@ class TestLocksTests {
 		this.locks.stall(Duration.ofDays(1));
 		assertThatExceptionOfType(LockBusyException.class)
 			.isThrownBy(() -> this.locks.registry().acquire(ORDER.waitTime(Duration.ZERO)))
-			.withMessageContaining("elsewhere");
+			.withStackTraceContaining("The holder is elsewhere");
 	}
 
 	@Test

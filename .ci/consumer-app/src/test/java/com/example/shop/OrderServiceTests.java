@@ -71,7 +71,7 @@ class OrderServiceTests {
 		this.locks.holdElsewhere("orders", "42");
 		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.payPatiently(ORDER))
 			.withMessageContaining("0.2s")
-			.withMessageContaining("elsewhere");
+			.withStackTraceContaining("The holder is elsewhere");
 	}
 
 	@Test

@@ -168,7 +168,7 @@ class RedisFaultsIntegrationTests {
 				.withMessageContaining("memory");
 			assertThatExceptionOfType(LockBusyException.class)
 				.isThrownBy(() -> there.locks().acquire(ORDER.waitTime(Duration.ofSeconds(7))))
-				.withMessageContaining("held by here");
+				.withStackTraceContaining("The holder is here");
 			assertThat(lease.isValid()).as("renewed beyond its first lease").isTrue();
 			lease.close();
 			assertThat(this.keys.on(redis)).allMatch((key) -> key.endsWith(":token"));

@@ -1,0 +1,64 @@
+package dev.distributedlock.autoconfigure.grpc;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockShutdownException;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.grpc.server.exception.GrpcExceptionHandler;
+
+/**
+ * Converts the exceptions after which the locked method has not run to gRPC statuses.
+ * Their descriptions contain neither the lock, nor its holder, nor the store. All other
+ * exceptions stay {@code UNKNOWN}, which clients do not retry.
+ */
+final class LockGrpcExceptionHandler implements GrpcExceptionHandler {
+
+	private static final Logger logger = LoggerFactory.getLogger(LockGrpcExceptionHandler.class);
+
+	@Override
+	public @Nullable StatusException handleException(Throwable thrown) {
+		// An exception of the application is not unwrapped: work may have been done.
+		if (thrown instanceof CompletionException || thrown instanceof ExecutionException) {
+			return (thrown.getCause() != null) ? handleException(thrown.getCause()) : null;
+		}
+		Status status = status(thrown);
+		if (status == null) {
+			return null;
+		}
+		if (!(thrown instanceof LockBusyException)) {
+			logger.warn("Answered with {}: {}", status.getCode(), thrown.getMessage());
+		}
+		logger.debug("Answered with {}", status.getCode(), thrown);
+		return status.withCause(thrown).asException();
+	}
+
+	private static @Nullable Status status(Throwable ex) {
+		if (ex instanceof LockBusyException) {
+			return notProcessed(Status.ABORTED, "another request is working on the same resource");
+		}
+		if (ex instanceof LockBackendException || ex instanceof LockShutdownException
+				|| ex instanceof LockInterruptedException) {
+			return notProcessed(Status.UNAVAILABLE, "locks are currently unavailable");
+		}
+		if (ex instanceof InvalidLockKeyException) {
+			return notProcessed(Status.INVALID_ARGUMENT,
+					"a value that identifies it is missing, blank, too long or malformed");
+		}
+		return null;
+	}
+
+	private static Status notProcessed(Status status, String reason) {
+		return status.withDescription("The request was not processed because " + reason + ".");
+	}
+
+}

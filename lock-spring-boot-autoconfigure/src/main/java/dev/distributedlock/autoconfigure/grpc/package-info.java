@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the gRPC statuses of lock exceptions.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.autoconfigure.grpc;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package dev.distributedlock.autoconfigure;
+
+import java.util.concurrent.CompletionException;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.TooManyWaitersException;
+import dev.distributedlock.autoconfigure.grpc.LockGrpcAutoConfiguration;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.grpc.server.exception.GrpcExceptionHandler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LockGrpcAutoConfiguration}.
+ */
+class LockGrpcAutoConfigurationTests {
+
+	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(LockGrpcAutoConfiguration.class));
+
+	@Test
+	void callThatDidNotRunHasAStatusWithoutTheMessage() {
+		this.contexts.run((context) -> {
+			GrpcExceptionHandler handler = context.getBean(GrpcExceptionHandler.class);
+			assertStatus(handler, new LockBusyException("internal"), Status.ABORTED);
+			assertStatus(handler, new CompletionException(new TooManyWaitersException("internal", "orders")),
+					Status.ABORTED);
+			assertStatus(handler, new LockBackendException("internal", null, true), Status.UNAVAILABLE);
+			assertStatus(handler, new LockShutdownException("internal"), Status.UNAVAILABLE);
+			assertStatus(handler, new InvalidLockKeyException("internal"), Status.INVALID_ARGUMENT);
+		});
+	}
+
+	@Test
+	void callThatMayHaveRunIsNotReportedAsRetryable() {
+		this.contexts.run((context) -> {
+			GrpcExceptionHandler handler = context.getBean(GrpcExceptionHandler.class);
+			assertThat(handler.handleException(new LockLostException("lost", null, "orders"))).isNull();
+			assertThat(handler.handleException(new IllegalStateException(new LockBusyException("busy")))).isNull();
+		});
+	}
+
+	@Test
+	void handlerOfTheApplicationComesFirst() {
+		GrpcExceptionHandler own = (ex) -> null;
+		this.contexts.withBean(GrpcExceptionHandler.class, () -> own)
+			.run((context) -> assertThat(context.getBeanProvider(GrpcExceptionHandler.class).orderedStream()).hasSize(2)
+				.startsWith(own));
+	}
+
+	@Test
+	void backsOffWithoutSpringGrpc() {
+		this.contexts.withClassLoader(new FilteredClassLoader(GrpcExceptionHandler.class))
+			.run((context) -> assertThat(context).doesNotHaveBean(LockGrpcAutoConfiguration.class));
+	}
+
+	private static void assertStatus(GrpcExceptionHandler handler, Throwable thrown, Status expected) {
+		assertThat(handler.handleException(thrown)).isInstanceOfSatisfying(StatusException.class, (ex) -> {
+			assertThat(ex.getStatus().getCode()).isEqualTo(expected.getCode());
+			assertThat(ex.getStatus().getDescription()).contains("not processed").doesNotContain("internal");
+		});
+	}
+
+}
