@@ -98,8 +98,10 @@ public interface LockRegistry {
 	 * that the calling thread itself holds, unless that lease was attached to the thread.
 	 * <p>
 	 * Actions that depend on the stage may block. If the outcome is not known
-	 * immediately, they run on a thread of their own, which is virtual from Java 24.
-	 * Their number is not limited: there are as many threads as actions that run.
+	 * immediately, they run on a thread of the library. From Java 24, each has a virtual
+	 * thread. In earlier versions, up to 128 run at a time and further ones are queued,
+	 * while their locks are held and renewed. Threads are added, at most 20 per second,
+	 * for as long as the queue does not move, so actions may wait for each other.
 	 * @param request what to lock
 	 * @return a stage that completes with the lease, or with the exceptions of
 	 * {@link #acquire}
