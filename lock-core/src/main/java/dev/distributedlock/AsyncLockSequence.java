@@ -2,13 +2,18 @@ package dev.distributedlock;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +32,11 @@ final class AsyncLockSequence {
 
 	private final Executor user;
 
-	private final List<LockLease> outer;
+	/** The leases of the caller that can be re-entered, by their key. */
+	private final Map<LockKey, List<LockLease>> outer = new HashMap<>();
 
 	/** What the caller holds until this sequence has ended. */
-	private final List<LockLease> held;
+	private final HeldLeases held;
 
 	/** Has room for all leases, because there may be no memory after a grant. */
 	private final List<LockLease> leases;
@@ -39,15 +45,31 @@ final class AsyncLockSequence {
 
 	private final CompletableFuture<LockLeases> result = new CompletableFuture<>();
 
-	AsyncLockSequence(LockSequence sequence, List<LockLease> outer, List<LockLease> held, Executor user) {
+	/** The number of steps that were requested and have not returned. */
+	private final AtomicInteger steps = new AtomicInteger();
+
+	/**
+	 * Creates a sequence for a call on the current thread.
+	 * @param reentrant selects the leases of the thread that the call may re-enter
+	 */
+	AsyncLockSequence(LockSequence sequence, Predicate<LockLease> reentrant, HeldLeases held, Executor user) {
 		this.sequence = sequence;
 		this.requests = sequence.requests();
-		this.leases = new ArrayList<>(this.requests.size());
+		// The search for deadlocks reads them on another thread.
+		this.leases = Collections.synchronizedList(new ArrayList<>(this.requests.size()));
 		this.acquired = new LockLeases(this.leases);
 		this.user = user;
 		this.held = held;
-		// A lost lease that was acquired by hand may have been forgotten.
-		this.outer = outer.stream().filter((lease) -> lease.isValid() || LockContext.inSection(lease)).toList();
+		for (LockRequest request : this.requests) {
+			List<LockLease> known = LockContext.leasesOf(request.key());
+			if (!known.isEmpty()) {
+				this.outer.put(request.key(), known.stream()
+					.filter(reentrant)
+					// A lost lease that was acquired by hand may have been forgotten.
+					.filter((lease) -> lease.isValid() || LockContext.inSection(lease))
+					.toList());
+			}
+		}
 	}
 
 	CompletableFuture<LockLeases> start() {
@@ -64,14 +86,22 @@ final class AsyncLockSequence {
 		return start();
 	}
 
+	// A lock that is re-entered is granted within its step. The next step then runs in
+	// this loop, because thousands of nested steps would overflow the stack.
 	private void next() {
-		try {
-			takeNextStep();
+		if (this.steps.getAndIncrement() > 0) {
+			return;
 		}
-		// Nothing else would release the locks or complete the result.
-		catch (RuntimeException | Error ex) {
-			fail(ex);
+		do {
+			try {
+				takeNextStep();
+			}
+			// Nothing else would release the locks or complete the result.
+			catch (RuntimeException | Error ex) {
+				fail(ex);
+			}
 		}
+		while (this.steps.decrementAndGet() > 0);
 	}
 
 	private void takeNextStep() {
@@ -155,7 +185,7 @@ final class AsyncLockSequence {
 
 	/** Attaches the caller's leases to whichever thread runs this step. */
 	private CompletionStage<LockLease> attempt(LockRequest request) {
-		try (LockContext.Scope scope = LockContext.attachAll(this.outer);
+		try (LockContext.Scope scope = LockContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
 				LockContext.Scope wait = LockContext.holdWhileWaiting(held())) {
 			Duration left = this.sequence.nextWaitTime(request);
 			LockRegistry registry = this.sequence.registry();
@@ -171,10 +201,8 @@ final class AsyncLockSequence {
 	 * Returns what stays held until the next lock is granted. The caller never re-enters
 	 * the locks of this sequence, but others may wait for them.
 	 */
-	private List<LockLease> held() {
-		List<LockLease> held = this.acquired.innermostFirst();
-		held.addAll(this.held);
-		return held;
+	private HeldLeases held() {
+		return this.leases.isEmpty() ? this.held : this.held.and(() -> List.copyOf(this.leases));
 	}
 
 	private void attempted(@Nullable LockLease lease, @Nullable Throwable failure) {

@@ -208,7 +208,7 @@ public final class LockSequence {
 	 * wait and releases the locks that were already granted
 	 */
 	CompletableFuture<LockLeases> acquireAsync() {
-		return new AsyncLockSequence(this, LockContext.attached(), LockContext.heldWhileWaiting(), Runnable::run)
+		return new AsyncLockSequence(this, LockContext::isAttached, LockContext.heldWhileWaiting(), Runnable::run)
 			.start();
 	}
 
@@ -222,7 +222,7 @@ public final class LockSequence {
 	 * wait and releases the locks that were already granted
 	 */
 	public CompletableFuture<LockLeases> acquireForCall(Executor user) {
-		return new AsyncLockSequence(this, LockContext.leases(), LockContext.heldWhileWaiting(), user).start();
+		return new AsyncLockSequence(this, (lease) -> true, LockContext.heldWhileWaiting(), user).start();
 	}
 
 	/**
@@ -235,7 +235,7 @@ public final class LockSequence {
 	public CompletableFuture<LockLeases> acquireForCall(Executor user,
 			BiConsumer<@Nullable LockLeases, @Nullable Throwable> use) {
 		// The caller may release its own locks without waiting for this call.
-		return new AsyncLockSequence(this, LockContext.leases(), /* held= */ List.of(), user).start(use);
+		return new AsyncLockSequence(this, (lease) -> true, HeldLeases.NONE, user).start(use);
 	}
 
 	/**
@@ -253,7 +253,11 @@ public final class LockSequence {
 		return this.registry;
 	}
 
-	List<LockRequest> requests() {
+	/**
+	 * Returns the requests.
+	 * @return one request for each key, in the order of acquisition
+	 */
+	public List<LockRequest> requests() {
 		return this.requests;
 	}
 

@@ -92,8 +92,8 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 * @throws IllegalStateException if there is none
 	 */
 	public static FencingToken current(String lockName) {
-		return stream().filter((token) -> token.lockName.equals(lockName))
-			.findFirst()
+		return LockContext.find((lease) -> lease.name().equals(lockName))
+			.map(FencingToken::of)
 			.orElseThrow(() -> new IllegalStateException(
 					"Thread '" + Thread.currentThread().getName() + "' has no fencing token for a lock named '"
 							+ lockName + "', only for " + stream().map(FencingToken::lockName).distinct().toList()));
@@ -104,7 +104,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 * @return the token
 	 */
 	public static Optional<FencingToken> find() {
-		return stream().findFirst();
+		return LockContext.find().map(FencingToken::of);
 	}
 
 	/**

@@ -3,7 +3,9 @@ package dev.distributedlock.transaction;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
@@ -33,11 +35,11 @@ final class ActiveTransactionNotice {
 	/**
 	 * Returns the names of locks that a call does not hold yet. A lock that it already
 	 * holds was acquired before the transaction, or within it and reported then.
+	 * @param held returns the leases that the call holds for a key
 	 */
-	static List<String> notHeld(List<LockRequest> requests, List<LockLease> held) {
+	static List<String> notHeld(List<LockRequest> requests, Function<LockKey, List<LockLease>> held) {
 		return requests.stream()
-			.filter((request) -> held.stream()
-				.noneMatch((lease) -> lease.key().equals(request.key()) && lease.isValid()))
+			.filter((request) -> held.apply(request.key()).stream().noneMatch(LockLease::isValid))
 			.map(LockRequest::name)
 			.distinct()
 			.toList();

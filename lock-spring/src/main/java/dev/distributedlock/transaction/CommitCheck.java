@@ -44,10 +44,9 @@ final class CommitCheck implements TransactionExecutionListener {
 
 	/** Returns the leases of this thread whose loss prevents a commit. */
 	static List<LockLease> counted() {
-		List<LockLease> attached = LockContext.attached();
 		return LockContext.leases()
 			.stream()
-			.filter((lease) -> lease.isValid() || LockContext.inSection(lease) || attached.contains(lease))
+			.filter((lease) -> lease.isValid() || LockContext.inSection(lease) || LockContext.isAttached(lease))
 			.toList();
 	}
 

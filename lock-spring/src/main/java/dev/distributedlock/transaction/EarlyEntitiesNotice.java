@@ -53,7 +53,7 @@ final class EarlyEntitiesNotice {
 		if (before.isEmpty()) {
 			return;
 		}
-		List<String> locks = ActiveTransactionNotice.notHeld(requests, LockContext.leases());
+		List<String> locks = ActiveTransactionNotice.notHeld(requests, LockContext::leasesOf);
 		if (!locks.isEmpty() && this.told.add(call)) {
 			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: saving "
 					+ "them overwrites what the previous holder has committed, and a persistence context does not read "

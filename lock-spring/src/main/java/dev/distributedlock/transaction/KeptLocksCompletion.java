@@ -12,6 +12,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 // The locks therefore belong to the transaction that was active when they were acquired.
 final class KeptLocksCompletion implements TransactionSynchronization {
 
+	// Spring copies and sorts the synchronizations for each search, and a transaction may
+	// register one for each of its calls, for example for an event.
+	private static final ThreadLocal<KeptLocksCompletion> CURRENT = new ThreadLocal<>();
+
 	private final KeptLocks locks;
 
 	// Accessed only by the thread that completes the transaction.
@@ -23,14 +27,40 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 
 	/** Returns the locks that the current transaction keeps. */
 	static KeptLocks ofCurrentTransaction(LossCheck losses) {
+		KeptLocksCompletion current = CURRENT.get();
+		if (current != null && !current.locks.isOver()) {
+			// Has no effect, unless the synchronizations were cleared without completion.
+			TransactionSynchronizationManager.registerSynchronization(current);
+			return current.locks;
+		}
 		for (TransactionSynchronization known : TransactionSynchronizationManager.getSynchronizations()) {
 			if (known instanceof KeptLocksCompletion completion) {
 				return completion.locks;
 			}
 		}
 		KeptLocks locks = new KeptLocks(losses, TransactionSynchronizationManager.getCurrentTransactionName());
-		TransactionSynchronizationManager.registerSynchronization(new KeptLocksCompletion(locks));
+		KeptLocksCompletion completion = new KeptLocksCompletion(locks);
+		TransactionSynchronizationManager.registerSynchronization(completion);
+		CURRENT.set(completion);
 		return locks;
+	}
+
+	@Override
+	public void suspend() {
+		leaveThread();
+	}
+
+	@Override
+	public void resume() {
+		if (!this.handedOn) {
+			CURRENT.set(this);
+		}
+	}
+
+	private void leaveThread() {
+		if (CURRENT.get() == this) {
+			CURRENT.remove();
+		}
 	}
 
 	@Override
@@ -45,12 +75,14 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 	 */
 	@Override
 	public void beforeCompletion() {
+		leaveThread();
 		TransactionSynchronizationManager.registerSynchronization(new Last(this.locks));
 		this.handedOn = true;
 	}
 
 	@Override
 	public void afterCompletion(int status) {
+		leaveThread();
 		if (!this.handedOn) {
 			this.locks.release(status == STATUS_ROLLED_BACK);
 		}

@@ -1,9 +1,12 @@
 package dev.distributedlock.transaction;
 
+import java.util.Objects;
+
 import dev.distributedlock.reactive.ReactiveLockContext;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.Ordered;
+import org.springframework.transaction.reactive.TransactionContext;
 import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
@@ -23,12 +26,14 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 	 * Returns the locks that a transaction keeps, and registers their release if
 	 * necessary.
 	 */
-	static KeptLocks of(TransactionSynchronizationManager transaction, LossCheck losses) {
-		for (TransactionSynchronization known : transaction.getSynchronizations()) {
+	static KeptLocks of(TransactionContext context, LossCheck losses) {
+		// The manager would copy and sort the synchronizations for each call.
+		for (TransactionSynchronization known : Objects.requireNonNull(context.getSynchronizations())) {
 			if (known instanceof ReactiveKeptLocks kept) {
 				return kept.locks;
 			}
 		}
+		TransactionSynchronizationManager transaction = new TransactionSynchronizationManager(context);
 		KeptLocks locks = new KeptLocks(losses, transaction.getCurrentTransactionName());
 		transaction.registerSynchronization(new ReactiveKeptLocks(locks));
 		return locks;

@@ -66,7 +66,7 @@ final class DetachedCall {
 
 	/** Attaches leases to the current thread, unless they are already attached. */
 	static LockContext.Scope attach(List<LockLease> leases) {
-		return (leases.isEmpty() || leases.equals(LockContext.leases())) ? NOTHING : LockContext.attachAll(leases);
+		return (leases.isEmpty() || LockContext.hasExactly(leases)) ? NOTHING : LockContext.attachAll(leases);
 	}
 
 	private static MethodInvocation copy(MethodInvocation invocation) {

@@ -1,13 +1,17 @@
 package dev.distributedlock.interceptor.call;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +31,7 @@ final class LocksOfSubscription {
 
 	private static final Executor NEW_THREADS = new SimpleAsyncTaskExecutor("distributed-lock-call-");
 
-	/** The leases that the subscriber had before. */
+	/** The leases that the subscriber already had for the requested keys. */
 	private final List<LockLease> outer;
 
 	private final CompletableFuture<LockLeases> acquisition;
@@ -63,10 +67,17 @@ final class LocksOfSubscription {
 	}
 
 	private boolean areNested(LockLeases held) {
-		return held.all()
-			.stream()
-			.allMatch((lease) -> this.outer.stream()
-				.anyMatch((other) -> other.token() == lease.token() && other.key().equals(lease.key())));
+		if (this.outer.isEmpty()) {
+			return false;
+		}
+		Set<Map.Entry<LockKey, Long>> grants = this.outer.stream()
+			.map(LocksOfSubscription::grant)
+			.collect(Collectors.toSet());
+		return held.all().stream().map(LocksOfSubscription::grant).allMatch(grants::contains);
+	}
+
+	private static Map.Entry<LockKey, Long> grant(LockLease lease) {
+		return Map.entry(lease.key(), lease.token());
 	}
 
 	private static Mono<LockLeases> onNewThread(LockLeases held) {

@@ -2,6 +2,8 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
+import dev.distributedlock.HeldLeases;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
@@ -45,12 +47,21 @@ public interface ReactiveLockTransactions {
 		Active NONE = (leases) -> LockTransactions.Release.AT_ONCE;
 
 		/**
-		 * Returns the leases that the transaction already keeps. Calls within the
-		 * transaction hold them re-entrantly.
+		 * Returns the leases that the transaction already keeps for a key. Calls within
+		 * the transaction hold them re-entrantly.
+		 * @param key the key
 		 * @return the leases
 		 */
-		default List<LockLease> leases() {
+		default List<LockLease> leases(LockKey key) {
 			return List.of();
+		}
+
+		/**
+		 * Returns all leases that the transaction keeps.
+		 * @return the leases
+		 */
+		default HeldLeases held() {
+			return HeldLeases.NONE;
 		}
 
 		/**
