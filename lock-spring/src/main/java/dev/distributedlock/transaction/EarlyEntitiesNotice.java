@@ -3,7 +3,6 @@ package dev.distributedlock.transaction;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockRequest;
@@ -27,16 +26,13 @@ final class EarlyEntitiesNotice {
 	// Limits the memory for names that code generates for its locks.
 	private static final int MOST = 1_000;
 
-	private final Function<@Nullable Object[], List<String>> entities;
+	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
+			&& isPresent("org.hibernate.Session");
 
 	private final Set<String> told = ConcurrentHashMap.newKeySet();
 
-	/** Creates a notice, which never reports anything if JPA is absent. */
-	EarlyEntitiesNotice() {
-		ClassLoader classes = EarlyEntitiesNotice.class.getClassLoader();
-		boolean present = ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder", classes)
-				&& ClassUtils.isPresent("org.hibernate.Session", classes);
-		this.entities = (present) ? ManagedEntities::knownTo : (arguments) -> List.of();
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, EarlyEntitiesNotice.class.getClassLoader());
 	}
 
 	/**
@@ -44,17 +40,15 @@ final class EarlyEntitiesNotice {
 	 * @param call the called method
 	 * @param requests the locks
 	 * @param arguments the arguments of the call
+	 * @param sameContext whether the call uses the persistence context of its caller
 	 */
-	void tell(String call, List<LockRequest> requests, @Nullable Object[] arguments) {
-		if (this.told.contains(call) || this.told.size() >= MOST) {
-			return;
-		}
-		List<String> before = this.entities.apply(arguments);
-		if (before.isEmpty()) {
+	void tell(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
+		if (!JPA || this.told.contains(call) || this.told.size() >= MOST) {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, LockContext::leasesOf);
-		if (!locks.isEmpty() && this.told.add(call)) {
+		List<String> before = locks.isEmpty() ? List.of() : ManagedEntities.knownTo(arguments, sameContext);
+		if (!before.isEmpty() && this.told.add(call)) {
 			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: saving "
 					+ "them overwrites what the previous holder has committed, and a persistence context does not read "
 					+ "them again. Pass ids to the method, and read the entities in it. If a request has read them "

@@ -47,11 +47,13 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 
 	@Override
 	public void suspend() {
+		this.locks.setSuspended(true);
 		leaveThread();
 	}
 
 	@Override
 	public void resume() {
+		this.locks.setSuspended(false);
 		if (!this.handedOn) {
 			CURRENT.set(this);
 		}

@@ -38,11 +38,12 @@ final class ManagedEntities {
 	/**
 	 * Returns the types of the entities that the current thread has already read, or that
 	 * are among the arguments of its call.
+	 * @param sameContext whether the call uses the persistence context of its caller
 	 */
-	static List<String> knownTo(@Nullable Object[] arguments) {
+	static List<String> knownTo(@Nullable Object[] arguments, boolean sameContext) {
 		Set<String> types = new TreeSet<>();
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			if (resource instanceof EntityManagerHolder holder) {
+			if (sameContext && resource instanceof EntityManagerHolder holder) {
 				of(holder).forEach(types::add);
 			}
 		}

@@ -47,7 +47,15 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 	/** The other transaction is committed on its own. */
 	@Override
 	public Mono<Void> suspend() {
-		return Mono.fromRunnable(this.locks::committedMeanwhile);
+		return Mono.fromRunnable(() -> {
+			this.locks.setSuspended(true);
+			this.locks.committedMeanwhile();
+		});
+	}
+
+	@Override
+	public Mono<Void> resume() {
+		return Mono.fromRunnable(() -> this.locks.setSuspended(false));
 	}
 
 	@Override

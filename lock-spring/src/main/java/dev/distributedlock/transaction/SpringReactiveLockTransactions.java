@@ -13,6 +13,8 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions.Release;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.reactive.ReactiveLockContext;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
@@ -29,6 +31,8 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	private final ActiveTransactionNotice notice = new ActiveTransactionNotice();
 
+	private final OwnTransactions own = new OwnTransactions();
+
 	/**
 	 * Creates an instance.
 	 * @param losses refuses commits under lost locks
@@ -38,15 +42,28 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	}
 
 	@Override
+	public ReactiveLockTransactions forCall(MethodInvocation invocation) {
+		return this.own.areDeclared(invocation) ? new SuspendingCall(invocation) : this;
+	}
+
+	@Override
 	public Mono<Active> beforeAcquire(String call, List<LockRequest> requests) {
+		return beforeAcquire(call, requests, /* suspending= */ null);
+	}
+
+	private Mono<Active> beforeAcquire(String call, List<LockRequest> requests, @Nullable MethodInvocation suspending) {
 		return Mono.deferContextual((context) -> TransactionContextManager.currentContext()
 			.filter((transaction) -> transaction.isActualTransactionActive()
 					&& transaction.getSynchronizations() != null)
-			.map((transaction) -> {
-				Active active = new KeepingTransaction(transaction);
-				this.notice.tell(call, notHeld(requests, active::leases, context),
-						transaction.getCurrentTransactionName());
-				return active;
+			.<Active>map((transaction) -> {
+				KeptLocks kept = ReactiveKeptLocks.of(transaction, this.losses);
+				List<String> locks = notHeld(requests, kept::leases, context);
+				String name = transaction.getCurrentTransactionName();
+				Runnable warning = () -> this.notice.tell(call, locks, name);
+				if (suspending == null) {
+					warning.run();
+				}
+				return new KeepingTransaction(transaction, kept, suspending, warning);
 			})
 			.onErrorReturn(NoTransactionException.class, Active.NONE)
 			.defaultIfEmpty(Active.NONE));
@@ -54,11 +71,15 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	@Override
 	public ReactiveLockTransactions ofCoroutines() {
+		return ofCoroutines(this);
+	}
+
+	private ReactiveLockTransactions ofCoroutines(ReactiveLockTransactions transactions) {
 		return (call, requests) -> Mono.deferContextual((context) -> {
 			if (SpringLockTransactions.active()) {
 				this.notice.tellOfCoroutine(call, notHeld(requests, LockContext::leasesOf, context));
 			}
-			return beforeAcquire(call, requests);
+			return transactions.beforeAcquire(call, requests);
 		});
 	}
 
@@ -73,18 +94,38 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 			.notHeld(requests.stream().filter((request) -> !around.contains(request.key())).toList(), kept);
 	}
 
-	// Registered before the locks are acquired, because the transaction may be cancelled
-	// in the meantime.
-	private final class KeepingTransaction implements Active {
+	/** A call whose method asks for the active transaction to be suspended. */
+	private final class SuspendingCall implements ReactiveLockTransactions {
 
-		private final TransactionContext transaction;
+		private final MethodInvocation invocation;
 
-		private final KeptLocks kept;
-
-		KeepingTransaction(TransactionContext transaction) {
-			this.transaction = transaction;
-			this.kept = ReactiveKeptLocks.of(transaction, SpringReactiveLockTransactions.this.losses);
+		SuspendingCall(MethodInvocation invocation) {
+			this.invocation = invocation;
 		}
+
+		@Override
+		public Mono<Active> beforeAcquire(String call, List<LockRequest> requests) {
+			return SpringReactiveLockTransactions.this.beforeAcquire(call, requests, this.invocation);
+		}
+
+		@Override
+		public ReactiveLockTransactions ofCoroutines() {
+			return SpringReactiveLockTransactions.this.ofCoroutines(this);
+		}
+
+	}
+
+	/**
+	 * The transaction of one call.
+	 *
+	 * @param transaction the transaction
+	 * @param kept its locks, registered before the call acquires its own, because the
+	 * transaction may be cancelled in the meantime
+	 * @param suspending the call, if it asks for the transaction to be suspended
+	 * @param warning reports such a call if it takes part in the transaction after all
+	 */
+	private record KeepingTransaction(TransactionContext transaction, KeptLocks kept,
+			@Nullable MethodInvocation suspending, Runnable warning) implements Active {
 
 		@Override
 		public List<LockLease> leases(LockKey key) {
@@ -102,6 +143,10 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 				return Release.AT_ONCE;
 			}
 			leases.forEach(this.kept::keep);
+			if (this.suspending != null) {
+				OwnTransactions.withdrawIfSuspended(this.suspending, this.kept, leases,
+						() -> this.transaction.getResources().values(), this.warning);
+			}
 			return this.kept;
 		}
 

@@ -7,6 +7,7 @@
  * SpringLockTransactions           of threads: warn, keep the lock until completion
  * SpringReactiveLockTransactions   of subscriptions: the same
  * KeptLocks, KeptLocksCompletion, ReactiveKeptLocks    the locks that a transaction keeps, and their release
+ * OwnTransactions, OwnTransactionAdvisor   a method that suspends it releases its locks itself
  * ActiveTransactionNotice          the warning, once per method
  * TransactionOrderReport           the warning at start-up
  *

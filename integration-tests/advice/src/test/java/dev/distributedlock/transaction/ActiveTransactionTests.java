@@ -22,8 +22,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.annotation.Propagation;
-import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -193,11 +191,6 @@ class ActiveTransactionTests {
 	void lockBelongsToTheTransactionThatWasActiveWhenItWasTaken() {
 		with((transaction, payments) -> {
 			transaction.executeWithoutResult((outer) -> {
-				payments.onItsOwn("own");
-				// Acquired while the outer transaction was active, by a method that
-				// suspends it.
-				assertThat(payments.database().locked("payments", "own")).isTrue();
-				assertThat(payments.database().payers()).containsExactly("own");
 				payments.pay("outer");
 				newTransaction(transaction).executeWithoutResult((inner) -> {
 					payments.pay("inner");
@@ -353,12 +346,6 @@ class ActiveTransactionTests {
 		@DistributedLock(name = "accounts", key = "{#from, #to}", waitTime = "50ms")
 		@DistributedLock(name = "ledger")
 		public void transfer(String from, String to) {
-		}
-
-		@Transactional(propagation = Propagation.REQUIRES_NEW)
-		@DistributedLock(name = "payments", key = "#payer")
-		public void onItsOwn(String payer) {
-			this.database.insert(payer);
 		}
 
 		@DistributedLock(name = "payments", key = "#payer")

@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import dev.distributedlock.annotation.DistributedLock;
+import io.r2dbc.spi.ConnectionFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,6 +22,7 @@ import reactor.core.scheduler.Schedulers;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
@@ -203,14 +205,32 @@ class ReactiveTransactionTests {
 	}
 
 	@Test
-	void lockBelongsToTheTransactionThatWasActiveWhenItWasTaken() {
+	void methodWithItsOwnTransactionReleasesAfterItsCommit(CapturedOutput output) {
 		with((transaction, payments) -> {
 			ReactiveDatabase database = payments.database();
-			payments.onItsOwn("own").then(Mono.fromRunnable(() -> {
-				assertThat(database.locked("payments", "own")).isTrue();
-				assertThat(database.payers()).containsExactly("own");
+			Mono<Void> own = payments.onItsOwn("own");
+			own.then(own).then(payments.pay("kept")).then(payments.onItsOwn("kept")).then(Mono.fromRunnable(() -> {
+				assertThat(database.locked("payments", "own")).isFalse();
+				assertThat(database.locked("payments", "kept")).isTrue();
 			})).as(transaction::transactional).block(SOON);
+			assertThat(database.payers()).containsExactly("kept", "kept", "own", "own");
 			assertThat(database.held()).isZero();
+			assertThat(output).doesNotContain("onItsOwn(String) takes lock");
+		});
+	}
+
+	@Test
+	void methodWithANewTransactionOfAnotherManagerKeepsItsLock(CapturedOutput output) {
+		this.runner.run((context) -> {
+			Payments payments = context.getBean(Payments.class);
+			R2dbcTransactionManager other = new R2dbcTransactionManager(
+					ConnectionFactories.get("r2dbc:h2:mem:///other"));
+			payments.onItsOwn("a")
+				.then(Mono.fromRunnable(() -> assertThat(payments.database().locked("payments", "a")).isTrue()))
+				.as(TransactionalOperator.create(other)::transactional)
+				.block(SOON);
+			assertThat(payments.database().held()).isZero();
+			assertThat(output).containsOnlyOnce("onItsOwn(String) takes lock");
 		});
 	}
 

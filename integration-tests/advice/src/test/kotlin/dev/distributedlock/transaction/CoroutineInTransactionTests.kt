@@ -1,6 +1,7 @@
 package dev.distributedlock.transaction
 
 import dev.distributedlock.annotation.DistributedLock
+import kotlinx.coroutines.yield
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.flow.Flow
 import kotlinx.coroutines.flow.flowOf
@@ -11,6 +12,10 @@ import org.assertj.core.api.Assertions.assertThatExceptionOfType
 import org.junit.jupiter.api.Test
 import org.springframework.jdbc.core.JdbcTemplate
 import org.springframework.transaction.IllegalTransactionStateException
+import org.springframework.transaction.annotation.Propagation
+import org.springframework.transaction.annotation.Transactional
+import org.springframework.transaction.reactive.TransactionalOperator
+import org.springframework.transaction.reactive.executeAndAwait
 import org.springframework.transaction.support.TransactionTemplate
 
 /**
@@ -54,6 +59,24 @@ internal class CoroutineInTransactionTests {
 		assertThat(payments.payers()).containsExactly("a")
 	}
 
+	@Test
+	fun functionWithItsOwnReactiveTransactionReleasesAfterItsCommit() {
+		ReactiveDatabase.context().withBean(OwnPayments::class.java).run { context ->
+			val payments = context.getBean(OwnPayments::class.java)
+			val database = context.getBean(ReactiveDatabase::class.java)
+			runBlocking {
+				context.getBean(TransactionalOperator::class.java).executeAndAwait {
+					payments.own("own")
+					payments.lines("lines").toList()
+					payments.joining("joining")
+					assertThat(listOf("own", "lines", "joining").filter { database.locked("payments", it) })
+						.containsExactly("joining")
+				}
+			}
+			assertThat(database.held()).isZero()
+		}
+	}
+
 	private fun with(test: (SuspendingPayments, TransactionTemplate) -> Unit) {
 		Database.context()
 			.withBean(SuspendingPayments::class.java)
@@ -80,5 +103,21 @@ open class SuspendingPayments(private val jdbc: JdbcTemplate) {
 	}
 
 	open fun payers(): List<String?> = this.jdbc.queryForList("select payer from payment", String::class.java)
+
+}
+
+open class OwnPayments {
+
+	@Transactional(propagation = Propagation.REQUIRES_NEW)
+	@DistributedLock(name = "payments", key = "#id")
+	open suspend fun own(id: String) = yield()
+
+	@Transactional(propagation = Propagation.REQUIRES_NEW)
+	@DistributedLock(name = "payments", key = "#id")
+	open fun lines(id: String): Flow<String> = flowOf(id)
+
+	@Transactional
+	@DistributedLock(name = "payments", key = "#id")
+	open suspend fun joining(id: String) = yield()
 
 }

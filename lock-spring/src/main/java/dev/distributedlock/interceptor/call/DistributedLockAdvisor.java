@@ -38,8 +38,6 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient Supplier<JobLocks> jobs;
 
-	private final transient Supplier<LockTemplate> template;
-
 	private final transient TransactionLockAdvisor locksInTransaction;
 
 	/**
@@ -64,7 +62,6 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 		this.reactiveTransactions = SingletonSupplier.of(reactiveTransactions);
 		this.jobs = SingletonSupplier.of(jobs);
 		this.locksInTransaction = locksInTransaction;
-		this.template = SingletonSupplier.of(() -> new LockTemplate(this.registry.get(), this.transactions.get()));
 		setClassFilter((type) -> !operations.of(type).isEmpty());
 		setAdvice((MethodInterceptor) this::invoke);
 		setOrder(order);
@@ -81,15 +78,25 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return this.locksInTransaction.runInLine(operation, invocation, this.transactions.get());
 		}
 		return switch (operation.returns()) {
-			case VALUE -> operation.job() ? JobCalls.run(this.template.get(), this.jobs.get(), operation, invocation)
-					: BlockingCall.run(this.template, operation, invocation);
+			case VALUE -> operation.job() ? JobCalls.run(template(invocation), this.jobs.get(), operation, invocation)
+					: BlockingCall.run(() -> template(invocation), operation, invocation);
 			case STAGE -> (REACTOR_IS_PRESENT && Schedulers.isInNonBlockingThread())
 					? PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation)
-					: StageCall.run(this.registry, this.transactions, operation, invocation);
+					: StageCall.run(this.registry, SingletonSupplier.of(() -> transactionsOf(invocation)), operation,
+							invocation);
 			case PUBLISHER -> PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation);
 			case FLOW -> CoroutineCall.flow(this.registry, this.reactiveTransactions, operation, invocation);
 			case COROUTINE -> CoroutineCall.suspending(this.registry, this.reactiveTransactions, operation, invocation);
 		};
+	}
+
+	private LockTransactions transactionsOf(MethodInvocation invocation) {
+		LockTransactions all = this.transactions.get();
+		return (all instanceof InterceptedTransactions intercepted) ? intercepted.forCall(invocation) : all;
+	}
+
+	private LockTemplate template(MethodInvocation invocation) {
+		return new LockTemplate(this.registry.get(), transactionsOf(invocation));
 	}
 
 }

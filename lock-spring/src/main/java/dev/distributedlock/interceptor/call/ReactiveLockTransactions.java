@@ -7,6 +7,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
+import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
 
 /**
@@ -29,6 +30,16 @@ public interface ReactiveLockTransactions {
 	 * or {@link Active#NONE}; an error if the transaction does not allow locks
 	 */
 	Mono<Active> beforeAcquire(String call, List<LockRequest> requests);
+
+	/**
+	 * Returns the transactions for one call, whose method may suspend the transaction of
+	 * its caller.
+	 * @param invocation the call
+	 * @return the instance to use for this call
+	 */
+	default ReactiveLockTransactions forCall(MethodInvocation invocation) {
+		return this;
+	}
 
 	/**
 	 * Returns the transactions for coroutines. These may also run in the transaction of

@@ -1,0 +1,83 @@
+package dev.distributedlock.transaction;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockLease;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.support.ResourceHolder;
+
+/**
+ * Lets a method that suspends the transaction of its caller release its locks when it
+ * ends, which is after its own commit.
+ */
+/*-
+ * REQUIRES_NEW and NOT_SUPPORTED alone do not prove that the work stays out of the active
+ * transaction. Another transaction manager leaves the connection of that transaction in place,
+ * and if the transaction advice is outside the lock, the active transaction is the method's own.
+ *
+ * So the transaction keeps the locks at first, as for any call. OwnTransactionAdvisor, which runs
+ * inside the transaction advice, takes them back if the transaction is suspended and none of its
+ * resources is bound any more. Whatever goes wrong, the locks are held too long, never too briefly.
+ */
+final class OwnTransactions {
+
+	private static final String CHECK = OwnTransactions.class.getName();
+
+	private final AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+
+	OwnTransactions() {
+		// Only the propagation matters, and a placeholder is not a valid timeout.
+		this.attributes.setEmbeddedValueResolver((value) -> "");
+	}
+
+	/** Returns whether a method asks for the active transaction to be suspended. */
+	boolean areDeclared(Method method, @Nullable Class<?> type) {
+		TransactionDefinition declared = this.attributes.getTransactionAttribute(method, type);
+		return declared != null && (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+				|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
+	}
+
+	boolean areDeclared(MethodInvocation invocation) {
+		Object target = invocation.getThis();
+		return areDeclared(invocation.getMethod(), (target != null) ? AopUtils.getTargetClass(target) : null);
+	}
+
+	/**
+	 * Takes the leases of a call back from the active transaction if that is suspended
+	 * when the method is entered.
+	 * @param kept the locks of the active transaction
+	 * @param leases the leases of the call
+	 * @param resources returns the resources that are bound to the thread or subscription
+	 * @param otherwise runs if the method can take part in the active transaction
+	 */
+	static void withdrawIfSuspended(MethodInvocation invocation, KeptLocks kept, List<LockLease> leases,
+			Supplier<Collection<Object>> resources, Runnable otherwise) {
+		List<Object> before = resources.get().stream().filter(ResourceHolder.class::isInstance).toList();
+		Runnable check = () -> {
+			if (kept.isSuspended() && resources.get().stream().noneMatch(before::contains)) {
+				kept.withdraw(leases);
+			}
+			else {
+				otherwise.run();
+			}
+		};
+		((ProxyMethodInvocation) invocation).setUserAttribute(CHECK, check);
+	}
+
+	/** Called inside the transaction advice, before the method runs. */
+	static void entered(MethodInvocation invocation) {
+		if (((ProxyMethodInvocation) invocation).getUserAttribute(CHECK) instanceof Runnable check) {
+			check.run();
+		}
+	}
+
+}
