@@ -14,7 +14,6 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceException;
-import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.proxy.HibernateProxy;
@@ -23,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
-import org.springframework.util.CollectionUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -42,17 +40,18 @@ final class ManagedEntities {
 	 */
 	static List<String> knownTo(@Nullable Object[] arguments, boolean sameContext) {
 		Set<String> types = new TreeSet<>();
+		boolean open = false;
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			if (sameContext && resource instanceof EntityManagerHolder holder) {
-				of(holder).forEach(types::add);
+			if (resource instanceof EntityManagerHolder holder) {
+				open = true;
+				if (sameContext) {
+					of(holder).forEach(types::add);
+				}
 			}
 		}
-		for (Object argument : arguments) {
-			Object one = (argument instanceof List<?> all && Hibernate.isInitialized(all))
-					? CollectionUtils.firstElement(all) : argument;
-			if (one != null && isSaved(one)) {
-				types.add(Hibernate.getClassLazy(one).getName());
-			}
+		for (Object entity : ArgumentContents.find(arguments, open, ManagedEntities::isSaved)) {
+			types.add((entity instanceof HibernateProxy proxy) ? proxy.getHibernateLazyInitializer().getEntityName()
+					: entity.getClass().getName());
 		}
 		return List.copyOf(types);
 	}
