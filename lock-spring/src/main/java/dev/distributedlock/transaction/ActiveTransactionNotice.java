@@ -23,8 +23,8 @@ final class ActiveTransactionNotice {
 	private static final Logger logger = LoggerFactory.getLogger(ActiveTransactionNotice.class);
 
 	private static final String FIX = "Begin the transaction inside the lock: call the method outside of "
-			+ "transactions, or, if its own @Transactional began the transaction, set distributed-lock.aop.order to "
-			+ "less than the order of transactions. If a listener or a framework begins it, and the lock protects only "
+			+ "transactions, or, if its own @Transactional began the transaction, follow the warning at startup "
+			+ "about the order of transactions. If a listener or a framework begins it, and the lock protects only "
 			+ "the database of that transaction, add inTransaction = true.";
 
 	// Limits the memory for names that code generates for its locks.

@@ -1,56 +1,90 @@
 package dev.distributedlock.transaction;
 
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
 import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.aop.Advisor;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 
 /**
- * Warns at start-up if transactions begin outside locks.
+ * Warns at startup if transactions begin outside locks, or if locks are acquired before
+ * method security has authorized the caller.
  */
 public final class TransactionOrderReport implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionOrderReport.class);
 
-	private final ObjectProvider<LockDefinitions> locks;
+	/** The names of Spring Security's advisors that authorize a call before it runs. */
+	private static final String AUTHORIZATION = "(preAuthorize|secured|jsr250)Authorization(Advisor|MethodInterceptor)";
 
-	private final ObjectProvider<DistributedLockAdvisor> advisors;
-
-	private final ObjectProvider<BeanFactoryTransactionAttributeSourceAdvisor> transactions;
+	private final ListableBeanFactory beans;
 
 	/**
 	 * Creates a report.
-	 * @param locks the locks of the application
-	 * @param advisors the advisors of locks
-	 * @param transactions the advisors of transactions
+	 * @param beans provides the locks and the advisors of the application
 	 */
-	public TransactionOrderReport(ObjectProvider<LockDefinitions> locks,
-			ObjectProvider<DistributedLockAdvisor> advisors,
-			ObjectProvider<BeanFactoryTransactionAttributeSourceAdvisor> transactions) {
-		this.locks = locks;
-		this.advisors = advisors;
-		this.transactions = transactions;
+	public TransactionOrderReport(ListableBeanFactory beans) {
+		this.beans = beans;
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (this.locks.stream().anyMatch((known) -> !known.all().isEmpty())) {
-			this.advisors.stream().mapToInt(DistributedLockAdvisor::getOrder).forEach(this::compare);
+		if (all(LockDefinitions.class).anyMatch((known) -> !known.all().isEmpty())) {
+			all(DistributedLockAdvisor.class).mapToInt(DistributedLockAdvisor::getOrder).forEach(this::compare);
 		}
 	}
 
 	private void compare(int locks) {
-		this.transactions.stream()
-			.mapToInt(BeanFactoryTransactionAttributeSourceAdvisor::getOrder)
+		OptionalInt security = security();
+		all(BeanFactoryTransactionAttributeSourceAdvisor.class).mapToInt(Ordered::getOrder)
 			.filter((order) -> order <= locks)
 			.forEach((order) -> logger
 				.warn("Transactions have the order {} and locks {}: where a method has both, its transaction begins "
 						+ "before its lock is taken, and what it reads may be older than the lock. Unless this is "
-						+ "intended, set distributed-lock.aop.order to less than {}", order, locks, order));
+						+ "intended, {}", order, locks, remedy(order, security)));
+		if (security.isPresent() && locks <= security.getAsInt()) {
+			logger.warn(
+					"Locks have the order {} and method security {}: a caller who is not authorized acquires the "
+							+ "lock before access is denied, and can keep others from getting it. Next step: {}",
+					locks, security.getAsInt(), orders(security.getAsInt()));
+		}
+	}
+
+	private static String remedy(int transactions, OptionalInt security) {
+		if (security.isPresent() && transactions <= security.getAsInt() + 1L) {
+			return orders(security.getAsInt());
+		}
+		return (transactions > Ordered.HIGHEST_PRECEDENCE) ? "set distributed-lock.aop.order=" + (transactions - 1)
+				: "remove the order from @EnableTransactionManagement";
+	}
+
+	// Close to the checks before the call, so that @PostAuthorize stays inside the
+	// transaction. That is why Spring Security recommends a small order for transactions.
+	private static String orders(int security) {
+		return "set distributed-lock.aop.order=" + (security + 1) + " and @EnableTransactionManagement(order = "
+				+ (security + 2) + "), so that method security authorizes the caller first";
+	}
+
+	/** Returns the order of the last advisor that authorizes a call before it runs. */
+	private OptionalInt security() {
+		return Stream.of(this.beans.getBeanNamesForType(Advisor.class, true, false))
+			.filter((name) -> name.matches(AUTHORIZATION))
+			.map(this.beans::getBean)
+			.filter(Ordered.class::isInstance)
+			.mapToInt((advisor) -> ((Ordered) advisor).getOrder())
+			.max();
+	}
+
+	private <T> Stream<T> all(Class<T> type) {
+		return this.beans.getBeanProvider(type).stream();
 	}
 
 }

@@ -14,12 +14,16 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
@@ -48,6 +52,7 @@ class TransactionOrderTests {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Outermost.class));
 		assertThat(output)
 			.containsOnlyOnce("Transactions have the order " + Ordered.HIGHEST_PRECEDENCE + " and locks 2147483547")
+			.containsOnlyOnce("remove the order from @EnableTransactionManagement")
 			.containsOnlyOnce("Payments.pay(boolean) takes lock [payments] inside of transaction '"
 					+ Payments.class.getName() + ".pay'");
 	}
@@ -55,7 +60,7 @@ class TransactionOrderTests {
 	@Test
 	void lockOutlivesTransactionsOfAnOrderBeforeIt(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Early.class));
-		assertThat(output).containsOnlyOnce("set distributed-lock.aop.order to less than 100");
+		assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=99");
 	}
 
 	@Test
@@ -63,6 +68,40 @@ class TransactionOrderTests {
 		assertLockOutlivesTransaction(
 				this.runner.withUserConfiguration(Early.class).withPropertyValues("distributed-lock.aop.order=99"));
 		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside of transaction");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Early.class, Outermost.class })
+	void adviceKeepsLocksInsideMethodSecurity(Class<?> order, CapturedOutput output) {
+		this.runner.withUserConfiguration(order, Secured.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output)
+			.containsOnlyOnce("set distributed-lock.aop.order=401 and @EnableTransactionManagement(order = 402)");
+	}
+
+	@Test
+	void advisedOrdersAuthorizeBeforeTheLockAndWarnOfNothing(CapturedOutput output) {
+		ApplicationContextRunner advised = this.runner.withUserConfiguration(Advised.class, Secured.class)
+			.withPropertyValues("distributed-lock.aop.order=401");
+		assertLockOutlivesTransaction(advised);
+		assertThat(isLockedByADeniedCall(advised)).isFalse();
+		assertThat(output).doesNotContain("have the order");
+	}
+
+	@Test
+	void lockOutsideMethodSecurityIsReported(CapturedOutput output) {
+		assertThat(isLockedByADeniedCall(
+				this.runner.withUserConfiguration(Secured.class).withPropertyValues("distributed-lock.aop.order=-1")))
+			.isTrue();
+		assertThat(output).containsOnlyOnce("Locks have the order -1 and method security 400");
+	}
+
+	private static boolean isLockedByADeniedCall(ApplicationContextRunner runner) {
+		boolean[] locked = new boolean[1];
+		runner.run((context) -> {
+			assertThatExceptionOfType(AccessDeniedException.class).isThrownBy(context.getBean(Payments.class)::denied);
+			locked[0] = context.getBean(Database.class).locked("denied");
+		});
+		return locked[0];
 	}
 
 	@ParameterizedTest
@@ -124,6 +163,12 @@ class TransactionOrderTests {
 			}
 		}
 
+		@PreAuthorize("denyAll()")
+		@Transactional
+		@DistributedLock(name = "denied", holdAtLeast = "10m")
+		public void denied() {
+		}
+
 		private void see(String event) {
 			this.seen.add(event + " " + this.database.locked("payments"));
 		}
@@ -145,6 +190,18 @@ class TransactionOrderTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableTransactionManagement(order = 100)
 	static class Early {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableTransactionManagement(order = 402)
+	static class Advised {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableMethodSecurity(securedEnabled = true, jsr250Enabled = true)
+	static class Secured {
 
 	}
 

@@ -1,8 +1,6 @@
 package dev.distributedlock.autoconfigure.transaction;
 
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockTransactions;
-import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.transaction.CommitCheckRegistration;
 import dev.distributedlock.transaction.HeldConnections;
@@ -12,6 +10,7 @@ import dev.distributedlock.transaction.SpringReactiveLockTransactions;
 import dev.distributedlock.transaction.TransactionOrderReport;
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -59,10 +58,8 @@ public final class LockTransactionAutoConfiguration {
 
 	@Bean("dev.distributedlock.transactionOrderReport")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static TransactionOrderReport distributedLockTransactionOrderReport(ObjectProvider<LockDefinitions> locks,
-			ObjectProvider<DistributedLockAdvisor> advisor,
-			ObjectProvider<BeanFactoryTransactionAttributeSourceAdvisor> transactions) {
-		return new TransactionOrderReport(locks, advisor, transactions);
+	static TransactionOrderReport distributedLockTransactionOrderReport(ListableBeanFactory beans) {
+		return new TransactionOrderReport(beans);
 	}
 
 	@Configuration(proxyBeanMethods = false)
