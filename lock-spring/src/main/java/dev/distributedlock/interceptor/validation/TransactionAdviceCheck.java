@@ -40,6 +40,9 @@ record TransactionAdviceCheck(LockOperationSource operations,
 			.filter(DeclaredLock::named)
 			.collect(Collectors.groupingBy((lock) -> lock.definition().name(), TreeMap::new, Collectors.toList()))
 			.forEach(TransactionAdviceCheck::reportTwoPlaces);
+		if (this.beans.containsBean(ADVISOR)) {
+			ReadOnlyTransactions.report(this.operations, this.beans);
+		}
 	}
 
 	private static void reportTwoPlaces(String name, List<DeclaredLock> locks) {

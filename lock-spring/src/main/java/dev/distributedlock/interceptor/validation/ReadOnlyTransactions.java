@@ -1,0 +1,68 @@
+package dev.distributedlock.interceptor.validation;
+
+import java.lang.reflect.Method;
+import java.util.Set;
+import java.util.TreeSet;
+
+import dev.distributedlock.interceptor.KotlinFunctions;
+import dev.distributedlock.interceptor.declaration.LockOperation;
+import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+
+/**
+ * Warns about exclusive locks around read-only transactions. An exclusive lock suggests
+ * that the method writes, and JPA discards those changes without an error. Requires
+ * Spring's transactions.
+ */
+final class ReadOnlyTransactions {
+
+	private static final Logger logger = LoggerFactory.getLogger(ReadOnlyTransactions.class);
+
+	private static final Set<Integer> BEGINNING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
+			TransactionDefinition.PROPAGATION_REQUIRES_NEW, TransactionDefinition.PROPAGATION_NESTED);
+
+	private static final Set<String> NO_RESULT = Set.of("void", "java.lang.Void", "kotlin.Unit");
+
+	private ReadOnlyTransactions() {
+	}
+
+	static void report(LockOperationSource operations, BeanFactory beans) {
+		Set<String> methods = new TreeSet<>();
+		beans.getBeanProvider(TransactionAttributeSource.class)
+			.forEach((attributes) -> operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
+				if (operation.locks().stream().anyMatch((lock) -> lock.maxHolders() == 1)
+						&& beginsReadOnly(attributes, method, type) && !isMeantToRead(method, type, operation)) {
+					methods.add(operation.location());
+				}
+			})));
+		if (!methods.isEmpty()) {
+			logger.warn("These methods take an exclusive lock, but their transaction is read-only: {}. Changes to JPA "
+					+ "entities are NOT saved, and there is no error. If a method writes, annotate it with "
+					+ "@Transactional, which overrides readOnly = true of its class. If it only reads, use mode = "
+					+ "SHARED, or put @Transactional(readOnly = true) on the method itself and return a result. See "
+					+ "docs/transactions.md", methods);
+		}
+	}
+
+	private static boolean beginsReadOnly(TransactionAttributeSource attributes, Method method, Class<?> type) {
+		TransactionDefinition declared = attributes.getTransactionAttribute(method, type);
+		return declared != null && declared.isReadOnly() && BEGINNING.contains(declared.getPropagationBehavior());
+	}
+
+	/** A query or a job that declares it for itself, and does not just inherit it. */
+	private static boolean isMeantToRead(Method method, Class<?> type, LockOperation operation) {
+		ResolvableType returned = KotlinFunctions.genericReturnType(method, type);
+		boolean result = !NO_RESULT.contains(returned.toClass().getName())
+				&& !NO_RESULT.contains(returned.getGeneric(0).toClass().getName());
+		return (result || operation.job()) && AnnotatedElementUtils.hasAnnotation(method, Transactional.class);
+	}
+
+}
