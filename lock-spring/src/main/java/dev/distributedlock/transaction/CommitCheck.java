@@ -1,5 +1,6 @@
 package dev.distributedlock.transaction;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +25,9 @@ import org.springframework.transaction.TransactionExecutionListener;
 //
 // A lease that was acquired in code and lost before the transaction began does not count.
 // Earlier, unrelated work on the thread may have forgotten to close it.
+//
+// A savepoint commits nothing, and its transaction is checked later. A batch with a
+// savepoint for each item would otherwise check all of its locks for each of them.
 final class CommitCheck implements TransactionExecutionListener {
 
 	private final LossCheck losses;
@@ -36,7 +40,7 @@ final class CommitCheck implements TransactionExecutionListener {
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
-		List<LockLease> leases = LockContext.leases();
+		List<LockLease> leases = transaction.isNested() ? List.of() : LockContext.leases();
 		if (!leases.isEmpty()) {
 			this.began.put(transaction, new Began(leases, counted()));
 		}
@@ -52,15 +56,14 @@ final class CommitCheck implements TransactionExecutionListener {
 
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
-		Set<LockLease> leases = new LinkedHashSet<>(LockContext.leases());
-		Began before = this.began.remove(transaction);
-		if (before != null) {
-			before.leases.forEach(leases::remove);
-			leases.addAll(before.counted);
+		if (transaction.isNested()) {
+			return;
 		}
+		Began before = this.began.remove(transaction);
+		Collection<LockLease> leases = (before != null) ? before.countedOf(LockContext.leases()) : LockContext.leases();
 		this.losses.check(leases, leases, transaction.getTransactionName());
 		// Now, as callbacks after the commit may begin other transactions.
-		if (!transaction.isReadOnly() && !transaction.isNested()) {
+		if (!transaction.isReadOnly()) {
 			this.losses.committed(leases);
 		}
 	}
@@ -72,6 +75,18 @@ final class CommitCheck implements TransactionExecutionListener {
 	 * @param counted the leases whose loss prevents the commit
 	 */
 	private record Began(List<LockLease> leases, List<LockLease> counted) {
+
+		/** Returns the leases whose loss prevents the commit, given the current ones. */
+		Collection<LockLease> countedOf(List<LockLease> current) {
+			if (current.equals(this.leases)) {
+				return this.counted;
+			}
+			Set<LockLease> all = new LinkedHashSet<>(current);
+			this.leases.forEach(all::remove);
+			all.addAll(this.counted);
+			return all;
+		}
+
 	}
 
 }

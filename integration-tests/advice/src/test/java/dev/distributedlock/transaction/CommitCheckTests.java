@@ -61,6 +61,19 @@ class CommitCheckTests {
 	}
 
 	@Test
+	void lossInASavepointRollsBackTheWholeTransaction() {
+		this.runner.withPropertyValues("distributed-lock.defaults.lease-time=2s").run((context) -> {
+			Payments payments = context.getBean(Payments.class);
+			assertThatExceptionOfType(LockLostException.class)
+				.isThrownBy(() -> context.getBean(TransactionTemplate.class)
+					.executeWithoutResult((status) -> assertThatExceptionOfType(LockLostException.class)
+						.isThrownBy(payments::nested)))
+				.withMessageContaining("is rolled back instead of being committed");
+			assertThat(context.getBean(Database.class).payers()).isEmpty();
+		});
+	}
+
+	@Test
 	void writesInTimeAreCommitted() {
 		this.runner.withPropertyValues("distributed-lock.defaults.lease-time=30s").run((context) -> {
 			context.getBean(Payments.class).inTime();
@@ -331,6 +344,12 @@ class CommitCheckTests {
 		public void onItsOwn() {
 			this.database.insert("on its own");
 			awaitLoss();
+		}
+
+		@Transactional(propagation = Propagation.NESTED)
+		@DistributedLock(name = "payments")
+		public void nested() {
+			insertLate();
 		}
 
 		private void insertLate() {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockContext;
@@ -31,6 +32,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -63,17 +66,29 @@ class ManyLocksTests {
 
 	@Test
 	void callInATransaction() {
+		assertConstantCost((stock, key) -> {
+			stock.book(key);
+			stock.book(key);
+			stock.stage(-key).join();
+		}, Stock::book);
+	}
+
+	// Apart from the other calls, because Spring visits all synchronizations for each
+	// savepoint.
+	@Test
+	void callWithASavepoint() {
+		assertConstantCost(Stock::nested, Stock::nested);
+	}
+
+	private void assertConstantCost(ObjIntConsumer<Stock> measured, ObjIntConsumer<Stock> filling) {
 		withStock(Database.context()).run((context) -> {
 			Stock stock = context.getBean(Stock.class);
-			IntConsumer call = (key) -> {
-				stock.book(key);
-				stock.book(key);
-				stock.stage(-key).join();
-			};
+			IntConsumer call = (key) -> measured.accept(stock, key);
 			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
 				long few = cheapest(call);
-				IntStream.range(0, MANY).forEach((i) -> stock.book(this.keys.incrementAndGet()));
-				assertThat(cheapest(call)).isLessThan(MARGIN * few);
+				IntStream.range(0, MANY).forEach((i) -> filling.accept(stock, this.keys.incrementAndGet()));
+				long many = cheapest(call);
+				assertThat(many).isLessThan(MARGIN * few);
 			});
 			assertThat(context.getBean(Database.class).held()).isZero();
 			assertThat(LockContext.leases()).isEmpty();
@@ -169,6 +184,11 @@ class ManyLocksTests {
 			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 			});
 			return FencingToken.current("stock").value();
+		}
+
+		@Transactional(propagation = Propagation.NESTED)
+		@DistributedLock(name = "stock", key = "#key")
+		public void nested(int key) {
 		}
 
 		@DistributedLock(name = "stock", key = "#key")
