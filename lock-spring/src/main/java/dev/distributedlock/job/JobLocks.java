@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
@@ -71,14 +72,11 @@ public final class JobLocks {
 	 * @param run the scheduled run that the call belongs to, {@code null} for a manual
 	 * call
 	 * @return the result of the method, or that of a skipped run
-	 * @throws LockBusyException if a manual call has waited for a running one in vain
 	 * @throws Throwable what the method or the store throws
 	 */
 	public @Nullable Object run(Call call, @Nullable ScheduledRun run) throws Throwable {
 		if (run == null) {
-			try (LockLeases execution = call.locks().apply(execution(call.declared(), null))) {
-				return call.method().proceed();
-			}
+			return execute(call, "a manual call", () -> call.locks().apply(execution(call.declared(), null)));
 		}
 		// Advice around the locks, such as a retry, calls again.
 		if (run.isClaimed()) {
@@ -89,7 +87,9 @@ public final class JobLocks {
 			return call.skipped();
 		}
 		run.markClaimed();
-		if (this.schedules.canClaimInAdvance(call.job())) {
+		// The scheduler does not see the end of an asynchronous run.
+		boolean countsFromEnd = run.isOnSchedulerThread() && this.schedules.hasFixedDelay(call.job());
+		if (claim.all().isEmpty() || (!countsFromEnd && this.schedules.canClaimInAdvance(call.job()))) {
 			// Its minimum hold time keeps it.
 			claim.close();
 			return execute(call);
@@ -100,7 +100,9 @@ public final class JobLocks {
 				return execute(call);
 			}
 			finally {
-				prolong(call, claim.all().get(0), started);
+				if (run.isOnSchedulerThread()) {
+					prolong(call, claim.all().get(0), started);
+				}
 			}
 		}
 	}
@@ -114,7 +116,12 @@ public final class JobLocks {
 				}
 			}
 			catch (LockBusyException ex) {
-				if (isOwn(call, ex)) {
+				boolean own = isOwn(call, ex);
+				// The previous run was late. Its claim still keeps other instances away.
+				if (own && this.schedules.hasFixedRate(call.job()) && claimOf(call).options().holdAtLeast() == null) {
+					return LockLeases.none();
+				}
+				if (own) {
 					logger.warn("Skipped a run of job {}, because its previous run on this instance was too recent",
 							call.job().label());
 				}
@@ -203,15 +210,21 @@ public final class JobLocks {
 
 	private @Nullable Object execute(Call call) throws Throwable {
 		LockRequest request = execution(call.declared(), this.schedules.patience(call.job()));
+		return execute(call, "a run", () -> retrying(call.job(), () -> call.locks().apply(request)));
+	}
+
+	// A manual call does not throw either: one from a startup listener would stop each
+	// instance that starts while another one runs the job.
+	private static @Nullable Object execute(Call call, String kind, Supplier<LockLeases> lock) throws Throwable {
 		LockLeases execution;
 		try {
-			execution = retrying(call.job(), () -> call.locks().apply(request));
+			execution = lock.get();
 		}
 		catch (LockBusyException ex) {
 			logger.warn(
-					"Skipped a run of job {}, because an earlier run or a manual call has not ended, or its "
-							+ "instance has died and the lease has not expired: {}",
-					call.job().label(), ex.getMessage());
+					"Skipped {} of job {}, because an earlier run or a manual call has not ended, or its "
+							+ "instance has died and the lease has not expired. The holder is {}",
+					kind, call.job().label(), ex.holder().map(LockHolder::instance).orElse("unknown"));
 			return call.skipped();
 		}
 		try (execution) {

@@ -1,5 +1,7 @@
 package dev.distributedlock.job;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,12 +20,16 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.TypeHierarchy;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.scheduling.support.SimpleTriggerContext;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Derives the times of a job from what Spring has scheduled for its method: how long a
@@ -96,14 +102,19 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 			.allMatch((times) -> next.equals(next(task, next.minus(left.multipliedBy(times)))));
 	}
 
-	/**
-	 * Returns whether a claim that is made now can last until the next run. It cannot if
-	 * that run counts from the end of this one, or if the store has no such lease.
-	 */
+	boolean hasFixedDelay(DeclarationSite job) {
+		return tasksOf(job).anyMatch(FixedDelayTask.class::isInstance);
+	}
+
+	boolean hasFixedRate(DeclarationSite job) {
+		List<Task> all = tasksOf(job).toList();
+		return !all.isEmpty() && all.stream().allMatch(FixedRateTask.class::isInstance);
+	}
+
+	/** Returns whether the store has a lease that lasts until the next run. */
 	boolean canClaimInAdvance(DeclarationSite job) {
 		Instant now = this.clock.instant();
-		return tasksOf(job).noneMatch(FixedDelayTask.class::isInstance)
-				&& timeToNext(job, now, now).filter((time) -> time.equals(allowed(time))).isPresent();
+		return timeToNext(job, now, now).filter((time) -> time.equals(allowed(time))).isPresent();
 	}
 
 	/**
@@ -139,7 +150,25 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 			.stream()
 			.map((type) -> type.getName() + "." + job.method().getName())
 			.collect(Collectors.toSet());
-		return this.tasks.get().filter((task) -> names.contains(task.toString())).map(ScheduledTask::getTask);
+		return this.tasks.get()
+			.filter((task) -> names.contains(task.toString()))
+			.map(ScheduledTask::getTask)
+			.filter((task) -> !isOfAnotherBean(task.getRunnable(), job.type()));
+	}
+
+	/**
+	 * Tells apart the jobs of beans that implement or override the same method. Spring
+	 * wraps the runnable that knows the bean, and has no accessor for it.
+	 */
+	private static boolean isOfAnotherBean(@Nullable Object runnable, Class<?> type) {
+		if (runnable instanceof ScheduledMethodRunnable method) {
+			return !Proxy.isProxyClass(type)
+					&& ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(method.getTarget())) != type;
+		}
+		Field wrapped = (runnable != null) ? ReflectionUtils.findField(runnable.getClass(), null, Runnable.class)
+				: null;
+		return wrapped != null && wrapped.trySetAccessible()
+				&& isOfAnotherBean(ReflectionUtils.getField(wrapped, runnable), type);
 	}
 
 	/**

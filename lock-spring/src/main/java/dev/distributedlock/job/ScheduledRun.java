@@ -18,6 +18,8 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class ScheduledRun {
 
+	private final Thread scheduler = Thread.currentThread();
+
 	private volatile boolean claimed;
 
 	private ScheduledRun() {
@@ -65,6 +67,10 @@ public final class ScheduledRun {
 
 	private static boolean isScheduled(Method method) {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+	}
+
+	boolean isOnSchedulerThread() {
+		return this.scheduler.equals(Thread.currentThread());
 	}
 
 	boolean isClaimed() {

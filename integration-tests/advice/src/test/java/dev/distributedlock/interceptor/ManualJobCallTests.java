@@ -7,7 +7,6 @@ import java.time.ZonedDateTime;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -42,7 +41,6 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for jobs that other code calls as well as their scheduler, and for the log of
@@ -79,11 +77,12 @@ class ManualJobCallTests {
 	}
 
 	@Test
-	void manualCallFailsWhileTheJobRuns() {
+	void manualCallIsSkippedAndLoggedWhileTheJobRuns(CapturedOutput output) {
 		this.runner.withBean(Report.class).run((context) -> {
 			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
-				assertThatExceptionOfType(LockBusyException.class).isThrownBy(context.getBean(Report.class)::run);
+				context.getBean(Report.class).run();
 			}
+			assertThat(output).contains("WARN", "Skipped a manual call of job Report.run");
 			assertThat(runs).hasValue(0);
 		});
 	}
@@ -144,6 +143,39 @@ class ManualJobCallTests {
 			assertThat(runs).hasValue(2);
 			assertThat(output).doesNotContain("Skipped");
 		});
+	}
+
+	@Test
+	void punctualRunAtAFixedRateFollowsAVeryLateOne(CapturedOutput output) {
+		this.runner.withBean(HourlyReport.class).run((context) -> {
+			schedule(context.getBean(HourlyReport.class));
+			now = now.plusMinutes(20);
+			schedule(context.getBean(HourlyReport.class));
+			assertThat(runs).hasValue(2);
+			assertThat(output).doesNotContain("Skipped");
+		});
+	}
+
+	@Test
+	void delayOfAnAsynchronousJobCountsFromItsStart() {
+		this.runner.withBean(SlowAsynchronousReport.class).run((context) -> {
+			schedule(context.getBean(SlowAsynchronousReport.class));
+			assertThat(context.getBean(LockMonitor.class).held()).isEmpty();
+			assertThat(SlowAsynchronousReport.leases).as("the claim is not held open").hasValue(1);
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void scheduleOfAnotherBeanWithTheSameMethodDoesNotShortenTheClaim(boolean subclasses) {
+		this.runner.withPropertyValues("spring.aop.proxy-target-class=" + subclasses)
+			.withBean("report", Report.class)
+			.withBean(OtherTask.class)
+			.run((context) -> {
+				schedule(context.getBean("report"));
+				assertThat(context.getBean(LockMonitor.class).findHolder(LockKey.of("report", "@ScheduledLock")))
+					.hasValueSatisfying((claim) -> assertThat(claim.remaining()).isGreaterThan(Duration.ofHours(1)));
+			});
 	}
 
 	@Test
@@ -253,6 +285,39 @@ class ManualJobCallTests {
 		@ScheduledLock(name = "report")
 		public void run() {
 			count();
+		}
+
+	}
+
+	static class HourlyReport {
+
+		@Scheduled(fixedRate = 3_600_000, initialDelay = 3_600_000)
+		@ScheduledLock(name = "report")
+		public void run() {
+			count();
+		}
+
+	}
+
+	static class OtherTask implements Runnable {
+
+		@Override
+		@Scheduled(fixedRate = 60_000, initialDelay = 3_600_000)
+		@ScheduledLock(name = "other")
+		public void run() {
+		}
+
+	}
+
+	static class SlowAsynchronousReport {
+
+		static final AtomicInteger leases = new AtomicInteger();
+
+		@Async
+		@Scheduled(fixedDelay = 3_600_000, initialDelay = 3_600_000)
+		@ScheduledLock(name = "report")
+		public void run() {
+			leases.set(LockContext.leases().size());
 		}
 
 	}
