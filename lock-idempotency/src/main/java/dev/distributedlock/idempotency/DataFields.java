@@ -76,8 +76,9 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 		}
 		// Secrets are often transient, and so is all state of a class that serializes
 		// itself.
-		return !Modifier.isTransient(modifiers) || field.isAnnotationPresent(JsonProperty.class)
-				|| getter(field, type).isPresent() || method(type, 1, "set" + StringUtils.capitalize(name)).isPresent()
+		return !Modifier.isTransient(modifiers) || Modifier.isPublic(modifiers) || method(type, 0, name).isPresent()
+				|| field.isAnnotationPresent(JsonProperty.class) || getter(field, type).isPresent()
+				|| method(type, 1, "set" + StringUtils.capitalize(name)).isPresent()
 				|| Stream.of(ReflectionUtils.getAllDeclaredMethods(type))
 					.anyMatch((method) -> !isJdk(method.getDeclaringClass())
 							&& method.getName().matches("write(Object|Replace|External)"));

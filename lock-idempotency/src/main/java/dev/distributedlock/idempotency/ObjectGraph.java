@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -60,7 +61,7 @@ final class ObjectGraph {
 			"org.springframework.web.context.request.RequestAttributes",
 			"org.springframework.core.io.InputStreamSource", "org.springframework.aop.SpringProxy");
 
-	private final boolean scaleCounts;
+	private final boolean result;
 
 	private final IdentityHashMap<Object, Integer> ancestors = new IdentityHashMap<>();
 
@@ -70,8 +71,8 @@ final class ObjectGraph {
 
 	private Map<String, MessageDigest> digests = new TreeMap<>();
 
-	private ObjectGraph(boolean scaleCounts) {
-		this.scaleCounts = scaleCounts;
+	private ObjectGraph(boolean result) {
+		this.result = result;
 	}
 
 	/**
@@ -113,8 +114,8 @@ final class ObjectGraph {
 			}
 			else if (DataFields.isJdk(value.getClass()) && !isContainer(value)) {
 				writeClass(path, declared, value.getClass());
-				write(path, JdkValues.text((value instanceof BigDecimal number && !this.scaleCounts)
-						? number.stripTrailingZeros() : value));
+				write(path, JdkValues
+					.text((value instanceof BigDecimal number && !this.result) ? number.stripTrailingZeros() : value));
 			}
 			else if (this.ancestors.containsKey(value)) {
 				write(path, "cycle " + (this.ancestors.size() - this.ancestors.get(value)));
@@ -179,6 +180,13 @@ final class ObjectGraph {
 	}
 
 	private void addElements(String path, ResolvableType declared, Object value) {
+		// The comparator of a result is not stored, so its copy may have another order.
+		if (this.result && (SortedSet.class.isAssignableFrom(declared.toClass())
+				|| SortedMap.class.isAssignableFrom(declared.toClass()))) {
+			for (Object each : (value instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) value) {
+				add(path, ResolvableType.NONE, each);
+			}
+		}
 		if (value instanceof Map<?, ?> map) {
 			addEntries(path, declared.asMap(), map);
 			return;

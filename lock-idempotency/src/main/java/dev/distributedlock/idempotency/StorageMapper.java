@@ -15,6 +15,7 @@ import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Date;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,7 +96,9 @@ final class StorageMapper {
 					DeserializationFeature.USE_BIG_INTEGER_FOR_INTS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.filterProvider(new SimpleFilterProvider().setDefaultFilter(new NoDefaults()))
-			.addModule(new CompleteValues());
+			.addModule(new CompleteValues())
+			// Keeps the order in which the first caller got the elements.
+			.addModule(new SimpleModule("ordered-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
 		if (application.serializationConfig().getDefaultTyper(application.constructType(Object.class)) == null) {
 			builder.setDefaultTyping(new UntypedValues());
 		}
@@ -231,6 +234,12 @@ final class StorageMapper {
 		UntypedValues() {
 			super(BasicPolymorphicTypeValidator.builder().build(), DefaultTyping.JAVA_LANG_OBJECT,
 					JsonTypeInfo.As.WRAPPER_ARRAY, JsonTypeInfo.Id.CUSTOM, "@type");
+		}
+
+		/** Called for abstract types that a module maps, which have no type id. */
+		@Override
+		public UntypedValues withDefaultImpl(Class<?> defaultImpl) {
+			return this;
 		}
 
 		@Override

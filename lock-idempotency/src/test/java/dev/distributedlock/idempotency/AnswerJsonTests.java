@@ -17,7 +17,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -86,6 +89,18 @@ class AnswerJsonTests {
 		OffsetDateTime time = OffsetDateTime.parse("2026-05-04T10:00:00+02:00");
 		IdempotentMethod method = returning(OffsetDateTime.class);
 		assertThat(this.json.read(method, this.json.write(method, time))).isEqualTo(time);
+	}
+
+	@Test
+	void setKeepsItsOrderOrIsRefused() {
+		IdempotentMethod set = returning(new ParameterizedTypeReference<Set<Integer>>() {
+		}.getType());
+		NavigableSet<Integer> seats = new TreeSet<>(List.of(3, 17, 64, 100));
+		assertThat(this.json.read(set, this.json.write(set, seats))).hasToString("[3, 17, 64, 100]");
+		IdempotentMethod sorted = returning(new ParameterizedTypeReference<SortedSet<Integer>>() {
+		}.getType());
+		assertThat(this.json.read(sorted, this.json.write(sorted, seats))).hasToString("[3, 17, 64, 100]");
+		assertThatIllegalStateException().isThrownBy(() -> this.json.write(sorted, seats.descendingSet()));
 	}
 
 	@Test
