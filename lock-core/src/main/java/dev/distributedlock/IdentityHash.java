@@ -64,7 +64,9 @@ final class IdentityHash {
 		if (array && ((elements) ? name.startsWith("L") : name.length() == 1 && PRIMITIVES.contains(name))) {
 			return true;
 		}
-		return !elements && (name.contains("$$") || ((longHash || name.contains("$")) && isQualifiedClass(name)));
+		boolean nested = name.contains("$");
+		return !elements
+				&& (name.contains("$$") || (nested && longHash) || ((longHash || nested) && isQualifiedClass(name)));
 	}
 
 	private static boolean isOfTypeName(char c) {

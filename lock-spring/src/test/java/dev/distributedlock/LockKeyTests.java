@@ -139,7 +139,8 @@ class LockKeyTests {
 	static List<Object> textsWithIdentityHashes() {
 		return List.of(new Line("1", new Item()), new Line("1", new int[0]), new Line("1", new String[0]),
 				new Line("1", (Supplier<String>) () -> ""), new Digest("1", new byte[1]), "digest-[B@1b2c3d",
-				"of com.example.Item@1b2c3d", new ReentrantLock(), List.of(new Item()).toString(), new Numbered());
+				"of com.example.Item@1b2c3d", "Command(order=Shop$Order@40fa8766)", new ReentrantLock(),
+				List.of(new Item()).toString(), new Numbered());
 	}
 
 	@ParameterizedTest

@@ -6,6 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
@@ -13,6 +14,9 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
 import io.grpc.stub.StreamObserver;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -31,6 +35,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.stereotype.Controller;
+import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * The beans of {@link SilentMistakesTests}.
@@ -133,8 +138,28 @@ public final class MistakenBeans {
 			work();
 		}
 
-		@DistributedLock(name = "o", key = "T(java.util.UUID).randomUUID()")
-		public void random(Order order) {
+		@DistributedLock(name = "o", key = "#order.toString")
+		public void textAsProperty(Order order) {
+			work();
+		}
+
+		@DistributedLock(name = "o", key = "#order.hashCode")
+		public void hashAsProperty(Order order) {
+			work();
+		}
+
+		@DistributedLock(name = "o", key = "#order.id.toString")
+		public void textOfNumberAsProperty(Order order) {
+			work();
+		}
+
+		@DistributedLock(name = "o", key = "#order.id ?: T(java.util.UUID).randomUUID()")
+		public void randomIfMissing(Order order) {
+			work();
+		}
+
+		@DistributedLock(name = "o", key = "'{order}' + #order.id")
+		public void hashTag(Order order) {
 			work();
 		}
 
@@ -188,6 +213,7 @@ public final class MistakenBeans {
 			work();
 		}
 
+		@SuppressWarnings("UnicodeInCode")
 		@DistributedLock(name = "o", key = "'订单' + #订单.id")
 		public void chinese(Order 订单) {
 			work();
@@ -199,6 +225,71 @@ public final class MistakenBeans {
 
 		@DistributedLock(name = "o", key = "(#vip = true) ? 'vip' : 'other'")
 		public void pay(boolean vip) {
+			work();
+		}
+
+	}
+
+	static class RandomKey {
+
+		@DistributedLock(name = "o", key = "'order-' + T(java.util.UUID).randomUUID()")
+		public void pay() {
+			work();
+		}
+
+	}
+
+	static class CallsSuper extends Migration {
+
+		public void all() {
+			super.migrate();
+		}
+
+	}
+
+	static class ExtendsCaller extends SelfCall {
+
+		@Override
+		public void all() {
+			super.all();
+		}
+
+	}
+
+	static class ExtendsLocked extends Migration {
+
+		@Override
+		public void migrate() {
+			super.migrate();
+		}
+
+	}
+
+	static class Check implements Predicate<String> {
+
+		@Override
+		@DistributedLock(name = "o")
+		public boolean test(String order) {
+			return work().isEmpty();
+		}
+
+	}
+
+	static class InjectedMethod {
+
+		@Autowired
+		@DistributedLock(name = "o")
+		public void load() {
+			work();
+		}
+
+	}
+
+	static class LockedFilter extends OncePerRequestFilter {
+
+		@Override
+		@DistributedLock(name = "o")
+		protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain) {
 			work();
 		}
 

@@ -14,14 +14,18 @@ import java.util.stream.Stream;
 import dev.distributedlock.interceptor.MistakenBeans.Assigns;
 import dev.distributedlock.interceptor.MistakenBeans.AwareSetter;
 import dev.distributedlock.interceptor.MistakenBeans.CallsFinalAtStartup;
+import dev.distributedlock.interceptor.MistakenBeans.CallsSuper;
 import dev.distributedlock.interceptor.MistakenBeans.CallsTypoAtStartup;
 import dev.distributedlock.interceptor.MistakenBeans.Cart;
+import dev.distributedlock.interceptor.MistakenBeans.Check;
 import dev.distributedlock.interceptor.MistakenBeans.ClientStream;
 import dev.distributedlock.interceptor.MistakenBeans.Closing;
 import dev.distributedlock.interceptor.MistakenBeans.DefaultStep;
 import dev.distributedlock.interceptor.MistakenBeans.DestroyMethod;
 import dev.distributedlock.interceptor.MistakenBeans.Envelope;
 import dev.distributedlock.interceptor.MistakenBeans.Export;
+import dev.distributedlock.interceptor.MistakenBeans.ExtendsCaller;
+import dev.distributedlock.interceptor.MistakenBeans.ExtendsLocked;
 import dev.distributedlock.interceptor.MistakenBeans.Factory;
 import dev.distributedlock.interceptor.MistakenBeans.FinalClass;
 import dev.distributedlock.interceptor.MistakenBeans.FinalMethod;
@@ -31,10 +35,12 @@ import dev.distributedlock.interceptor.MistakenBeans.HiddenFinalClass;
 import dev.distributedlock.interceptor.MistakenBeans.InferredClose;
 import dev.distributedlock.interceptor.MistakenBeans.InheritsSelfCall;
 import dev.distributedlock.interceptor.MistakenBeans.InitMethod;
+import dev.distributedlock.interceptor.MistakenBeans.InjectedMethod;
 import dev.distributedlock.interceptor.MistakenBeans.JobInCircle;
 import dev.distributedlock.interceptor.MistakenBeans.Keys;
 import dev.distributedlock.interceptor.MistakenBeans.LazyTypo;
 import dev.distributedlock.interceptor.MistakenBeans.ListenerInCircle;
+import dev.distributedlock.interceptor.MistakenBeans.LockedFilter;
 import dev.distributedlock.interceptor.MistakenBeans.NoBean;
 import dev.distributedlock.interceptor.MistakenBeans.NoClass;
 import dev.distributedlock.interceptor.MistakenBeans.NoInferredClose;
@@ -46,6 +52,7 @@ import dev.distributedlock.interceptor.MistakenBeans.ParameterInTemplate;
 import dev.distributedlock.interceptor.MistakenBeans.Partner;
 import dev.distributedlock.interceptor.MistakenBeans.PrivateOfPrototype;
 import dev.distributedlock.interceptor.MistakenBeans.QuotedParameter;
+import dev.distributedlock.interceptor.MistakenBeans.RandomKey;
 import dev.distributedlock.interceptor.MistakenBeans.Registered;
 import dev.distributedlock.interceptor.MistakenBeans.ReplacesCaller;
 import dev.distributedlock.interceptor.MistakenBeans.RespondsThroughObserver;
@@ -99,13 +106,16 @@ class SilentMistakesTests {
 				key(Keys::hashOfRecordWithEnum).failsAtCall("hash code", "Region"),
 				key(Keys::hashOfArguments).failsAtCall("hash code"), key(Keys::format).failsAtCall("identity hash"),
 				key(Keys::helperThatPrints).failsAtCall("identity hash"),
-				key(Keys::random).failsAtCall("randomUUID() differs between calls"),
-				key(Keys::unknownConstant).failsAtCall("no constant"), key(Keys::enumByName).locks("o:eu"),
-				key(Keys::concatenation).locks("o:order-42"), key(Keys::template).locks("o:EU/42"),
-				key(Keys::constantOfClass).locks("o:shop42"), key(Keys::helper).locks("o:order-42"),
-				key(Keys::hashOfValues).locks("o:4010"), key(Keys::shard).locks("o:11"),
-				key(Keys::formatOfValues).locks("o:pat@example.com/42"), key(Keys::textOfNumber).locks("o:42"),
-				key(Keys::chinese).locks("o:订单42"), row(Assigns.class).failsAtStartup("changes a value", "=="),
+				row(RandomKey.class).failsAtStartup("randomUUID()", "differs between calls"),
+				key(Keys::randomIfMissing).locks("o:42"), key(Keys::textAsProperty).failsAtCall("identity hash"),
+				key(Keys::hashAsProperty).failsAtCall("hash code"), key(Keys::textOfNumberAsProperty).locks("o:42"),
+				key(Keys::hashTag).locks("o:%7Border%7D42"), key(Keys::unknownConstant).failsAtCall("no constant"),
+				key(Keys::enumByName).locks("o:eu"), key(Keys::concatenation).locks("o:order-42"),
+				key(Keys::template).locks("o:EU/42"), key(Keys::constantOfClass).locks("o:shop42"),
+				key(Keys::helper).locks("o:order-42"), key(Keys::hashOfValues).locks("o:4010"),
+				key(Keys::shard).locks("o:11"), key(Keys::formatOfValues).locks("o:pat@example.com/42"),
+				key(Keys::textOfNumber).locks("o:42"), key(Keys::chinese).locks("o:订单42"),
+				row(Assigns.class).failsAtStartup("changes a value", "=="),
 				row(NoBean.class).failsAtStartup("bean 'tenant', which does not exist"),
 				row(NoClass.class).failsAtStartup("class 'Constants', which does not exist"),
 				row(QuotedParameter.class).warns("has 'id' in a constant", "order-#{#id}"),
@@ -143,6 +153,7 @@ class SilentMistakesTests {
 					.calling((beans) -> beans.getBean(Results.class).published(Flux.empty()).block())
 					.failsAtCall("Flux"),
 				result("finished future", () -> CompletableFuture.completedFuture(1)).locks(),
+				result("finished stage", () -> CompletableFuture.completedStage(1)).locks(),
 				result("bytes", bytes).locks(),
 				result("bytes as a resource", () -> ResponseEntity.ok(new InputStreamResource(bytes.get()))).locks(),
 				result("values", () -> new Envelope<>(new ArrayList<>(List.of(new Order(), Map.of("a", 1))))).locks(),
@@ -175,6 +186,11 @@ class SilentMistakesTests {
 				row(Cart.class).with("spring.aop.proxy-target-class=false").failsAtStartup("@Controller", "URLs"),
 				row(Cart.class).calling((beans) -> beans.getBean(Cart.class).run()).locks("o"),
 				row(InheritsSelfCall.class).warns("all() calls one"), row(Step.class).warns("run() calls step"),
+				row(CallsSuper.class).warns("all() calls migrate"), row(ExtendsCaller.class).warns("all() calls one"),
+				row(ExtendsLocked.class).calling((beans) -> beans.getBean(ExtendsLocked.class).migrate()).locks("o"),
+				row(Check.class).calling((beans) -> beans.getBean(Check.class).test("42")).locks("o"),
+				row(InjectedMethod.class).failsAtStartup("is a callback"),
+				row(LockedFilter.class).warns("servlet filter", "LockOperations"),
 				row(DefaultStep.class).warns("run() calls step"),
 				row(ReplacesCaller.class).calling((beans) -> beans.getBean(ReplacesCaller.class).one()).locks("o"),
 				row(FinalTemplate.class).calling((beans) -> beans.getBean(FinalTemplate.class).run()).locks("o"),

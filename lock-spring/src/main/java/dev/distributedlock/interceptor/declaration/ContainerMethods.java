@@ -21,7 +21,9 @@ import org.springframework.util.ReflectionUtils;
 final class ContainerMethods {
 
 	private static final List<String> ANNOTATIONS = List.of("jakarta.annotation.PostConstruct",
-			"jakarta.annotation.PreDestroy", "org.springframework.context.annotation.Bean", "org.apache.camel.Consume");
+			"jakarta.annotation.PreDestroy", "org.springframework.context.annotation.Bean", "org.apache.camel.Consume",
+			"org.springframework.beans.factory.annotation.Autowired", "jakarta.inject.Inject",
+			"jakarta.annotation.Resource");
 
 	private static final List<Class<?>> INTERFACES = List.of(InitializingBean.class, DisposableBean.class,
 			FactoryBean.class);

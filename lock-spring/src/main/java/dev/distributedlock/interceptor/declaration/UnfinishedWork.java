@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.FastByteArrayOutputStream;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -54,7 +56,8 @@ final class UnfinishedWork {
 			"java.io.Writer", "java.nio.channels.Channel");
 
 	private static final List<Class<?>> IN_MEMORY = List.of(ByteArrayInputStream.class, ByteArrayOutputStream.class,
-			StringReader.class, StringWriter.class, CharArrayReader.class, CharArrayWriter.class);
+			FastByteArrayOutputStream.class, StringReader.class, StringWriter.class, CharArrayReader.class,
+			CharArrayWriter.class);
 
 	/** Collections that cannot be a view of a lazy one, which reading would load. */
 	private static final List<String> PLAIN_COLLECTIONS = List.of("java.util.ArrayList", "java.util.LinkedList",
@@ -112,7 +115,9 @@ final class UnfinishedWork {
 			return null;
 		}
 		if (value instanceof Future<?> future) {
-			return future.isDone() ? null : value;
+			// The stage of completedStage() does not support isDone().
+			Future<?> full = (future instanceof CompletableFuture<?> stage) ? stage.toCompletableFuture() : future;
+			return full.isDone() ? null : value;
 		}
 		Shape shape = SHAPES.computeIfAbsent(value.getClass(), Shape::of);
 		if (shape.unfinished()) {
@@ -142,8 +147,9 @@ final class UnfinishedWork {
 			boolean lambda = type.isSynthetic() || type.isAnonymousClass();
 			boolean function = lambda && Arrays.stream(type.getInterfaces())
 				.anyMatch((contract) -> isFunction(contract) || contract == Iterable.class);
-			boolean open = Closeable.class.isAssignableFrom(type) && isOneOf(type, OPEN)
-					&& IN_MEMORY.stream().noneMatch((complete) -> complete.isAssignableFrom(type));
+			boolean open = Closeable.class.isAssignableFrom(type) && isOneOf(type, OPEN) && IN_MEMORY.stream()
+				.noneMatch(
+						(complete) -> complete.isAssignableFrom(type.getNestHost()) || complete.isAssignableFrom(type));
 			return new Shape(function || open || isLazy(type),
 					PLAIN_COLLECTIONS.stream().anyMatch(type.getName()::startsWith),
 					lambda ? List.of() : contents(type));

@@ -4,6 +4,7 @@ import java.lang.reflect.Modifier;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,7 @@ import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.ast.Assign;
 import org.springframework.expression.spel.ast.BeanReference;
 import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.Elvis;
 import org.springframework.expression.spel.ast.OpDec;
 import org.springframework.expression.spel.ast.OpInc;
 import org.springframework.expression.spel.ast.OpPlus;
@@ -27,11 +29,13 @@ import org.springframework.expression.spel.ast.Projection;
 import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.ast.Selection;
 import org.springframework.expression.spel.ast.StringLiteral;
+import org.springframework.expression.spel.ast.Ternary;
 import org.springframework.expression.spel.ast.TypeReference;
 import org.springframework.expression.spel.ast.VariableReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Finds the usual mistakes in the expression of a key before the first call: a misspelt
@@ -56,9 +60,14 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 	private static final Pattern VARIABLE = Pattern
 		.compile("[#{](\\p{javaJavaIdentifierStart}\\p{javaJavaIdentifierPart}*)");
 
+	private static final Pattern UNREPEATABLE = Pattern
+		.compile("T\\((?:java\\.(?:lang|util)\\.)?(?:UUID|Math|System|Thread)\\)"
+				+ "\\.(randomUUID|random|nanoTime|identityHashCode|currentThread)\\b");
+
 	void check(Expression part) {
 		if (part instanceof SpelExpression expression) {
 			check(expression.getAST(), /* onRoot= */ true);
+			checkRepeatable(expression.getAST());
 		}
 		else {
 			checkLiteral(part.getExpressionString());
@@ -126,11 +135,26 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 						: "Compile with -parameters, or use the position, as in #p0.");
 	}
 
+	/** As one of two alternatives, a random key is a way not to lock some calls. */
+	private void checkRepeatable(SpelNode node) {
+		Matcher call = UNREPEATABLE.matcher(node.toStringAST());
+		if (node instanceof CompoundExpression && call.lookingAt()) {
+			throw this.declaration.invalid("key", this.source,
+					"uses " + call.group(1) + "(), which differs between calls, so they would not exclude each other",
+					"Use a property that identifies what is locked, such as its id.");
+		}
+		for (int i = 0; i < node.getChildCount() && !(node instanceof Elvis || node instanceof Ternary); i++) {
+			checkRepeatable(node.getChild(i));
+		}
+	}
+
 	private void checkLiteral(String text) {
 		VARIABLE.matcher(text)
 			.results()
 			.map((variable) -> variable.group(1))
 			.filter(this.variables::contains)
+			.filter((name) -> StringUtils.countOccurrencesOf(this.source, "#" + name) <= StringUtils
+				.countOccurrencesOf(text, "#" + name))
 			.findFirst()
 			.ifPresent(
 					(name) -> warn("has '" + name + "' in a constant, so all values of that parameter share one lock. "

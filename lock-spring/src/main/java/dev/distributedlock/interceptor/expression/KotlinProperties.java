@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.expression.AccessException;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.PropertyAccessor;
+import org.springframework.expression.TypedValue;
 import org.springframework.expression.spel.support.ReflectivePropertyAccessor;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
@@ -35,6 +39,25 @@ final class KotlinProperties extends ReflectivePropertyAccessor {
 							&& KotlinFunctions.sourceName(method).equals("get" + StringUtils.capitalize(name)))
 					.findFirst()
 					.orElse(null);
+	}
+
+	/** SpEL also reads {@code #order.hashCode}, as if the class were a record. */
+	@Override
+	public PropertyAccessor createOptimalAccessor(EvaluationContext context, @Nullable Object target, String name) {
+		return isMethodOfObject(name) ? this : super.createOptimalAccessor(context, target, name);
+	}
+
+	@Override
+	public TypedValue read(EvaluationContext context, @Nullable Object target, String name) throws AccessException {
+		TypedValue value = super.read(context, target, name);
+		if (target != null && isMethodOfObject(name)) {
+			StableMethods.requireStable(target, value.getValue());
+		}
+		return value;
+	}
+
+	private static boolean isMethodOfObject(String name) {
+		return name.equals("toString") || name.equals("hashCode");
 	}
 
 	/**

@@ -27,13 +27,10 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Resolves the methods that a key expression calls, and rejects results that depend on
- * the identity of an object or on chance. Equal calls would get different keys. Messages
- * contain types, never values.
+ * the identity of an object. Equal calls would get different keys. Messages contain
+ * types, never values.
  */
 final class StableMethods extends ReflectiveMethodResolver {
-
-	private static final Set<String> UNREPEATABLE = Set.of("java.util.UUID.randomUUID", "java.lang.Math.random",
-			"java.lang.System.nanoTime", "java.lang.System.identityHashCode", "java.lang.Thread.currentThread");
 
 	/** The static methods that combine the hash codes of their arguments. */
 	private static final Set<String> HASHES = Set.of("java.util.Objects.hash", "java.util.Objects.hashCode",
@@ -52,10 +49,6 @@ final class StableMethods extends ReflectiveMethodResolver {
 		}
 		Method method = reflective.getMethod();
 		String qualified = method.getDeclaringClass().getName() + "." + name;
-		if (UNREPEATABLE.contains(qualified)) {
-			throw new InvalidLockKeyException(name + "() differs between calls, which would not exclude each other. "
-					+ "Use a property that identifies what is locked, such as its id");
-		}
 		boolean hashesTarget = ReflectionUtils.isHashCodeMethod(method);
 		boolean hashesArguments = HASHES.contains(qualified);
 		return (evaluation, receiver, arguments) -> {
@@ -77,6 +70,16 @@ final class StableMethods extends ReflectiveMethodResolver {
 			}
 			return result;
 		};
+	}
+
+	/** Checks the result of {@code toString} or {@code hashCode}, read as a property. */
+	static void requireStable(Object receiver, @Nullable Object result) {
+		if (result instanceof String text) {
+			requireNoIdentity(text, receiver, MAX_DEPTH);
+		}
+		else {
+			requireStableHash(receiver, MAX_DEPTH);
+		}
 	}
 
 	private static void requireStableHash(@Nullable Object value, int depth) {

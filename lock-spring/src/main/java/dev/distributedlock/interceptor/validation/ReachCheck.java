@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
+import dev.distributedlock.interceptor.TypeHierarchy;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockAnnotations;
 import dev.distributedlock.interceptor.declaration.LockOperationSource;
@@ -40,6 +41,8 @@ final class ReachCheck implements StartupCheck {
 	/** Exists if a test replaces beans, which then have the definitions of the beans. */
 	private static final String REPLACEMENTS = "org.springframework.test.context.bean.override."
 			+ "internalBeanOverrideRegistry";
+
+	private static final String FILTER = "org.springframework.web.filter.GenericFilterBean";
 
 	private final LockOperationSource operations;
 
@@ -79,6 +82,12 @@ final class ReachCheck implements StartupCheck {
 
 	/** Checks a bean of any scope, or the product of a factory bean. */
 	void checkCreated(String name, Object bean) {
+		if (isLocking(bean) && AopUtils.isCglibProxy(bean)
+				&& TypeHierarchy.of(bean.getClass()).stream().anyMatch((type) -> type.getName().equals(FILTER))) {
+			logger.warn("Bean '{}' is a servlet filter with a locked method. Its final init() method cannot run on a "
+					+ "proxy, and fails with a NullPointerException. Use LockOperations in the filter, or move the "
+					+ "locked method to another bean.", name);
+		}
 		Mistakes mistakes = new Mistakes();
 		if (this.referredEarly.remove(name) && !AopUtils.isAopProxy(bean)) {
 			Class<?> type = ClassUtils.getUserClass(bean);
