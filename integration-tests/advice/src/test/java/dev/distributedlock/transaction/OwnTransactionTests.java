@@ -16,6 +16,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -99,6 +106,22 @@ class OwnTransactionTests {
 			payments.joining("after");
 			assertThat(database.locked("payments", "before")).isTrue();
 			assertThat(database.locked("payments", "after")).isTrue();
+		});
+	}
+
+	@Test
+	void evictionThatWaitsForTheCallersCommitKeepsTheLock() {
+		this.runner.withUserConfiguration(Caching.class).withBean(Balances.class).run((context) -> {
+			Database database = context.getBean(Database.class);
+			Cache cache = context.getBean(CacheManager.class).getCache("balances");
+			cache.put("a", 1);
+			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				context.getBean(Balances.class).change("a");
+				assertThat(cache.get("a")).as("the stale entry").isNotNull();
+				assertThat(database.held()).isOne();
+			});
+			assertThat(cache.get("a")).isNull();
+			assertThat(database.held()).isZero();
 		});
 	}
 
@@ -251,6 +274,27 @@ class OwnTransactionTests {
 	interface OnInterface {
 
 		void pay();
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableCaching
+	static class Caching {
+
+		@Bean
+		CacheManager cacheManager() {
+			return new TransactionAwareCacheManagerProxy(new ConcurrentMapCacheManager());
+		}
+
+	}
+
+	static class Balances {
+
+		@CacheEvict("balances")
+		@Independent
+		@DistributedLock(name = "balances", key = "#account")
+		public void change(String account) {
+		}
 
 	}
 
