@@ -30,6 +30,9 @@ final class ContinuationThreads implements Executor {
 
 	private static final long STALL = TimeUnit.MILLISECONDS.toNanos(50);
 
+	/** The executor for whose limit the current thread counts. */
+	private static final ThreadLocal<@Nullable ContinuationThreads> CURRENT = new ThreadLocal<>();
+
 	private final Executor threads;
 
 	private final int limit;
@@ -93,15 +96,50 @@ final class ContinuationThreads implements Executor {
 		}
 	}
 
-	private void work(Runnable first) {
+	/**
+	 * Lets the current thread wait for a lock without counting towards the limit, because
+	 * the next holder of that lock may be in the queue.
+	 * @return the action to run when the wait has ended, {@code null} on other threads
+	 */
+	static @Nullable Runnable stepAside() {
+		ContinuationThreads executor = CURRENT.get();
+		if (executor == null) {
+			return null;
+		}
+		executor.replace();
+		return executor::enter;
+	}
+
+	private void replace() {
+		synchronized (this) {
+			if (this.queue.isEmpty()) {
+				leave();
+				return;
+			}
+		}
 		try {
-			for (Runnable task = first; task != null; task = takeOldestOrLeave()) {
+			this.threads.execute(() -> work(null));
+		}
+		// The queue is watched, and gets a thread later.
+		catch (RuntimeException | OutOfMemoryError ex) {
+			leave();
+		}
+	}
+
+	private void work(@Nullable Runnable first) {
+		CURRENT.set(this);
+		try {
+			for (Runnable task = (first != null) ? first
+					: takeOldestOrLeave(); task != null; task = takeOldestOrLeave()) {
 				run(task);
 			}
 		}
 		catch (RuntimeException | Error ex) {
 			leave();
 			throw ex;
+		}
+		finally {
+			CURRENT.remove();
 		}
 	}
 
@@ -119,7 +157,7 @@ final class ContinuationThreads implements Executor {
 
 	private synchronized @Nullable Runnable takeOldestOrLeave() {
 		this.moved = true;
-		Runnable task = this.queue.pollFirst();
+		Runnable task = (this.running <= this.limit) ? this.queue.pollFirst() : null;
 		if (task == null) {
 			leave();
 		}
@@ -129,6 +167,10 @@ final class ContinuationThreads implements Executor {
 	private synchronized @Nullable Runnable takeNewest() {
 		this.moved = true;
 		return this.queue.pollLast();
+	}
+
+	private synchronized void enter() {
+		this.running++;
 	}
 
 	private synchronized void leave() {

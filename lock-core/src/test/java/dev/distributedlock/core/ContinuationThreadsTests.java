@@ -64,6 +64,21 @@ class ContinuationThreadsTests {
 	}
 
 	@Test
+	void threadThatWaitsForALockIsReplacedImmediatelyAndEndsAfterwards() {
+		this.threads.execute(() -> {
+			Runnable resume = ContinuationThreads.stepAside();
+			assertThat(this.started).as("the other thread and the replacement").hasSize(2);
+			resume.run();
+		});
+		submit(3);
+		this.started.remove().run();
+		assertThat(this.done).isEmpty();
+		this.started.remove();
+		this.started.remove().run();
+		assertThat(this.done).containsExactly(1, 2);
+	}
+
+	@Test
 	void interruptDoesNotReachTheNextTask() {
 		AtomicBoolean interrupted = new AtomicBoolean(true);
 		this.threads.execute(Thread.currentThread()::interrupt);
