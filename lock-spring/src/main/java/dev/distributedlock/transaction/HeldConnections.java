@@ -1,15 +1,19 @@
 package dev.distributedlock.transaction;
 
+import java.sql.Connection;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
 import dev.distributedlock.HeldPool;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.datasource.ConnectionHandle;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -58,10 +62,18 @@ public final class HeldConnections {
 	}
 
 	private static @Nullable DataSource sourceOf(Object key, Object resource) {
-		if (key instanceof DataSource source && resource instanceof ConnectionHolder) {
-			return source;
+		if (key instanceof DataSource source && resource instanceof ConnectionHolder holder) {
+			ConnectionHandle handle = holder.getConnectionHandle();
+			return (handle != null && isFetched(source, handle::getConnection)) ? source : null;
 		}
 		return (JPA) ? ManagedEntities.connectedSource(key, resource) : null;
+	}
+
+	/** Returns whether a connection of a data source has really left its pool. */
+	// The string of a lazy proxy is its only property that tells this without fetching.
+	static boolean isFetched(@Nullable DataSource source, Supplier<Connection> connection) {
+		return !(source instanceof LazyConnectionDataSourceProxy)
+				|| !connection.get().toString().startsWith("Lazy Connection proxy");
 	}
 
 	private HeldPool poolOf(DataSource source) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -14,9 +15,11 @@ import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceException;
+import jakarta.persistence.Version;
 import org.hibernate.Session;
 import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.hibernate.proxy.HibernateProxy;
+import org.hibernate.resource.jdbc.spi.LogicalConnectionImplementor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
@@ -65,16 +68,23 @@ final class ManagedEntities {
 		if (!type.isAnnotationPresent(Entity.class)) {
 			return false;
 		}
-		List<@Nullable Object> ids = new ArrayList<>();
-		ReflectionUtils.doWithFields(type, (field) -> {
+		// Spring Data takes an entity without a version for new, even if it has an id.
+		return values(object, ManagedEntities::isId).stream()
+			.anyMatch((id) -> id != null && !(id instanceof Number number && number.longValue() == 0))
+				&& !values(object, (member) -> member.isAnnotationPresent(Version.class)).contains(null);
+	}
+
+	private static List<@Nullable Object> values(Object entity, Predicate<AnnotatedElement> members) {
+		List<@Nullable Object> values = new ArrayList<>();
+		ReflectionUtils.doWithFields(entity.getClass(), (field) -> {
 			ReflectionUtils.makeAccessible(field);
-			ids.add(field.get(object));
-		}, ManagedEntities::isId);
-		ReflectionUtils.doWithMethods(type, (method) -> {
+			values.add(field.get(entity));
+		}, members::test);
+		ReflectionUtils.doWithMethods(entity.getClass(), (method) -> {
 			ReflectionUtils.makeAccessible(method);
-			ids.add(ReflectionUtils.invokeMethod(method, object));
-		}, ManagedEntities::isId);
-		return ids.stream().anyMatch((id) -> id != null && !(id instanceof Number number && number.longValue() == 0));
+			values.add(ReflectionUtils.invokeMethod(method, entity));
+		}, members::test);
+		return values;
 	}
 
 	private static boolean isId(AnnotatedElement member) {
@@ -90,12 +100,13 @@ final class ManagedEntities {
 			return null;
 		}
 		try {
-			boolean connected = holder.getEntityManager()
+			LogicalConnectionImplementor connection = holder.getEntityManager()
 				.unwrap(SharedSessionContractImplementor.class)
 				.getJdbcCoordinator()
-				.getLogicalConnection()
-				.isPhysicallyConnected();
-			return (connected) ? factory.getDataSource() : null;
+				.getLogicalConnection();
+			return (connection.isPhysicallyConnected()
+					&& HeldConnections.isFetched(factory.getDataSource(), connection::getPhysicalConnection))
+							? factory.getDataSource() : null;
 		}
 		// Another provider, or a closed context.
 		catch (PersistenceException | IllegalStateException ex) {

@@ -16,6 +16,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.OneToMany;
+import jakarta.persistence.Version;
 import kotlin.Pair;
 import org.hibernate.Hibernate;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,14 @@ class EntitiesInArgumentsTests {
 		MockHttpServletRequest request = new MockHttpServletRequest();
 		request.setAttribute("part", SAVED);
 		assertThat(entitiesIn(null, "a", new long[1], request, Set.of(new Part(null)), new Command(null))).isEmpty();
+	}
+
+	@Test
+	void entityWithAnAssignedIdIsNewUntilItHasAVersion() {
+		Versioned entity = new Versioned();
+		assertThat(entitiesIn(entity)).isEmpty();
+		entity.version = 0L;
+		assertThat(entitiesIn(entity)).hasSize(1);
 	}
 
 	@Test
@@ -117,6 +126,17 @@ class EntitiesInArgumentsTests {
 		Command(@Nullable Part part) {
 			this.part = part;
 		}
+
+	}
+
+	@Entity
+	static class Versioned {
+
+		@Id
+		String id = "assigned";
+
+		@Version
+		@Nullable Long version;
 
 	}
 
