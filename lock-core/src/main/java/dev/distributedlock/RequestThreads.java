@@ -35,6 +35,9 @@ public final class RequestThreads {
 
 	private int waiters;
 
+	/** The holders that waiters cannot see: those of fair, shared and permit locks. */
+	private int holders;
+
 	/**
 	 * Creates an instance.
 	 * @param size the maximum number of threads that serve requests
@@ -55,13 +58,27 @@ public final class RequestThreads {
 	 */
 	public synchronized @Nullable Runnable enter(String name, @Nullable LockKey heldHere, boolean limited) {
 		boolean newHolder = heldHere != null && !this.waitersByHolder.containsKey(heldHere);
-		long occupied = this.waiters + 1L + this.waitersByHolder.size() + (newHolder ? 1 : 0);
+		long occupied = this.waiters + 1L + this.holders + this.waitersByHolder.size() + (newHolder ? 1 : 0);
 		int extra = (this.waitersByName.getOrDefault(name, 0) <= this.size / 16) ? this.size / 8 : 0;
 		if (limited && this.waiters > 0 && occupied - extra > this.limit) {
 			return null;
 		}
 		count(name, heldHere, 1);
 		return () -> count(name, heldHere, -1);
+	}
+
+	/**
+	 * Counts a thread of this pool that holds a lock for which each caller asks the
+	 * store.
+	 * @return the action to run once when the lock is released
+	 */
+	public Runnable hold() {
+		countHolder(1);
+		return () -> countHolder(-1);
+	}
+
+	private synchronized void countHolder(int change) {
+		this.holders += change;
 	}
 
 	private synchronized void count(String name, @Nullable LockKey heldHere, int change) {

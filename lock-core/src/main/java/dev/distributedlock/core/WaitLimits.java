@@ -82,10 +82,25 @@ final class WaitLimits {
 		if (server == null) {
 			return null;
 		}
-		// Only the store knows the holders of fair and shared locks.
-		boolean heldHere = call.alone() || (holder != null && serverOf(holder.thread()) != null);
+		boolean heldHere = holder != null && serverOf(holder.thread()) != null;
 		waiter.leaveServer = server.enter(call.request().name(), heldHere ? call.key() : null, limited);
 		return (waiter.leaveServer != null) ? null : server.rejection(call.request().name());
+	}
+
+	/** Counts a holder that has no line, through which waiters would count it. */
+	void beginHolding(Waiter holder) {
+		RequestThreads server = holder.call.alone() ? serverOf(holder.call.thread()) : null;
+		if (server != null) {
+			holder.leaveServer = server.hold();
+		}
+	}
+
+	/** Ends the count of a thread of the web server, as a waiter or as a holder. */
+	void leaveServer(Waiter waiter) {
+		if (waiter.leaveServer != null) {
+			waiter.leaveServer.run();
+			waiter.leaveServer = null;
+		}
 	}
 
 	private @Nullable RequestThreads serverOf(@Nullable Thread thread) {
@@ -107,10 +122,7 @@ final class WaitLimits {
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
 		}
-		if (waiter.leaveServer != null) {
-			waiter.leaveServer.run();
-			waiter.leaveServer = null;
-		}
+		leaveServer(waiter);
 	}
 
 	private void leave(Object what) {

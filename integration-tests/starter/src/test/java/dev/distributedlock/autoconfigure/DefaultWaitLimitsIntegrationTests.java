@@ -156,6 +156,25 @@ class DefaultWaitLimitsIntegrationTests {
 	}
 
 	@Test
+	void floodOnPermitsLeavesThreadsForOtherUrlsEachTime() throws Exception {
+		start(false, "server.tomcat.threads.max=40");
+		Shop shop = bean(Shop.class);
+		for (int round = 1; round <= 2; round++) {
+			int entered = shop.inside() + 20;
+			shop.pause();
+			List<Socket> flood = new ArrayList<>(send(20, (i) -> "/exports"));
+			until(() -> shop.inside() == entered);
+			flood.addAll(send(60, (i) -> "/exports"));
+			until(() -> answered(flood) + waiting() == 60);
+			assertThat(waiting()).as("three quarters of the threads, less the holders").isEqualTo(10);
+			assertThat(status(send(1, (i) -> "/ping").get(0))).isEqualTo(200);
+			shop.resume();
+			assertThat(flood.stream().filter((request) -> status(request) == 200)).hasSize(30);
+			closeSockets();
+		}
+	}
+
+	@Test
 	void floodOfLocksInTransactionsLeavesThreadsForOtherUrls() throws Exception {
 		start(true, "server.tomcat.threads.max=20");
 		Shop shop = bean(Shop.class);
@@ -390,6 +409,12 @@ class DefaultWaitLimitsIntegrationTests {
 		@Transactional(propagation = Propagation.REQUIRES_NEW)
 		@DistributedLock(name = "orders", key = "#key", waitTime = "3m")
 		void orderSeparately(int key) {
+		}
+
+		@GetMapping("/exports")
+		@DistributedLock(name = "exports", permits = 20, waitTime = "3m")
+		String export() {
+			return work();
 		}
 
 		@GetMapping("/ping")
