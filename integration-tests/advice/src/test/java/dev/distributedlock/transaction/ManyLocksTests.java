@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.function.ObjIntConsumer;
@@ -165,13 +168,16 @@ class ManyLocksTests {
 	/** Answers on another thread, so that its callers wait, as for a real server. */
 	static class RemoteStore extends DelegatingLockBackend {
 
+		private final Executor responses = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
+				new LinkedBlockingQueue<>());
+
 		RemoteStore() {
 			super(new InMemoryLockBackend());
 		}
 
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-			return super.acquire(command).thenApplyAsync((result) -> result, ForkJoinPool.commonPool());
+			return super.acquire(command).thenApplyAsync((result) -> result, this.responses);
 		}
 
 	}

@@ -198,7 +198,7 @@ final class ArchitectureRules {
 	ArchRule nobodySleeps() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.haveNameNotMatching(".*\\.(TransactionLocks|JobSchedules)")
+			.haveNameNotMatching(".*\\.(TransactionLocks|JobLocks)")
 			.should()
 			.accessTargetWhere(target("sleeps",
 					(target) -> target.getName().equals("sleep") && (target.getOwner().isEquivalentTo(Thread.class)
