@@ -60,8 +60,6 @@ class FailoverIntegrationTests {
 
 	private final AtomicInteger sections = new AtomicInteger();
 
-	private final AtomicInteger troubles = new AtomicInteger();
-
 	private final Queue<Throwable> unexpected = new ConcurrentLinkedQueue<>();
 
 	private Duration lease = Duration.ofSeconds(3);
@@ -150,7 +148,7 @@ class FailoverIntegrationTests {
 	private void kill(RedisServer master) {
 		master.kill();
 		this.servers.remove(master);
-		Awaitility.await("callers are told").atMost(Duration.ofSeconds(20)).until(() -> this.troubles.get() > 0);
+		// No call has to fail: the failover may be shorter than the wait time.
 		Awaitility.await("a new master")
 			.atMost(Duration.ofSeconds(60))
 			.until(() -> this.servers.stream().anyMatch((server) -> info(server).contains("role:master")));
@@ -209,7 +207,6 @@ class FailoverIntegrationTests {
 				this.sections.incrementAndGet();
 			}
 			catch (LockBackendException ex) {
-				this.troubles.incrementAndGet();
 				if (!ex.isRetryable()) {
 					this.unexpected.add(ex);
 				}
