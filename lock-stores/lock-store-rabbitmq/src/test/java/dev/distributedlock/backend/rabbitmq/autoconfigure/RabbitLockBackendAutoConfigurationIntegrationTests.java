@@ -128,6 +128,18 @@ class RabbitLockBackendAutoConfigurationIntegrationTests {
 				.contains("distributed-lock.rabbitmq.uris"));
 	}
 
+	@Test
+	void oneOfSeveralStreamClientsMustFindTheStream() {
+		ApplicationContextRunner streams = this.contexts
+			.withPropertyValues("spring.rabbitmq.host=127.0.0.1", "spring.rabbitmq.stream.port=" + port())
+			.withBean("audit", Environment.class, () -> mock(Environment.class));
+		streams.withBean("orders", Environment.class, () -> client().build())
+			.run((context) -> acquire(context).close());
+		streams.withBean("orders", Environment.class, () -> mock(Environment.class))
+			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+				.contains("distributed-lock.rabbitmq.uris"));
+	}
+
 	private static ConnectionFactory factory(String virtualHost) {
 		CachingConnectionFactory factory = new CachingConnectionFactory(
 				URI.create("amqp://guest:guest@unused.invalid/" + virtualHost));
