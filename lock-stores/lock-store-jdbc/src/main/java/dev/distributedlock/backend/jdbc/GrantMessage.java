@@ -25,9 +25,16 @@ final class GrantMessage {
 	}
 
 	static String granted(LockKey key, Granted granted) {
-		return String.join("\n", GRANTED, encode(key), granted.holder().owner(),
-				Long.toString(granted.holder().first()), Long.toString(granted.holder().last()),
-				Boolean.toString(granted.contested()), Long.toString(granted.lease().toNanos()));
+		return grantedFormat(key).formatted(granted.holder().owner(), granted.holder().first(), granted.holder().last(),
+				granted.contested(), granted.lease().toNanos());
+	}
+
+	/**
+	 * Returns the message of a grant as a format string for Java and PostgreSQL.
+	 * Arguments: owner, first token, last token, whether others wait, and lease in ns.
+	 */
+	static String grantedFormat(LockKey key) {
+		return String.join("\n", GRANTED, encode(key), "%s", "%s", "%s", "%s", "%s");
 	}
 
 	static String revoked(LockKey key, String owner) {

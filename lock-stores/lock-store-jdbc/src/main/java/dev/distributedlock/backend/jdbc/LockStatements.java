@@ -7,7 +7,7 @@ import java.util.Collections;
  */
 final class LockStatements {
 
-	private static final String COLUMNS = "version,owner,instance,first_token,last_token,held_since,held_until,state";
+	static final String COLUMNS = "version,owner,instance,first_token,last_token,held_since,held_until,state";
 
 	private final JdbcDialect dialect;
 

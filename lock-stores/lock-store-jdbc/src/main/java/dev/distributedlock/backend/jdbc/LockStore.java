@@ -23,10 +23,12 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.backend.AcquireResult.Denied;
 import dev.distributedlock.backend.LockBackend.Exchange;
 import dev.distributedlock.backend.RenewCommand;
 import dev.distributedlock.backend.jdbc.LockTable.Message;
 import dev.distributedlock.backend.jdbc.LockTable.Reading;
+import dev.distributedlock.backend.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.backend.record.GrantPoll.Observed;
 import dev.distributedlock.backend.record.LockRecord;
 import dev.distributedlock.backend.record.RecordDecision;
@@ -39,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The commands of a store, on a connection. A single statement handles exclusive locks
  * without waiters. Otherwise {@link LockRecord} decides, and its decision is written if
- * the row has not changed meanwhile.
+ * the row has not changed meanwhile. In PostgreSQL, {@link PostgresQueue} avoids most of
+ * these conflicts.
  */
 final class LockStore {
 
@@ -56,11 +59,14 @@ final class LockStore {
 	/** Identifies this instance, and is where it receives messages, if it does. */
 	private final String address;
 
+	private final @Nullable PostgresQueue queue;
+
 	private final AtomicLong messages = new AtomicLong();
 
 	LockStore(LockTable table, String address) {
 		this.table = table;
 		this.address = address;
+		this.queue = (table.dialect() == JdbcDialect.POSTGRESQL) ? new PostgresQueue(table, address) : null;
 	}
 
 	/**
@@ -68,9 +74,40 @@ final class LockStore {
 	 * @param previous the owner whose grant ends
 	 */
 	Exchange exchange(Connection connection, String previous, long token, AcquireCommand next) throws SQLException {
-		return decide(connection, next, /* alone= */ false,
+		String id = Names.id(next.key());
+		Outcome passed = passOn(connection, id, next.key(), previous, token, next);
+		Reading reading = passed.reading();
+		if (passed.written() && reading != null) {
+			LockRecord lock = RowCodec.record(reading.row());
+			return new Exchange(true, new Denied(lock.holder(reading.now()), lock.lastToken()));
+		}
+		return decide(connection, next, /* alone= */ false, afterFirst(reading, connection, id),
 				(lock, time) -> List.of(lock.exchange(previous, token, next, this.address, time)))
 			.get(0);
+	}
+
+	/** Passes a lock on if a single statement can do that, and otherwise reads it. */
+	private Outcome passOn(Connection connection, String id, LockKey key, String owner, long token,
+			@Nullable AcquireCommand next) throws SQLException {
+		if (this.queue == null || (next != null && !next.waiting())) {
+			return new Outcome(false, this.table.read(connection, id));
+		}
+		Outcome outcome = this.queue.passOn(connection, id, key, owner, token, next);
+		Reading reading = outcome.reading();
+		if (outcome.written() && reading != null) {
+			boolean granted = reading.row().owner() != null;
+			this.messages.addAndGet(granted ? 1 : 0);
+			this.queue.remember(id, granted);
+		}
+		return outcome;
+	}
+
+	private Reader afterFirst(@Nullable Reading first, Connection connection, String id) {
+		return (conflicts) -> (conflicts == 0) ? first : this.table.read(connection, id);
+	}
+
+	private boolean isContended(String id) {
+		return this.queue != null && this.queue.isContended(id);
 	}
 
 	/**
@@ -81,13 +118,17 @@ final class LockStore {
 	List<Exchange> acquire(Connection connection, List<AcquireCommand> commands, boolean again) throws SQLException {
 		AcquireCommand first = commands.get(0);
 		boolean alone = commands.size() == 1 && first.maxHolders() == 1;
-		if (alone && !again) {
-			OptionalLong token = this.table.grant(connection, first, Names.id(first.key()));
+		String id = Names.id(first.key());
+		if (alone && !again && !isContended(id)) {
+			OptionalLong token = this.table.grant(connection, first, id);
 			if (token.isPresent()) {
 				return acquired(first, token.getAsLong());
 			}
 		}
-		return decide(connection, first, alone,
+		// Not for a repeated attempt, which often need not be written.
+		Reader reader = (conflicts) -> (this.queue != null && first.waiting() && !again)
+				? this.queue.join(connection, id, first) : this.table.read(connection, id);
+		return decide(connection, first, alone, reader,
 				(lock, time) -> commands.stream().map((command) -> lock.acquire(command, this.address, time)).toList());
 	}
 
@@ -95,12 +136,12 @@ final class LockStore {
 	 * Writes the decisions about attempts.
 	 * @param alone whether a row that is missing can be created with a grant to the owner
 	 */
-	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone,
+	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone, Reader reader,
 			BiFunction<LockRecord, RecordTime, List<RecordDecision>> decide) throws SQLException {
 		String id = Names.id(command.key());
 		for (int attempt = 0; attempt < MOST_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
-			Reading reading = this.table.read(connection, id);
+			Reading reading = reader.read(attempt);
 			if (reading == null) {
 				OptionalLong first = makeRow(connection, alone, command, id);
 				if (first.isPresent()) {
@@ -135,14 +176,17 @@ final class LockStore {
 
 	boolean release(Connection connection, LockKey key, String owner, long token) throws SQLException {
 		String id = Names.id(key);
-		if (this.table.release(connection, id, owner, token)) {
+		if (!isContended(id) && this.table.release(connection, id, owner, token)) {
 			return true;
 		}
-		return end(connection, key, (lock, time) -> lock.release(owner, token, time)).released();
+		Outcome passed = passOn(connection, id, key, owner, token, /* next= */ null);
+		return passed.written() || change(connection, key, afterFirst(passed.reading(), connection, id), Ended.NOTHING,
+				(lock, time) -> lock.release(owner, token, time), Ended::granted)
+			.released();
 	}
 
 	boolean shorten(Connection connection, LockKey key, String owner, Duration rest) throws SQLException {
-		return change(connection, key, false, (lock, time) -> lock.shorten(owner, rest, time), (held) -> List.of());
+		return changeLease(connection, key, (lock, time) -> lock.shorten(owner, rest, time));
 	}
 
 	/** Renews several locks, and returns for each whether the grant is still held. */
@@ -152,16 +196,19 @@ final class LockStore {
 		for (int i = 0; i < renewed.size(); i++) {
 			RenewCommand command = commands.get(i);
 			// Shared locks are not in the columns that the statement checks.
-			answers.add(renewed.get(i) || change(connection, command.key(), false,
-					(lock, time) -> lock.renew(command.owner(), command.token(), command.lease(), time),
-					(held) -> List.of()));
+			answers.add(renewed.get(i) || changeLease(connection, command.key(),
+					(lock, time) -> lock.renew(command.owner(), command.token(), command.lease(), time)));
 		}
 		return answers;
 	}
 
-	private Ended end(Connection connection, LockKey key, BiFunction<LockRecord, RecordTime, Ended> decide)
+	private boolean changeLease(Connection connection, LockKey key, BiFunction<LockRecord, RecordTime, Boolean> decide)
 			throws SQLException {
-		return change(connection, key, Ended.NOTHING, decide, Ended::granted);
+		return change(connection, key, reader(connection, key), false, decide, (held) -> List.of());
+	}
+
+	private Reader reader(Connection connection, LockKey key) {
+		return (conflicts) -> this.table.read(connection, Names.id(key));
 	}
 
 	/**
@@ -169,12 +216,12 @@ final class LockStore {
 	 * @param missing the result if the lock has no row
 	 * @param granted returns the grants of a decision, which their owners must hear of
 	 */
-	private <T> T change(Connection connection, LockKey key, T missing, BiFunction<LockRecord, RecordTime, T> decide,
-			Function<T, List<Granted>> granted) throws SQLException {
+	private <T> T change(Connection connection, LockKey key, Reader reader, T missing,
+			BiFunction<LockRecord, RecordTime, T> decide, Function<T, List<Granted>> granted) throws SQLException {
 		String id = Names.id(key);
 		for (int attempt = 0; attempt < MOST_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
-			Reading reading = this.table.read(connection, id);
+			Reading reading = reader.read(attempt);
 			if (reading == null) {
 				return missing;
 			}
@@ -193,12 +240,27 @@ final class LockStore {
 		for (Granted grant : granted) {
 			others.add(new Message(grant.holder().address(), GrantMessage.granted(key, grant)));
 		}
-		if (lock.isChanged()
-				&& !this.table.write(connection, id, RowCodec.row(lock, reading.row().version()), others)) {
+		if (lock.isChanged() && !write(connection, id, reading.row(), lock, others)) {
 			return false;
 		}
 		this.messages.addAndGet(others.size());
+		if (this.queue != null) {
+			this.queue.remember(id, lock.waiting() > 0 || !granted.isEmpty());
+		}
 		return true;
+	}
+
+	private boolean write(Connection connection, String id, LockRow row, LockRecord lock, List<Message> messages)
+			throws SQLException {
+		if (this.queue != null && row.owner() != null) {
+			LockRecord before = RowCodec.record(row);
+			if (before.holders().equals(lock.holders())) {
+				// While the lock is passed on with single statements, its version may
+				// never last for a round trip.
+				return this.queue.merge(connection, id, before.waiters(), lock.waiters());
+			}
+		}
+		return this.table.write(connection, id, RowCodec.row(lock, row.version()), messages);
 	}
 
 	@Nullable LockHolder holder(Connection connection, LockKey key) throws SQLException {
@@ -256,7 +318,8 @@ final class LockStore {
 	}
 
 	boolean revoke(Connection connection, LockKey key, long token) throws SQLException {
-		Ended revocation = end(connection, key, (lock, time) -> lock.revoke(token, time));
+		Ended revocation = change(connection, key, reader(connection, key), Ended.NOTHING,
+				(lock, time) -> lock.revoke(token, time), Ended::granted);
 		for (RecordHolder holder : revocation.holders()) {
 			if (!this.address.startsWith(LockTable.NOWHERE)) {
 				this.table.tell(connection,
@@ -280,6 +343,14 @@ final class LockStore {
 	/** Returns how many messages were written, for grants and for revocation requests. */
 	long messages() {
 		return this.messages.get();
+	}
+
+	/** Supplies the row to decide on, or {@code null} if the lock has none. */
+	@FunctionalInterface
+	private interface Reader {
+
+		@Nullable Reading read(int conflicts) throws SQLException;
+
 	}
 
 }

@@ -34,14 +34,25 @@ final class LockTable {
 
 	private final JdbcDialect dialect;
 
+	private final String name;
+
 	private final LockStatements statements;
 
 	private final int limitSeconds;
 
 	LockTable(JdbcDialect dialect, String table, Duration limit) {
 		this.dialect = dialect;
+		this.name = table;
 		this.statements = new LockStatements(dialect, table);
 		this.limitSeconds = (int) Math.max(1, limit.plusMillis(999).toSeconds());
+	}
+
+	JdbcDialect dialect() {
+		return this.dialect;
+	}
+
+	String name() {
+		return this.name;
 	}
 
 	/** Grants a lock to one owner if it has no holder and no waiter. */
@@ -321,7 +332,7 @@ final class LockTable {
 		}
 	}
 
-	private <S extends Statement> S limited(S statement) throws SQLException {
+	<S extends Statement> S limited(S statement) throws SQLException {
 		if (this.dialect.limitsStatements()) {
 			statement.setQueryTimeout(this.limitSeconds);
 		}

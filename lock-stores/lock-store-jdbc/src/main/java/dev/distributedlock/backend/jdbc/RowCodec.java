@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between the record of a lock and its row. The state is text: a line with the
- * version of the format, then one line for each owner.
+ * version of the format, then one line for each owner. {@link PostgresQueue} reads and
+ * writes the lines of waiters, too.
  */
 final class RowCodec {
 
@@ -84,24 +85,30 @@ final class RowCodec {
 		}
 		StringBuilder state = new StringBuilder(VERSION).append('\n');
 		for (RecordHolder holder : holders) {
-			line(state, HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(), holder.last(),
-					holder.since(), holder.until(), holder.maxHolders());
+			state.append(fields(HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(),
+					holder.last(), holder.since(), holder.until()));
+			state.append(holder.maxHolders()).append('\n');
 		}
 		for (RecordWaiter waiter : waiters) {
-			line(state, WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),
-					waiter.maxHolders(), waiter.seen());
+			state.append(lineWithoutTime(waiter)).append(waiter.seen()).append('\n');
 		}
 		return state.toString();
 	}
 
-	private static void line(StringBuilder state, char kind, String owner, String instance, String address,
-			long... numbers) {
-		state.append(kind).append(SEPARATOR).append(owner).append(SEPARATOR).append(instance(instance));
-		state.append(SEPARATOR).append(address);
+	/** Returns the line of a waiter up to its last field, the time of its attempt. */
+	static String lineWithoutTime(RecordWaiter waiter) {
+		return fields(WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),
+				waiter.maxHolders());
+	}
+
+	/** Returns fields of a line, each followed by a separator. */
+	private static String fields(char kind, String owner, String instance, String address, long... numbers) {
+		StringBuilder line = new StringBuilder().append(kind).append(SEPARATOR).append(owner).append(SEPARATOR);
+		line.append(instance(instance)).append(SEPARATOR).append(address).append(SEPARATOR);
 		for (long number : numbers) {
-			state.append(SEPARATOR).append(number);
+			line.append(number).append(SEPARATOR);
 		}
-		state.append('\n');
+		return line.toString();
 	}
 
 	private static long number(String text) {

@@ -5,7 +5,9 @@
  * one statement, which applies only if the lock has no holder and no waiter. Everything
  * else (sharing, permits, the queue) is decided by
  * {@link dev.distributedlock.backend.record.LockRecord} from the row that was read, and
- * written only if the version of the row has not changed.</li>
+ * written only if the version of the row has not changed. In PostgreSQL, two more
+ * statements check their conditions themselves while a lock is held exclusively: one
+ * changes the queue, and one passes the lock to an exclusive waiter.</li>
  * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
  * and every statement compares it with that clock. The clocks and time zones of the JVMs
  * do not matter.</li>

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 final class MongoRecords implements RecordStore {
 
 	/** The threads of each of the two kinds of calls. */
-	private static final int THREADS = 4;
+	private static final int THREADS = 32;
 
 	private static final int WAITING_CALLS = 100_000;
 
