@@ -11,8 +11,9 @@ import dev.distributedlock.backend.record.RecordLockBackend;
  * The store in MongoDB. The package description says what it writes, what it guarantees
  * and what it does not.
  * <p>
- * Commands run on threads of the store. Give it a client of its own: renewals that wait
- * for a connection of a busy pool lose their locks. The client stays open. Thread-safe.
+ * Commands run on up to {@value #MAX_CONNECTIONS} threads of the store, which end when
+ * they are idle. Give it a client of its own: renewals that wait for a connection of a
+ * busy pool lose their locks. The client stays open. Thread-safe.
  */
 public final class MongoLockBackend extends RecordLockBackend {
 
@@ -24,6 +25,13 @@ public final class MongoLockBackend extends RecordLockBackend {
 
 	/** The default time limit for an answer. */
 	public static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofSeconds(5);
+
+	/**
+	 * The maximum number of commands that a store has in flight, each on a thread and a
+	 * connection of its own. Half of them are reserved for locks that are held. With a
+	 * smaller connection pool, renewals wait for the connections of acquisitions.
+	 */
+	public static final int MAX_CONNECTIONS = 64;
 
 	private final MongoRecords records;
 

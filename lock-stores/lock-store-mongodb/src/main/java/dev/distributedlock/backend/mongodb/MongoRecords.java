@@ -35,7 +35,14 @@ import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.record.RecordPoll;
 import dev.distributedlock.backend.record.RecordStore;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonInt64;
+import org.bson.BsonObjectId;
+import org.bson.BsonString;
+import org.bson.BsonValue;
 import org.bson.Document;
+import org.bson.RawBsonDocument;
 import org.bson.conversions.Bson;
 import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +53,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class MongoRecords implements RecordStore {
 
-	/** The threads of each of the two kinds of calls. */
-	private static final int THREADS = 32;
+	/**
+	 * The threads of each of the two kinds of calls. A call occupies one for a round trip
+	 * and a commit, so their number limits the locks per second.
+	 */
+	private static final int THREADS = MongoLockBackend.MAX_CONNECTIONS / 2;
 
 	private static final int WAITING_CALLS = 100_000;
 
@@ -65,6 +75,12 @@ final class MongoRecords implements RecordStore {
 	private static final String WRITE = "write";
 
 	private static final String FREE_SINCE = "freeSince";
+
+	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");
+
+	/** The clock is for a document that was removed, or restored from a backup. */
+	private static final BsonDocument NEXT_VERSION = RawBsonDocument
+		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
 
 	private final MongoCollection<Document> locks;
 
@@ -95,18 +111,20 @@ final class MongoRecords implements RecordStore {
 	public CompletionStage<Outcome> swap(Swap swap) {
 		boolean exists = swap.seen().exists();
 		ObjectId write = new ObjectId();
-		Document unchanged = exists ? operator("$eq", '$' + VERSION, swap.seen().version())
-				: operator("$eq", operator("$type", '$' + VALUE), "missing");
-		// The clock is for a document that was removed, or restored from a backup.
-		Document next = new Document(ID, '$' + ID).append(WRITE, write)
-			.append(VERSION, operator("$max", operator("$toLong", "$$NOW"), operator("$add", '$' + VERSION, 1L)));
+		BsonInt64 seen = new BsonInt64(swap.seen().version());
+		BsonDocument unchanged = exists ? operator("$eq", new BsonString('$' + VERSION), seen) : HAS_NO_VALUE;
+		BsonDocument next = new BsonDocument(ID, new BsonString('$' + ID)).append(WRITE, new BsonObjectId(write));
 		if (swap.next() != null) {
-			next.append(VALUE, new Document("$literal", swap.next()));
+			next.append(VERSION, NEXT_VERSION).append(VALUE, new BsonDocument("$literal", new BsonString(swap.next())));
 		}
 		else {
-			next.append(FREE_SINCE, "$$NOW");
+			// No token is derived from this version, and a constant costs the server
+			// less.
+			next.append(VERSION, exists ? new BsonInt64(seen.getValue() + 1) : NEXT_VERSION)
+				.append(FREE_SINCE, new BsonString("$$NOW"));
 		}
-		List<Bson> update = List.of(new Document("$replaceWith", operator("$cond", unchanged, next, "$$ROOT")));
+		List<Bson> update = List
+			.of(new BsonDocument("$replaceWith", operator("$cond", unchanged, next, new BsonString("$$ROOT"))));
 		return call(exists ? this.changes : this.others, (locks) -> {
 			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
 					new FindOneAndUpdateOptions().upsert(!exists).returnDocument(ReturnDocument.AFTER));
@@ -114,8 +132,8 @@ final class MongoRecords implements RecordStore {
 		});
 	}
 
-	private static Document operator(String name, Object... operands) {
-		return new Document(name, List.of(operands));
+	private static BsonDocument operator(String name, BsonValue... operands) {
+		return new BsonDocument(name, new BsonArray(List.of(operands)));
 	}
 
 	private static Stored stored(@Nullable Document lock) {

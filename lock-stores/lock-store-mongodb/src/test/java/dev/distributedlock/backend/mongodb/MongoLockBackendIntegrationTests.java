@@ -1,19 +1,28 @@
 package dev.distributedlock.backend.mongodb;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
 import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
+import com.mongodb.event.CommandListener;
+import com.mongodb.event.CommandStartedEvent;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.tck.LossyConnection;
@@ -21,7 +30,9 @@ import dev.distributedlock.backend.tck.RecordStoreContract;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
+import org.bson.BsonBoolean;
 import org.bson.Document;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -118,6 +129,46 @@ class MongoLockBackendIntegrationTests extends RecordStoreContract {
 			.atMost(patience())
 			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
 		assertThat(((Acquired) next).token()).isGreaterThan(last);
+	}
+
+	@Test
+	void thirtyTwoAcquisitionsAreInFlightAndDelayNoRenewalOrRelease() throws InterruptedException {
+		Semaphore inFlight = new Semaphore(0);
+		CompletableFuture<@Nullable Void> responses = new CompletableFuture<>();
+		CommandListener slowAcquisitions = new CommandListener() {
+			@Override
+			public void commandStarted(CommandStartedEvent event) {
+				if (event.getCommand().getBoolean("upsert", BsonBoolean.FALSE).getValue()) {
+					inFlight.release();
+					responses.join();
+				}
+			}
+		};
+		LockKey held = newKey();
+		Stored first = new Stored(1, "first");
+		this.documents.insertOne(new Document("_id", held.value()).append("version", 1L).append("value", "first"));
+		try (MongoClient limited = MongoClients.create(MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
+			.applyToConnectionPoolSettings((pool) -> pool.maxSize(MongoLockBackend.MAX_CONNECTIONS))
+			.addCommandListener(slowAcquisitions)
+			.build());
+				MongoRecords records = new MongoRecords(limited.getDatabase("contract"), COLLECTION,
+						Duration.ofMinutes(5))) {
+			List<CompletionStage<Outcome>> acquisitions = Stream
+				.generate(() -> records.swap(new Swap(newKey(), Stored.NONE, "value")))
+				.limit(100)
+				.toList();
+			assertThat(inFlight.tryAcquire(32, 1, TimeUnit.MINUTES)).isTrue();
+			Stored renewed = await(records.swapAll(List.of(new Swap(held, first, "renewed")))).get(0);
+			Stored extended = await(records.swap(new Swap(held, renewed, "extended"))).stored();
+			assertThat(await(records.swap(new Swap(held, extended, null))).written()).isTrue();
+			assertThat(inFlight.availablePermits()).as("further acquisitions in flight").isZero();
+			responses.complete(null);
+			acquisitions.forEach((acquisition) -> assertThat(await(acquisition).written()).isTrue());
+		}
+		finally {
+			responses.complete(null);
+		}
 	}
 
 	@Test
