@@ -36,6 +36,8 @@ final class KnownLock {
 
 	final LockKey key;
 
+	private final String address;
+
 	private final RecordCalls calls;
 
 	private final StoreListeners listeners;
@@ -43,6 +45,9 @@ final class KnownLock {
 	private final Set<String> waiting = new HashSet<>();
 
 	private @Nullable Subscription watch;
+
+	/** Whether the watch reports all writes, and not only those that notify it. */
+	private boolean watchesAll;
 
 	private Runnable endOfLinger = Timeline.NO_TASK;
 
@@ -55,15 +60,17 @@ final class KnownLock {
 	/** The last token that had been issued when a caller was last denied. */
 	private long deniedToken;
 
-	KnownLock(LockKey key, RecordCalls calls, RecordTokens tokens, Contention contention, StoreListeners listeners) {
+	KnownLock(LockKey key, String address, RecordCalls calls, RecordTokens tokens, Contention contention,
+			StoreListeners listeners) {
 		this.key = key;
+		this.address = address;
 		this.calls = calls;
 		this.listeners = listeners;
-		this.writer = new RecordWriter(key, calls, tokens, contention, this::reportGrants);
+		this.writer = new RecordWriter(key, address, calls, tokens, contention, this::reportGrants);
 	}
 
 	boolean isIdle() {
-		return !this.writer.isBusy() && this.watch == null;
+		return this.writer.isIdle() && this.watch == null;
 	}
 
 	/** Returns whether a holder because of which a caller was denied is still there. */
@@ -77,6 +84,20 @@ final class KnownLock {
 			round.begin();
 		}
 		return command.answer();
+	}
+
+	/** Sends a command that includes an attempt. */
+	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command, AcquireCommand attempt) {
+		if (attempt.waiting() && attempt.maxHolders() == 1) {
+			this.writer.tickets.waits(RecordWaiter.of(attempt, this.address, this.calls.now().micros()));
+		}
+		return send(command);
+	}
+
+	/** Sends the release of an owner, which may be a holder or a waiter. */
+	CompletionStage<Boolean> release(RecordCommand<Boolean> command, String owner) {
+		this.writer.tickets.leaves(owner);
+		return send(command).thenApply(Decided::result).whenComplete((released, failure) -> leave(owner));
 	}
 
 	/** Returns the answer to an attempt, and watches for the grant after a denial. */
@@ -93,14 +114,26 @@ final class KnownLock {
 			endWatch();
 		}
 		if (!this.waiting.isEmpty()) {
-			this.endOfLinger.run();
-			this.watch = (this.watch != null) ? this.watch : this.calls.watch(this.key, this.writer::observe);
+			watch(this.waiting.contains(attempt.owner()) && attempt.maxHolders() > 1);
 		}
 		return result;
 	}
 
+	/** Only exclusive waiters are notified individually. */
+	private void watch(boolean shared) {
+		if (shared && !this.watchesAll) {
+			endWatch();
+		}
+		this.endOfLinger.run();
+		if (this.watch == null) {
+			this.watchesAll = shared || this.calls.store().waitingRoom().isEmpty();
+			this.watch = this.watchesAll ? this.calls.watch(this.key, this.writer::observe)
+					: this.calls.watch(this.key, this.address, this.writer::observe);
+		}
+	}
+
 	/** Ends the wait of an owner. */
-	void leave(String owner) {
+	private void leave(String owner) {
 		if (this.waiting.remove(owner) && this.waiting.isEmpty()) {
 			this.endOfLinger = this.calls.timeline().after(LINGER_NANOS, this::endWatch);
 		}

@@ -54,6 +54,8 @@ final class KnownLocks {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
+	private final String address;
+
 	private final RecordCalls calls;
 
 	private final RecordTokens tokens;
@@ -64,7 +66,8 @@ final class KnownLocks {
 
 	private final List<Runnable> timers;
 
-	KnownLocks(RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
+	KnownLocks(String address, RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
+		this.address = address;
 		this.calls = calls;
 		this.tokens = tokens;
 		this.listeners = listeners;
@@ -92,8 +95,8 @@ final class KnownLocks {
 	}
 
 	private KnownLock get(LockKey key) {
-		KnownLock lock = this.locks.computeIfAbsent(key, (unknown) -> new KnownLock(key, this.calls, this.tokens,
-				Objects.requireNonNullElseGet(this.freed.remove(key), Contention::new), this.listeners));
+		KnownLock lock = this.locks.computeIfAbsent(key, (unknown) -> new KnownLock(key, this.address, this.calls,
+				this.tokens, Objects.requireNonNullElseGet(this.freed.remove(key), Contention::new), this.listeners));
 		lock.recent = true;
 		return lock;
 	}
@@ -124,7 +127,7 @@ final class KnownLocks {
 				Round round = get(command.getKey()).writer.add(command.getValue());
 				// One contested lock would make the whole request fail.
 				Swap swap = (round != null && round.isUncontested()) ? round.decide() : null;
-				if (round != null && swap != null && swap.next() != null) {
+				if (round != null && swap != null && swap.next() != null && round.isPlainWrite()) {
 					rounds.add(round);
 					swaps.add(swap);
 				}

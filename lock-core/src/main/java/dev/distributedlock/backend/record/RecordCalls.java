@@ -17,8 +17,13 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.CommandDeadline;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
+import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.record.SeenRecord.Now;
+import dev.distributedlock.backend.record.WaitingRoom.Change;
+import dev.distributedlock.backend.record.WaitingRoom.View;
+import dev.distributedlock.backend.record.WaitingRoom.Visit;
 
 /**
  * Calls a store with a time limit, and delivers its answers on the thread of a timeline.
@@ -67,8 +72,26 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 		return answer;
 	}
 
+	CompletionStage<Outcome> swap(Swap swap, Change change) {
+		return send((open) -> change.equals(Change.NONE) ? open.swap(swap) : room().swap(swap, change));
+	}
+
+	CompletionStage<View> visit(Visit visit) {
+		return send((open) -> room().visit(visit));
+	}
+
+	/** Watches all writes of a record. */
 	Subscription watch(LockKey key, Consumer<Stored> changed) {
 		return this.store.watch(key, (stored) -> execute(() -> changed.accept(stored)));
+	}
+
+	/** Watches the writes of a record that notify an instance. */
+	Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		return room().watch(key, address, (stored) -> execute(() -> changed.accept(stored)));
+	}
+
+	private WaitingRoom room() {
+		return this.store.waitingRoom().orElseThrow();
 	}
 
 }

@@ -14,10 +14,31 @@ import dev.distributedlock.backend.LockBackend;
  * @param since when it was granted
  * @param until when the lease ends
  * @param maxHolders how many may hold the lock at the same time, including this owner
+ * @param count the number of readers that it stands for, otherwise 1
  */
 @Internal
 public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
-		int maxHolders) {
+		int maxHolders, int count) {
+
+	/**
+	 * Creates a single holder.
+	 * @param owner the owner
+	 * @param instance the name of its instance
+	 * @param address where to send messages to the instance
+	 * @param first the first token of the grant
+	 * @param last the last token of the grant
+	 * @param since when it was granted
+	 * @param until when the lease ends
+	 * @param maxHolders how many may hold the lock at the same time
+	 */
+	public RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
+			int maxHolders) {
+		this(owner, instance, address, first, last, since, until, maxHolders, 1);
+	}
+
+	boolean isExclusive() {
+		return this.maxHolders == 1;
+	}
 
 	boolean isOver(long now) {
 		return this.until <= now;
@@ -27,8 +48,9 @@ public record RecordHolder(String owner, String instance, String address, long f
 		return this.owner.equals(owner) && (token == this.first || token == LockBackend.ANY_GRANT);
 	}
 
+	/** The range of a group of readers may include tokens of other instances. */
 	boolean hasToken(long token) {
-		return this.first <= token && token <= this.last;
+		return this.first <= token && token <= ((this.count == 1) ? this.last : this.first);
 	}
 
 	/** Extends the lease. It is never shortened, because the owner relies on it. */
@@ -38,7 +60,7 @@ public record RecordHolder(String owner, String instance, String address, long f
 
 	RecordHolder endingAt(long end) {
 		return new RecordHolder(this.owner, this.instance, this.address, this.first, this.last, this.since, end,
-				this.maxHolders);
+				this.maxHolders, this.count);
 	}
 
 }

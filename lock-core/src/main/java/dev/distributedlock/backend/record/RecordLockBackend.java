@@ -98,7 +98,7 @@ public class RecordLockBackend implements LockBackend {
 			.build();
 		this.calls = new RecordCalls(store, timeout, timeline, wall, new WallClocks());
 		this.listeners = new StoreListeners(timeline);
-		this.locks = new KnownLocks(this.calls, tokens, this.listeners);
+		this.locks = new KnownLocks(this.address, this.calls, tokens, this.listeners);
 	}
 
 	@Override
@@ -116,14 +116,14 @@ public class RecordLockBackend implements LockBackend {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
 				(lock, time) -> lock.acquire(attempt, this.address, time));
 		return this.locks.use(attempt.key(),
-				(lock) -> lock.send(command).thenApply((decided) -> lock.answer(attempt, decided)));
+				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.answer(attempt, decided)));
 	}
 
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
 				(lock, time) -> lock.exchange(previous, token, next, this.address, time));
-		return this.locks.use(next.key(), (lock) -> lock.send(command)
+		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
 			.thenApply((decided) -> new Exchange(decided.result().released(), lock.answer(next, decided))));
 	}
 
@@ -157,10 +157,7 @@ public class RecordLockBackend implements LockBackend {
 	public final CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, "",
 				(lock, time) -> lock.release(owner, token, time).released());
-		return this.locks.use(key,
-				(lock) -> lock.send(command)
-					.thenApply(Decided::result)
-					.whenComplete((released, failure) -> lock.leave(owner)));
+		return this.locks.use(key, (lock) -> lock.release(command, owner));
 	}
 
 	@Override

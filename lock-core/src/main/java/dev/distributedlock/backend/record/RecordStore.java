@@ -2,6 +2,7 @@ package dev.distributedlock.backend.record;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -112,6 +113,16 @@ public interface RecordStore extends AutoCloseable {
 	 */
 	default boolean expiresValues() {
 		return false;
+	}
+
+	/**
+	 * Returns the part of the store that queues waiters outside the values. Optional.
+	 * Without it, all waiters of a lock are in its value, and each write of the value is
+	 * reported to all of them.
+	 * @return the waiting room, constant; empty by default
+	 */
+	default Optional<WaitingRoom> waitingRoom() {
+		return Optional.empty();
 	}
 
 	/** Releases the resources of the store. A client of the application stays open. */

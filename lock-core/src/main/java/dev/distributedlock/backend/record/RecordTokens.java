@@ -50,7 +50,11 @@ record RecordTokens(long offset) {
 
 	/** Returns the real token for a provisional one, and any other token as it is. */
 	static long resolve(long token, long version) {
-		return (token >= PROVISIONAL) ? token - PROVISIONAL + version * PER_VERSION : token;
+		return isProvisional(token) ? token - PROVISIONAL + version * PER_VERSION : token;
+	}
+
+	static boolean isProvisional(long token) {
+		return token >= PROVISIONAL;
 	}
 
 	static AcquireResult resolve(AcquireResult result, long version) {

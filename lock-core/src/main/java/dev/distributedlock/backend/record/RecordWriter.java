@@ -15,6 +15,9 @@ import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.record.SeenRecord.Now;
+import dev.distributedlock.backend.record.Tickets.Division;
+import dev.distributedlock.backend.record.WaitingRoom.Change;
+import dev.distributedlock.backend.record.WaitingRoom.Visit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +44,10 @@ final class RecordWriter {
 
 	private final Consumer<LockRecord> listener;
 
+	private final ReaderGroups readers;
+
+	final Tickets tickets;
+
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
 
 	final Contention contention;
@@ -53,17 +60,20 @@ final class RecordWriter {
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
-	RecordWriter(LockKey key, RecordCalls calls, RecordTokens tokens, Contention contention,
+	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, Contention contention,
 			Consumer<LockRecord> listener) {
 		this.key = key;
 		this.calls = calls;
 		this.tokens = tokens;
 		this.contention = contention;
 		this.listener = listener;
+		this.readers = new ReaderGroups(address);
+		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
 	}
 
-	boolean isBusy() {
-		return this.busy;
+	/** Returns whether forgetting the writer would lose nothing. */
+	boolean isIdle() {
+		return !this.busy && this.readers.isIdle(this.calls.now().micros());
 	}
 
 	boolean knowsRecord() {
@@ -89,14 +99,26 @@ final class RecordWriter {
 		}
 		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
 		return new Swap(this.key, this.seen.stored(), this.tokens.allowRemoval(this.seen.stored(), free) ? null
-				: this.seen.write(free, Map.of(), now, this.calls.clocks()));
+				: this.seen.write(free, /* openRoom= */ false, Map.of(), now, this.calls.clocks()));
 	}
 
 	/** Returns the lock in a value that was read, listed or reported outside a round. */
 	LockRecord observe(Stored stored) {
 		LockRecord lock = remember(stored).lock();
-		this.listener.accept(this.seen.lock());
+		this.tickets.observe(this.seen, /* current= */ false);
+		visitIfNeeded();
+		report();
 		return lock;
+	}
+
+	private void report() {
+		this.listener.accept(this.readers.expand(this.seen.lock()));
+	}
+
+	private void visitIfNeeded() {
+		if (!this.busy && this.tickets.needsRound(this.seen)) {
+			new Round().send();
+		}
 	}
 
 	/** Remembers a value unless a later one is known. */
@@ -124,12 +146,16 @@ final class RecordWriter {
 
 		private final long deadline = nanos() + RecordWriter.this.calls.timeout().toNanos();
 
+		/** What the write of the last decision does in the waiting room. */
+		private Change change = Change.NONE;
+
 		private int refusals;
 
 		private long sentAt = nanos();
 
 		private Round() {
 			RecordWriter.this.busy = true;
+			RecordWriter.this.tickets.beginRound();
 			join();
 		}
 
@@ -141,14 +167,15 @@ final class RecordWriter {
 		/** Returns whether the record is small, and other instances leave it alone. */
 		boolean isUncontested() {
 			LockRecord lock = RecordWriter.this.seen.lock();
-			return lock.holders().size() == 1 && lock.waiting() == 0;
+			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom();
 		}
 
 		/** Decides the commands. Returns what to write, {@code null} for nothing. */
 		@Nullable Swap decide() {
 			SeenRecord seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
-			LockRecord lock = seen.lock();
+			LockRecord lock = RecordWriter.this.tickets
+				.extend(RecordWriter.this.readers.expand(seen.lock(now.micros())), seen, now.micros());
 			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
 			Map<String, Kind> confirmed = new HashMap<>();
 			for (RecordCommand<?> command : this.commands) {
@@ -157,11 +184,20 @@ final class RecordWriter {
 					confirmed.put(command.owner, command.kind);
 				}
 			}
-			if (lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock)) {
-				return new Swap(RecordWriter.this.key, seen.stored(), null);
+			boolean removes = lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock);
+			if (!removes && !lock.isChanged() && confirmed.isEmpty()) {
+				return null;
 			}
-			return (lock.isChanged() || !confirmed.isEmpty()) ? new Swap(RecordWriter.this.key, seen.stored(),
-					seen.write(lock, confirmed, now, RecordWriter.this.calls.clocks())) : null;
+			Division division = RecordWriter.this.tickets.divide(lock, seen);
+			this.change = division.change();
+			return new Swap(RecordWriter.this.key, seen.stored(),
+					removes ? null : seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
+							division.open(), confirmed, now, RecordWriter.this.calls.clocks()));
+		}
+
+		/** Returns whether the write of the last decision concerns only the record. */
+		boolean isPlainWrite() {
+			return this.change.equals(Change.NONE);
 		}
 
 		/** Sends the commands, unless other instances should have a turn first. */
@@ -179,8 +215,13 @@ final class RecordWriter {
 		void send() {
 			join();
 			Swap swap = decide();
-			if (swap != null) {
-				await(RecordWriter.this.calls.send((store) -> store.swap(swap)), this::answered);
+			Visit visit = RecordWriter.this.tickets.visit(RecordWriter.this.seen, swap != null, micros());
+			if (visit != null) {
+				visit(visit);
+			}
+			else if (swap != null) {
+				RecordWriter.this.tickets.sending(this.change);
+				await(RecordWriter.this.calls.swap(swap, this.change), this::answered);
 			}
 			else {
 				read();
@@ -189,7 +230,20 @@ final class RecordWriter {
 
 		private void read() {
 			await(RecordWriter.this.calls.send((store) -> store.read(RecordWriter.this.key)), (stored) -> {
-				if (!endIfUnchanged(stored)) {
+				take(stored);
+				if (!endIfUnchanged()) {
+					send();
+				}
+			});
+		}
+
+		private void visit(Visit visit) {
+			RecordWriter.this.tickets.sending(visit, RecordWriter.this.seen);
+			await(RecordWriter.this.calls.visit(visit), (view) -> {
+				take(view.stored());
+				RecordWriter.this.tickets.visited(visit, view, RecordWriter.this.seen, micros());
+				if (!endIfUnchanged()) {
+					requireTime();
 					send();
 				}
 			});
@@ -206,31 +260,48 @@ final class RecordWriter {
 
 		void answered(Outcome outcome) {
 			RecordWriter.this.contention.answered(this.sentAt, nanos());
+			RecordWriter.this.tickets.answered(this.change, outcome.written(), micros());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
-				remember(outcome.stored());
+				SeenRecord written = remember(outcome.stored());
+				RecordWriter.this.readers.retain(written.owners());
+				RecordWriter.this.tickets.observe(written, /* current= */ true);
 				confirm(outcome.stored());
 			}
-			else if (!endIfUnchanged(outcome.stored())) {
-				retry();
+			else {
+				take(outcome.stored());
+				if (!endIfUnchanged()) {
+					retry();
+				}
 			}
 		}
 
-		/** Takes what is stored, and ends the round if its commands do not change it. */
-		private boolean endIfUnchanged(Stored stored) {
+		/** Takes what a response shows, even if a later version was seen before. */
+		private void take(Stored stored) {
 			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
 					RecordWriter.this.calls.clocks());
-			boolean ends = decide() == null;
+		}
+
+		/** Ends the round if its commands change neither the record nor a ticket. */
+		private boolean endIfUnchanged() {
+			SeenRecord seen = RecordWriter.this.seen;
+			RecordWriter.this.tickets.observe(seen, /* current= */ true);
+			boolean ends = decide() == null
+					&& RecordWriter.this.tickets.visit(seen, /* writes= */ false, micros()) == null;
 			if (ends) {
-				confirm(stored);
+				confirm(seen.stored());
 			}
 			return ends;
 		}
 
-		private void retry() {
+		private void requireTime() {
 			if (nanos() - this.deadline > 0) {
 				throw new LockBackendException(describeTimeout(), null, /* retryable= */ true);
 			}
+		}
+
+		private void retry() {
+			requireTime();
 			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
 				// What is known now would lose again after the pause.
@@ -251,15 +322,21 @@ final class RecordWriter {
 
 		private void confirm(Stored stored) {
 			end((command) -> command.confirm(stored.version()));
+			visitIfNeeded();
 		}
 
 		private void end(Consumer<RecordCommand<?>> answer) {
 			RecordWriter.this.busy = false;
+			RecordWriter.this.tickets.endRound(RecordWriter.this.seen);
 			if (!RecordWriter.this.arrived.isEmpty()) {
 				new Round().begin();
 			}
 			this.commands.forEach(answer);
-			RecordWriter.this.listener.accept(RecordWriter.this.seen.lock());
+			report();
+		}
+
+		private long micros() {
+			return TimeUnit.NANOSECONDS.toMicros(nanos());
 		}
 
 		private long nanos() {

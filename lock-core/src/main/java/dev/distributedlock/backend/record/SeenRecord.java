@@ -35,9 +35,9 @@ final class SeenRecord {
 	 *
 	 * Format. One line for the lock, each holder and each waiter; times in microseconds:
 	 *
-	 *   lock/1 <last token>
-	 *   holder <owner> <stamp> <instance> <address> <max holders> <first token> <last token> <age> <lease>
-	 *   waiter <owner> <stamp> <instance> <address> <max holders> <tokens> <lease>
+	 *   lock/1 <last token> [room]
+	 *   holder <owner> <stamp> <instance> <address> <max holders> <first token> <last token> <age> <lease> [<count>]
+	 *   waiter <owner> <stamp> <instance> <address> <max holders> <tokens> <lease> [<count>]
 	 */
 
 	private static final long UNKNOWN = Long.MIN_VALUE;
@@ -58,6 +58,11 @@ final class SeenRecord {
 
 	private static final String FORMAT = "lock/1";
 
+	private static final String OPEN_ROOM = "room";
+
+	/** The time in which each waiter that is alive has asked again. */
+	private static final long ASKED_WITHIN = TimeUnit.SECONDS.toMicros(2);
+
 	private final Stored stored;
 
 	private final List<RecordHolder> holders = new ArrayList<>(1);
@@ -67,6 +72,8 @@ final class SeenRecord {
 	private final Map<String, Stamp> stamps = new HashMap<>();
 
 	private long lastToken;
+
+	private boolean openRoom;
 
 	/** The time at which the store showed it, by the monotonic clock. */
 	private final long readAt;
@@ -114,7 +121,8 @@ final class SeenRecord {
 		Stamp stamp = stamp(holder.owner());
 		long lease = holder.until() - stamp.at();
 		long observed = now.micros() - stamp.seenAt();
-		return observed >= lease
+		// Waiters in the room need time to notice, and would lose their places.
+		return observed >= lease + (this.openRoom ? RecordQueue.FORGET_AFTER : 0)
 				|| (observed >= MIN_OBSERVATION && stamp.age() - lease > LONG_AGO && clocks.isConfirmed(now));
 	}
 
@@ -125,6 +133,48 @@ final class SeenRecord {
 	/** Returns a copy of the lock, on which to decide. */
 	LockRecord lock() {
 		return new LockRecord(this.holders, this.waiters, this.lastToken);
+	}
+
+	/** Returns a copy of the lock in which waiters were alive while it was quiet. */
+	LockRecord lock(long now) {
+		return new LockRecord(this.holders, waiters(now), this.lastToken);
+	}
+
+	private List<RecordWaiter> waiters(long now) {
+		return this.waiters.isEmpty() ? this.waiters : QuietLocks.aliveAt(lastQuietTime(now), this.waiters);
+	}
+
+	/** Returns whether waiters need not show that they are alive. */
+	boolean isQuiet(long now) {
+		return lastQuietTime(now) == now;
+	}
+
+	private long lastQuietTime(long now) {
+		return QuietLocks.lastQuietTime(this.holders, this.waiters.size(),
+				(holder) -> holder.until() - stamp(holder.owner()).at(), now);
+	}
+
+	/**
+	 * Returns the version in which an expired lease was first seen, if all waiters that
+	 * are alive have asked since; otherwise 0.
+	 */
+	long versionOfExpiredLease(long now) {
+		return this.holders.stream()
+			.filter((holder) -> holder.isOver(now))
+			.map((holder) -> stamp(holder.owner()))
+			.filter((stamp) -> now - stamp.seenAt() >= ASKED_WITHIN)
+			.mapToLong(Stamp::version)
+			.max()
+			.orElse(0);
+	}
+
+	boolean hasOpenRoom() {
+		return this.openRoom;
+	}
+
+	/** Returns the holders and the waiters. */
+	Set<String> owners() {
+		return this.stamps.keySet();
 	}
 
 	/**
@@ -154,19 +204,30 @@ final class SeenRecord {
 
 	private void read(String[] words, SeenRecord before, Now now, WallClocks clocks) {
 		switch (words[0]) {
-			case FORMAT -> this.lastToken = token(words[1]);
+			case FORMAT -> {
+				this.lastToken = token(words[1]);
+				this.openRoom = words.length > 2 && words[2].equals(OPEN_ROOM);
+			}
 			case "holder" -> {
 				long lease = Long.parseLong(words[9]);
 				long at = place(words, lease, before, now, clocks);
 				this.holders.add(new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
 						words[4], token(words[6]), token(words[7]), at - Long.parseLong(words[8]), at + lease,
-						Integer.parseInt(words[5])));
+						Integer.parseInt(words[5]), count(words, 10)));
 			}
 			case "waiter" -> this.waiters.add(new RecordWaiter(StoredNames.unescape(words[1]),
 					StoredNames.unescape(words[3]), words[4], Long.parseLong(words[7]), Integer.parseInt(words[6]),
-					Integer.parseInt(words[5]), place(words, 0, before, now, clocks)));
+					Integer.parseInt(words[5]), place(words, 0, before, now, clocks), count(words, 8)));
 			default -> throw new IllegalArgumentException();
 		}
+	}
+
+	private static int count(String[] words, int index) {
+		return (words.length > index) ? Integer.parseInt(words[index]) : 1;
+	}
+
+	private static String count(int count) {
+		return (count != 1) ? " " + count : "";
 	}
 
 	private long token(String word) {
@@ -180,7 +241,7 @@ final class SeenRecord {
 		Stamp stamp = before.stamps.get(owner);
 		if (stamp == null || !stamp.text().equals(text)) {
 			stamp = new Stamp(text, now.micros(), now.micros(),
-					now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10));
+					now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10), this.stored.version());
 			boolean newer = before.readAt != UNKNOWN && this.stored.version() > before.stored.version();
 			clocks.check(text, StoredNames.unescape(words[3]), stamp.age(),
 					newer ? now.micros() - before.readAt : Long.MAX_VALUE, now);
@@ -194,32 +255,35 @@ final class SeenRecord {
 			elapsed = stamp.age() - Math.max(0, SKEW - lease / 100);
 		}
 		long at = stamp.seenAt() - Math.max(0, elapsed);
-		this.stamps.put(owner, new Stamp(text, at, stamp.seenAt(), stamp.age()));
+		this.stamps.put(owner, new Stamp(text, at, stamp.seenAt(), stamp.age(), stamp.version()));
 		return at;
 	}
 
 	/**
 	 * Returns what to store after decisions on a copy of this lock.
+	 * @param openRoom whether the waiting room is open afterwards
 	 * @param confirmed the owners whose leases the write sets, and by which command
 	 */
-	String write(LockRecord lock, Map<String, Kind> confirmed, Now now, WallClocks clocks) {
-		Stamp fresh = new Stamp(clocks.stamp(now), now.micros(), now.micros(), 0);
+	String write(LockRecord lock, boolean openRoom, Map<String, Kind> confirmed, Now now, WallClocks clocks) {
+		Stamp fresh = new Stamp(clocks.stamp(now), now.micros(), now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
-		unchanged.addAll(this.waiters);
-		StringJoiner text = new StringJoiner("\n").add(FORMAT + ' ' + lock.lastToken());
+		// New stamps for silent waiters are only right for as long as the lock is quiet.
+		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));
+		StringJoiner text = new StringJoiner("\n")
+			.add(FORMAT + ' ' + lock.lastToken() + (openRoom ? ' ' + OPEN_ROOM : ""));
 		for (RecordHolder holder : lock.holders()) {
 			Kind command = confirmed.get(holder.owner());
 			Stamp stamp = (command == null && unchanged.contains(holder)) ? stamp(holder.owner()) : fresh;
 			String mark = (command == Kind.SHORTENING) ? UNUSED : "";
 			text.add(line("holder", StoredNames.escape(holder.owner()), stamp.text() + mark,
 					StoredNames.escape(holder.instance()), holder.address(), holder.maxHolders(), holder.first(),
-					holder.last(), stamp.at() - holder.since(), holder.until() - stamp.at()));
+					holder.last(), stamp.at() - holder.since(), holder.until() - stamp.at()) + count(holder.count()));
 		}
 		for (RecordWaiter waiter : lock.waiters()) {
 			Stamp stamp = unchanged.contains(waiter) ? stamp(waiter.owner()) : fresh;
 			text.add(line("waiter", StoredNames.escape(waiter.owner()), stamp.text(),
 					StoredNames.escape(waiter.instance()), waiter.address(), waiter.maxHolders(), waiter.tokens(),
-					waiter.lease()));
+					waiter.lease()) + count(waiter.count()));
 		}
 		return text.toString();
 	}
@@ -252,8 +316,9 @@ final class SeenRecord {
 	 * @param at the moment by the monotonic clock of this instance
 	 * @param seenAt when this instance first saw it, by the same clock
 	 * @param age its age at that time, by the wall clock
+	 * @param version the version of the record at that time
 	 */
-	private record Stamp(String text, long at, long seenAt, long age) {
+	private record Stamp(String text, long at, long seenAt, long age, long version) {
 	}
 
 }

@@ -56,6 +56,7 @@ class RecordHistoryTests {
 		History(long seed, boolean careless) {
 			this.world = new SimulatedRecords(seed);
 			this.world.careless = careless;
+			this.world.rooms = seed % 2 == 0;
 			this.world.losses = this.world.random.nextDouble() / 20;
 			this.world.delay = () -> millis((this.world.random.nextInt(20) == 0) ? 3_000 : 30);
 			for (int i = 0; i < 6; i++) {

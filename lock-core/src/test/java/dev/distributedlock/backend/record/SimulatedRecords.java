@@ -5,10 +5,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +29,11 @@ import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
+import dev.distributedlock.backend.record.WaitingRoom.Change;
+import dev.distributedlock.backend.record.WaitingRoom.Ticket;
+import dev.distributedlock.backend.record.WaitingRoom.Transition;
+import dev.distributedlock.backend.record.WaitingRoom.View;
+import dev.distributedlock.backend.record.WaitingRoom.Visit;
 
 /**
  * A server of records, its network and its instances, on one thread and in virtual time.
@@ -53,7 +62,22 @@ final class SimulatedRecords implements Timeline {
 	/** Whether the server expires values, so that instances do not list them. */
 	boolean expires;
 
+	/** Whether the server has waiting rooms. Set before the first instance starts. */
+	boolean rooms;
+
+	/** Whether a room can be closed although it has tickets: a planted bug. */
+	boolean losesTickets;
+
+	/** The tickets of the open rooms, by their owners. */
+	final Map<String, Map<String, Ticket>> tickets = new HashMap<>();
+
 	int requests;
+
+	/** The writes of values and tickets. */
+	int writes;
+
+	/** The size of the values in requests, responses and notifications. */
+	long bytes;
 
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
 			Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
@@ -145,19 +169,87 @@ final class SimulatedRecords implements Timeline {
 	private Outcome write(Swap swap) {
 		Outcome outcome = swap.written(++this.revision);
 		this.values.compute(swap.key().value(), (key, before) -> outcome.stored().exists() ? outcome.stored() : null);
-		this.watches.getOrDefault(swap.key().value(), List.of())
-			.forEach((watch) -> transmit(() -> watch.accept(outcome.stored())));
+		this.writes++;
+		counted(outcome.stored());
+		if (swap.next() == null) {
+			this.tickets.remove(swap.key().value());
+		}
+		report(swap.key().value(), outcome.stored());
 		return outcome;
+	}
+
+	private void report(String name, Stored stored) {
+		this.watches.getOrDefault(name, List.of()).forEach((watch) -> transmit(() -> watch.accept(counted(stored))));
+	}
+
+	private Stored counted(Stored stored) {
+		this.bytes += Objects.requireNonNullElse(stored.value(), "").length();
+		return stored;
+	}
+
+	private Outcome write(Swap swap, Change change) {
+		String key = swap.key().value();
+		Map<String, Ticket> room = this.tickets.getOrDefault(key, new HashMap<>());
+		Set<String> admitted = change.admitted().stream().map(Ticket::owner).collect(Collectors.toSet());
+		if (!isUnchanged(swap) || !room.keySet().containsAll(admitted)
+				|| (change.transition() == Transition.CLOSE && room.size() > admitted.size() && !this.losesTickets)) {
+			this.bytes += Objects.requireNonNullElse(swap.next(), "").length();
+			return Outcome.refused(counted(stored(swap.key())));
+		}
+		Outcome outcome = write(swap);
+		room.keySet().removeAll(admitted);
+		write(room, change.added());
+		if (change.transition() != Transition.NONE) {
+			this.tickets.compute(key,
+					(same, before) -> (change.transition() == Transition.OPEN) ? new LinkedHashMap<>() : null);
+		}
+		change.notified().forEach((address) -> report(key + ' ' + address, outcome.stored()));
+		return outcome;
+	}
+
+	private void write(Map<String, Ticket> room, Map<String, String> values) {
+		values.forEach((owner, value) -> {
+			room.put(owner, new Ticket(owner, ++this.revision, value, ""));
+			this.writes++;
+			this.bytes += value.length();
+		});
+	}
+
+	private View visit(Visit visit) {
+		Map<String, Ticket> room = this.tickets.get(visit.key().value());
+		List<Ticket> first = List.of();
+		if (room != null) {
+			write(room, visit.written());
+			room.keySet().removeAll(visit.removed());
+			first = room.values().stream().limit(visit.limit()).toList();
+		}
+		first.forEach((ticket) -> this.bytes += ticket.value().length());
+		return new View(counted(stored(visit.key())), first, "");
 	}
 
 	private record Task(long at, long number, Runnable action, AtomicBoolean cancelled) {
 	}
 
-	private final class Client implements RecordStore {
+	private final class Client implements RecordStore, WaitingRoom {
 
 		@Override
 		public CompletionStage<Outcome> swap(Swap swap) {
-			return request(() -> isUnchanged(swap) ? write(swap) : Outcome.refused(stored(swap.key())))
+			return swap(swap, Change.NONE);
+		}
+
+		@Override
+		public Optional<WaitingRoom> waitingRoom() {
+			return SimulatedRecords.this.rooms ? Optional.of(this) : Optional.empty();
+		}
+
+		@Override
+		public CompletionStage<View> visit(Visit visit) {
+			return request(() -> SimulatedRecords.this.visit(visit));
+		}
+
+		@Override
+		public CompletionStage<Outcome> swap(Swap swap, Change change) {
+			return request(() -> write(swap, change))
 				.thenCompose((outcome) -> (SimulatedRecords.this.terse && !outcome.written())
 						? read(swap.key()).thenApply(Outcome::refused) : CompletableFuture.completedStage(outcome));
 		}
@@ -170,12 +262,21 @@ final class SimulatedRecords implements Timeline {
 
 		@Override
 		public CompletionStage<Stored> read(LockKey key) {
-			return request(() -> stored(key));
+			return request(() -> counted(stored(key)));
 		}
 
 		@Override
 		public Subscription watch(LockKey key, Consumer<Stored> changed) {
-			List<Consumer<Stored>> all = SimulatedRecords.this.watches.computeIfAbsent(key.value(),
+			return watch(key.value(), key, changed);
+		}
+
+		@Override
+		public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+			return watch(key.value() + ' ' + address, key, changed);
+		}
+
+		private Subscription watch(String name, LockKey key, Consumer<Stored> changed) {
+			List<Consumer<Stored>> all = SimulatedRecords.this.watches.computeIfAbsent(name,
 					(unknown) -> new ArrayList<>());
 			if (!SimulatedRecords.this.deaf) {
 				all.add(changed);

@@ -10,12 +10,18 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.StoreTraits;
@@ -24,6 +30,7 @@ import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.record.RecordStore.Outcome;
 import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
+import dev.distributedlock.backend.record.WaitingRoom.Visit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -93,6 +100,14 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 	@AfterEach
 	final void closeStores() {
 		List.of(this.first, this.second, this.observer).forEach(LockBackend::close);
+	}
+
+	/**
+	 * Returns a store on the values of the current test.
+	 * @return the store, which is closed after the test
+	 */
+	public final RecordStore records() {
+		return this.records;
 	}
 
 	@Override
@@ -225,6 +240,48 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 		found.addAll(page.keySet());
 		assertThat(page).as("the last page").hasSizeLessThan(2);
 		assertThat(found).containsExactlyInAnyOrderElementsOf(keys);
+	}
+
+	@Test
+	void thousandReadersFitIntoASmallValue() {
+		LockKey key = newKey();
+		List<String> owners = Stream.generate(this::newOwner).limit(1_000).toList();
+		IntFunction<LockBackend> instance = (i) -> (i % 2 == 0) ? backend() : otherInstance();
+
+		List<Long> tokens = IntStream.range(0, owners.size())
+			.mapToObj((i) -> instance.apply(i)
+				.acquire(new AcquireCommand(key, owners.get(i), "reader", LONG, false, 1, LockRequest.SHARED)))
+			.toList()
+			.stream()
+			.map((answer) -> ((Acquired) await(answer)).token())
+			.toList();
+
+		assertThat(tokens).doesNotHaveDuplicates();
+		assertThat(await(this.records.read(key)).value()).hasSizeLessThan(2_000);
+		assertThat(IntStream.range(0, owners.size())
+			.mapToObj((i) -> instance.apply(i).release(key, owners.get(i), tokens.get(i)))
+			.toList()).allMatch(this::await);
+		assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void waitersStopWritingBehindALongHolder() {
+		LockKey key = newKey();
+		acquire(key, newOwner(), LONG);
+		List<AcquireCommand> waiters = Stream.generate(
+				() -> new AcquireCommand(key, newOwner(), "standby", LONG, /* waiting= */ true))
+			.limit(5)
+			.toList();
+		Visit everything = new Visit(key, Map.of(), Set.of(), waiters.size());
+		AtomicReference<Object> last = new AtomicReference<>(key);
+
+		// Otherwise, an instance writes at least once a second.
+		eventually("no more writes").pollInterval(Duration.ofMillis(200)).during(Duration.ofMillis(1_500)).until(() -> {
+			waiters.forEach((waiter) -> await(otherInstance().acquire(waiter)));
+			List<Object> stored = List.of(await(this.records.read(key)),
+					this.records.waitingRoom().map((room) -> await(room.visit(everything)).first()).orElse(List.of()));
+			return stored.equals(last.getAndSet(stored));
+		});
 	}
 
 	@Test
