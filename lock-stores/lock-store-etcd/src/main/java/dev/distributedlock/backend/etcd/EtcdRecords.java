@@ -1,8 +1,10 @@
 package dev.distributedlock.backend.etcd;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -12,6 +14,7 @@ import java.util.stream.Collectors;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.record.RecordStore;
+import dev.distributedlock.backend.record.WaitingRoom;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.KV;
@@ -30,27 +33,37 @@ import io.etcd.jetcd.options.WatchOption;
 /**
  * One key for each lock. Its modification revision is the version.
  */
-final class EtcdRecords implements RecordStore {
-
-	/** From now on, because etcd serves a watch of past revisions only every 100 ms. */
-	private static final WatchOption FROM_NOW = WatchOption.builder()
-		.withRequireLeader(true)
-		.withCreateNotify(true)
-		.build();
+final class EtcdRecords implements RecordStore, WaitingRoom {
 
 	private final Client client;
+
+	private final String root;
 
 	private final String prefix;
 
 	EtcdRecords(Client client, String prefix) {
 		this.client = client;
+		this.root = prefix;
 		this.prefix = prefix + "/locks/";
 	}
 
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
-		Op read = Op.get(name(swap.key().value()), GetOption.DEFAULT);
-		return call((values) -> values.txn().If(unchanged(swap)).Then(write(swap)).Else(read).commit())
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
+		EtcdRoomKeys room = new EtcdRoomKeys(this.root, swap.key());
+		String next = swap.next();
+		Op[] inRoom = ((next != null) ? room.operations(change, next) : List.of(room.removeAll())).toArray(Op[]::new);
+		return call((values) -> values.txn()
+			.If(unchanged(swap))
+			.If(room.conditions(change).toArray(Cmp[]::new))
+			.Then(write(swap))
+			.Then(inRoom)
+			.Else(get(swap.key()))
+			.commit())
 			.thenApply((answer) -> answer.isSucceeded() ? swap.written(answer.getHeader().getRevision())
 					: Outcome.refused(stored(answer.getGetResponses().get(0))));
 	}
@@ -83,8 +96,50 @@ final class EtcdRecords implements RecordStore {
 	}
 
 	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		EtcdRoomKeys room = new EtcdRoomKeys(this.root, visit.key());
+		List<Op> operations = new ArrayList<>(room.write(visit.written()));
+		visit.removed().forEach((owner) -> operations.add(room.remove(owner)));
+		operations.add(get(visit.key()));
+		if (visit.limit() > 0) {
+			operations.add(room.first(visit.limit()));
+		}
+		return call((values) -> values.txn()
+			.If(room.isOpen())
+			.Then(operations.toArray(Op[]::new))
+			.Else(get(visit.key()))
+			.commit()).thenApply((answer) -> {
+				List<GetResponse> found = answer.getGetResponses();
+				List<Ticket> first = (found.size() > 1) ? found.get(1).getKvs().stream().map(room::ticket).toList()
+						: List.of();
+				return new View(stored(found.get(0)), first, Long.toString(answer.getHeader().getRevision()));
+			});
+	}
+
+	private Op get(LockKey key) {
+		return Op.get(name(key.value()), GetOption.DEFAULT);
+	}
+
+	@Override
 	public Subscription watch(LockKey key, Consumer<Stored> changed) {
-		return this.client.getWatchClient().watch(name(key.value()), FROM_NOW, Watch.listener((response) -> {
+		return watch(key, name(key.value()), WatchOption.builder(), changed);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		return watch(key, new EtcdRoomKeys(this.root, key).notification(address),
+				WatchOption.builder().withNoDelete(true), changed);
+	}
+
+	private Subscription watch(LockKey key, ByteSequence name, WatchOption.Builder options, Consumer<Stored> changed) {
+		// From now on, because etcd serves a watch of past revisions only every 100 ms.
+		WatchOption fromNow = options.withRequireLeader(true).withCreateNotify(true).build();
+		return this.client.getWatchClient().watch(name, fromNow, Watch.listener((response) -> {
 			response.getEvents().forEach((event) -> changed.accept(stored(event.getKeyValue())));
 			if (response.isCreatedNotify()) {
 				read(key).thenAccept(changed);

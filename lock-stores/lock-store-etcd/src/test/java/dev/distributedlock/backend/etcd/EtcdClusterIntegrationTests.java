@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
 import io.etcd.jetcd.Client;
 import org.junit.jupiter.api.AfterAll;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of three, with a client on each of two servers.
  */
 @Tag("proof")
-class EtcdClusterIntegrationTests extends RecordStoreContract {
+class EtcdClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static EtcdServer.Cluster cluster;
 

@@ -6,6 +6,7 @@ import java.util.UUID;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.EtcdServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import io.etcd.jetcd.Client;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 /**
  * The contract on a single server.
  */
-class EtcdLockBackendIntegrationTests extends RecordStoreContract {
+class EtcdLockBackendIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static Client one;
 
