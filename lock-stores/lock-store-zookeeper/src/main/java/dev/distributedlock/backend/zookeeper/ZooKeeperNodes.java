@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import dev.distributedlock.backend.LockBackend.Subscription;
@@ -15,6 +16,8 @@ import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult.SetDataResult;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -29,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZooKeeperNodes {
 
-	private static final Set<Code> REFUSALS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS);
+	private static final Set<Code> REFUSALS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
 
 	private final CuratorFramework curator;
 
@@ -107,9 +110,14 @@ final class ZooKeeperNodes {
 			.thenApply(Boolean.TRUE::equals);
 	}
 
-	/** Calls back when the watch has begun, and whenever the node may have changed. */
-	Subscription watch(String path, Runnable changed) {
-		send((client, answer) -> client.addWatch(path, (event) -> changed.run(), AddWatchMode.PERSISTENT,
+	/** Calls back when the watch has begun, and for each event of the given types. */
+	Subscription watch(String path, Predicate<EventType> types, Runnable changed) {
+		Watcher watcher = (event) -> {
+			if (types.test(event.getType())) {
+				changed.run();
+			}
+		};
+		send((client, answer) -> client.addWatch(path, watcher, AddWatchMode.PERSISTENT,
 				(code, asked, context) -> changed.run(), null));
 		// Removing only one watcher would leave the watch on the server.
 		return () -> send((client, answer) -> client.removeAllWatches(path, WatcherType.Any,

@@ -5,21 +5,27 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.record.StoredNames;
+import dev.distributedlock.backend.record.WaitingRoom;
 import dev.distributedlock.backend.zookeeper.ZooKeeperNodes.Node;
+import dev.distributedlock.backend.zookeeper.ZooKeeperNodes.Transaction;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One node for each lock. The transaction that has written it is the version.
  */
-final class ZooKeeperRecords implements RecordStore {
+final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 
 	/*-
 	 * ZooKeeper compares only the number of writes since a node was created, which begins
@@ -52,8 +58,13 @@ final class ZooKeeperRecords implements RecordStore {
 	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
 		Write write = new Write(swap, this.home.node(swap.key().value()));
-		return this.home.acl().thenCompose((acl) -> this.nodes.write(write.operations(acl))).thenCompose((result) -> {
+		return this.home.acl().thenCompose((acl) -> transact(write, change, acl)).thenCompose((result) -> {
 			if (result.code() == Code.OK) {
 				return CompletableFuture.completedStage(
 						new Outcome(true, (swap.next() != null) ? write.stored(result.written().get(0)) : Stored.NONE));
@@ -64,6 +75,40 @@ final class ZooKeeperRecords implements RecordStore {
 			// The refusal came from the leader, so this server is up to date.
 			return get(swap.key().value()).thenApply(Outcome::refused);
 		});
+	}
+
+	private CompletionStage<Transaction> transact(Write write, Change change, List<ACL> acl) {
+		ZooKeeperRoom room = room(write.swap().key());
+		Function<List<Op>, CompletionStage<Transaction>> after = (removals) -> this.nodes.write(
+				Stream.of(removals, write.operations(acl), room.creations(change, acl)).flatMap(List::stream).toList());
+		return after.apply(room.removals(change)).thenCompose((result) -> {
+			// The value is unchanged, but there is a room that it does not account for.
+			boolean leftOver = write.swap().seen().exists() && change.transition() != Transition.CLOSE
+					&& (result.code() == Code.NOTEMPTY || result.code() == Code.NODEEXISTS);
+			return leftOver ? room.names().thenApply(room::removals).thenCompose(after)
+					: CompletableFuture.completedStage(result);
+		});
+	}
+
+	private ZooKeeperRoom room(LockKey key) {
+		return new ZooKeeperRoom(this.nodes, this.home.node(key.value()));
+	}
+
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		ZooKeeperRoom room = room(visit.key());
+		return this.home.acl().thenCompose((acl) -> room.names().thenCompose((names) -> {
+			// A client's commands are answered in order.
+			CompletionStage<?> written = room.write(visit, names, acl);
+			return get(visit.key().value())
+				.thenCombine(room.read(visit, names), (stored, first) -> new View(stored, first, ""))
+				.thenCombine(written, (view, done) -> view);
+		}));
 	}
 
 	@Override
@@ -101,7 +146,14 @@ final class ZooKeeperRecords implements RecordStore {
 
 	@Override
 	public Subscription watch(LockKey key, Consumer<Stored> changed) {
-		return this.nodes.watch(this.home.node(key.value()), () -> get(key.value()).thenAccept(changed));
+		return this.nodes.watch(this.home.node(key.value()), (event) -> true,
+				() -> get(key.value()).thenAccept(changed));
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		return this.nodes.watch(room(key).notification(address), (event) -> event != EventType.NodeDeleted,
+				() -> get(key.value()).thenAccept(changed));
 	}
 
 	@Override

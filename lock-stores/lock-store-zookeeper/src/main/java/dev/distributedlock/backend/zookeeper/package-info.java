@@ -3,7 +3,8 @@
  * It uses only the connection of Curator, without recipes and retries. The node
  * {@code <root>/locks/<key>} has the
  * {@linkplain dev.distributedlock.backend.record.RecordLockBackend record} of a lock
- * while it is held or waited for.
+ * while it is held or waited for. Its child {@code room} is the
+ * {@linkplain dev.distributedlock.backend.record.WaitingRoom waiting room}.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if it is still the same node, with the
  * data version that was seen.</li>

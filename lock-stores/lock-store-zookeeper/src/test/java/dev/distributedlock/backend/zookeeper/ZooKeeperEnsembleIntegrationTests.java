@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on an ensemble of three, with a client on each of two servers.
  */
 @Tag("proof")
-class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract {
+class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static TestingCluster cluster;
 

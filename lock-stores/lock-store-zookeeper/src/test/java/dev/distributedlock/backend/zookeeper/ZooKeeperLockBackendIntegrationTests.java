@@ -9,6 +9,7 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -23,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract on a single server.
  */
-class ZooKeeperLockBackendIntegrationTests extends RecordStoreContract {
+class ZooKeeperLockBackendIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static TestingServer server;
 
