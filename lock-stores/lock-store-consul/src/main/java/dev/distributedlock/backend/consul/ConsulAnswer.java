@@ -65,6 +65,14 @@ record ConsulAnswer(int status, String body, long index) {
 		return pairs;
 	}
 
+	/** Returns the indexes at which the keys in the answer were created. */
+	Map<String, Long> creations() {
+		Map<String, Long> creations = new HashMap<>();
+		objects().forEach((object) -> creations.put(object.getOrDefault("Key", ""),
+				Long.parseLong(object.getOrDefault("CreateIndex", "0"))));
+		return creations;
+	}
+
 	/**
 	 * Returns the texts and numbers of each object that does not contain others. Keys of
 	 * others may contain quotes and brackets.

@@ -1,11 +1,12 @@
 package dev.distributedlock.backend.consul;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -14,11 +15,12 @@ import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.Timeline;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.record.StoredNames;
+import dev.distributedlock.backend.record.WaitingRoom;
 
 /**
  * One key for each lock. Its modify index is the version.
  */
-final class ConsulRecords implements RecordStore {
+final class ConsulRecords implements RecordStore, WaitingRoom {
 
 	private static final String TRANSACTION = "/v1/txn";
 
@@ -26,24 +28,38 @@ final class ConsulRecords implements RecordStore {
 
 	private final ConsulCalls calls;
 
+	private final String root;
+
 	private final String prefix;
 
 	ConsulRecords(ConsulCalls calls, String prefix) {
 		this.calls = calls;
+		this.root = prefix;
 		this.prefix = prefix + "/locks/";
 	}
 
 	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
-		return this.calls.send(TRANSACTION, '[' + operations(swap) + ']')
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
+		ConsulRoomKeys room = new ConsulRoomKeys(this.root, swap.key());
+		String next = swap.next();
+		List<String> operations = new ArrayList<>(room.conditions(change));
+		operations.addAll(operations(swap));
+		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
+		return this.calls.send(TRANSACTION, Operations.transaction(operations))
 			.thenCompose((answer) -> answer.isDone() ? CompletableFuture.completedStage(written(swap, answer.pairs()))
 					: read(swap.key()).thenApply(Outcome::refused));
 	}
 
 	@Override
 	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
-		String operations = swaps.stream().map(this::operations).collect(Collectors.joining(",", "[", "]"));
+		String operations = Operations
+			.transaction(swaps.stream().flatMap((swap) -> operations(swap).stream()).toList());
 		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((answer) -> {
 			Map<String, Stored> pairs = answer.pairs();
 			return answer.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
@@ -54,21 +70,29 @@ final class ConsulRecords implements RecordStore {
 		return swap.written(stored(swap.key(), pairs).version());
 	}
 
-	private String operations(Swap swap) {
+	private List<String> operations(Swap swap) {
 		String name = name(swap.key().value());
-		String index = ",\"Index\":" + swap.seen().version();
 		String next = swap.next();
-		if (next == null) {
-			// Not 'delete-cas', which also succeeds if there is no value.
-			return operation("check-index", name, index) + ',' + operation("delete", name, "");
-		}
-		String value = Base64.getEncoder().encodeToString(next.getBytes(StandardCharsets.UTF_8));
-		return operation("cas", name, index + ",\"Value\":\"" + value + '"');
+		// Not 'delete-cas', which also succeeds if there is no value.
+		return (next != null) ? List.of(Operations.compareAndSet(name, swap.seen().version(), next))
+				: List.of(Operations.check(name, swap.seen().version()), Operations.delete(name));
 	}
 
-	/** Names and Base64 contain nothing that JSON escapes. */
-	private static String operation(String verb, String name, String fields) {
-		return "{\"KV\":{\"Verb\":\"" + verb + "\",\"Key\":\"" + name + '"' + fields + "}}";
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		ConsulRoomKeys room = new ConsulRoomKeys(this.root, visit.key());
+		List<String> operations = new ArrayList<>(room.operations(visit));
+		operations.add(Operations.get(name(visit.key().value())));
+		return this.calls.send(TRANSACTION + "?consistent", Operations.transaction(operations))
+			.thenCompose((answer) -> answer.isDone()
+					? CompletableFuture
+						.completedStage(room.view(stored(visit.key(), answer.pairs()), answer, visit.limit()))
+					: read(visit.key()).thenApply((stored) -> room.view(stored, answer, 0)));
 	}
 
 	@Override
@@ -79,7 +103,21 @@ final class ConsulRecords implements RecordStore {
 
 	@Override
 	public Subscription watch(LockKey key, Consumer<Stored> changed) {
-		Watch watch = new Watch(key, changed);
+		Watch watch = new Watch(name(key.value()), (stored, first) -> changed.accept(stored));
+		watch.after(0);
+		return watch;
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		Watch watch = new Watch(new ConsulRoomKeys(this.root, key).notification(address), (stored, first) -> {
+			if (first) {
+				read(key).thenAccept(changed);
+			}
+			else if (stored.exists()) {
+				changed.accept(stored);
+			}
+		});
 		watch.after(0);
 		return watch;
 	}
@@ -98,7 +136,7 @@ final class ConsulRecords implements RecordStore {
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		// No key of a lock has a period.
-		return this.calls.send(TRANSACTION, '[' + operation("delete", this.prefix + ".probe", "") + ']')
+		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(this.prefix + ".probe"))))
 			.thenApply((answer) -> Map.of());
 	}
 
@@ -122,25 +160,28 @@ final class ConsulRecords implements RecordStore {
 	/** A series of blocking queries, each of which a change answers. */
 	private final class Watch implements Subscription {
 
-		private final LockKey key;
+		private final String name;
 
-		private final Consumer<Stored> changed;
+		/**
+		 * Receives the value, and whether it is the first since the start or a failure.
+		 */
+		private final BiConsumer<Stored, Boolean> changed;
 
 		private Runnable endOfQuery = Timeline.NO_TASK;
 
 		private boolean closed;
 
-		Watch(LockKey key, Consumer<Stored> changed) {
-			this.key = key;
+		Watch(String name, BiConsumer<Stored, Boolean> changed) {
+			this.name = name;
 			this.changed = changed;
 		}
 
 		synchronized void after(long index) {
 			if (!this.closed) {
-				String path = KEYS + name(this.key.value()) + '?';
+				String path = KEYS + this.name + '?';
 				this.endOfQuery = ConsulRecords.this.calls.watch(path, index, (answer) -> {
 					if (answer != null) {
-						this.changed.accept(stored(this.key, answer.pairs()));
+						this.changed.accept(answer.pairs().getOrDefault(this.name, Stored.NONE), index == 0);
 					}
 					after((answer != null) ? answer.index() : 0);
 				});

@@ -4,6 +4,7 @@ import java.util.UUID;
 
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.ConsulServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a cluster of three, with a store on each of two servers.
  */
 @Tag("proof")
-class ConsulClusterIntegrationTests extends RecordStoreContract {
+class ConsulClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static ConsulServer.Cluster cluster;
 

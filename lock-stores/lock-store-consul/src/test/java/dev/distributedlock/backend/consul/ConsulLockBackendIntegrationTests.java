@@ -10,6 +10,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.backend.record.RecordStore;
 import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * The contract on a single server.
  */
-class ConsulLockBackendIntegrationTests extends RecordStoreContract {
+class ConsulLockBackendIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private final String prefix = "t-" + UUID.randomUUID();
 
