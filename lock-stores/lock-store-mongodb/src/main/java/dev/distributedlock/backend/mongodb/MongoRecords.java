@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.FindOneAndUpdateOptions;
 import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
+import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.Sorts;
 import com.mongodb.client.model.UpdateOneModel;
@@ -35,12 +38,11 @@ import dev.distributedlock.backend.LockBackend.Subscription;
 import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.record.RecordPoll;
 import dev.distributedlock.backend.record.RecordStore;
-import org.bson.BsonArray;
+import dev.distributedlock.backend.record.WaitingRoom;
 import org.bson.BsonDocument;
 import org.bson.BsonInt64;
 import org.bson.BsonObjectId;
 import org.bson.BsonString;
-import org.bson.BsonValue;
 import org.bson.Document;
 import org.bson.RawBsonDocument;
 import org.bson.conversions.Bson;
@@ -51,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * One document for each lock. A free lock keeps its last version for a day, because
  * MongoDB has no rising number of its own.
  */
-final class MongoRecords implements RecordStore {
+final class MongoRecords implements RecordStore, WaitingRoom {
 
 	/**
 	 * The threads of each of the two kinds of calls. A call occupies one for a round trip
@@ -82,6 +84,8 @@ final class MongoRecords implements RecordStore {
 	private static final BsonDocument NEXT_VERSION = RawBsonDocument
 		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
 
+	private static final Bson WITHOUT_ROOM = Projections.exclude(MongoRoom.ROOM, MongoRoom.NOTIFIED);
+
 	private final MongoCollection<Document> locks;
 
 	private final Duration timeout;
@@ -94,6 +98,11 @@ final class MongoRecords implements RecordStore {
 			MongoFailure::of);
 
 	private final RecordPoll poll = new RecordPoll(this::readAll);
+
+	private final RecordPoll notifications = new RecordPoll(this::readNotified);
+
+	/** The addresses for which notifications are polled; in practice there is one. */
+	private final Set<String> addresses = ConcurrentHashMap.newKeySet();
 
 	MongoRecords(MongoDatabase database, String collection, Duration timeout) {
 		// The application may have changed how values are read.
@@ -109,13 +118,21 @@ final class MongoRecords implements RecordStore {
 	/** {@inheritDoc} One command either replaces the document or returns it. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
 		boolean exists = swap.seen().exists();
 		ObjectId write = new ObjectId();
 		BsonInt64 seen = new BsonInt64(swap.seen().version());
-		BsonDocument unchanged = exists ? operator("$eq", new BsonString('$' + VERSION), seen) : HAS_NO_VALUE;
+		BsonDocument unchanged = exists ? MongoRoom.operator("$eq", new BsonString('$' + VERSION), seen) : HAS_NO_VALUE;
 		BsonDocument next = new BsonDocument(ID, new BsonString('$' + ID)).append(WRITE, new BsonObjectId(write));
 		if (swap.next() != null) {
 			next.append(VERSION, NEXT_VERSION).append(VALUE, new BsonDocument("$literal", new BsonString(swap.next())));
+			if (exists || !change.equals(Change.NONE)) {
+				MongoRoom.append(next, change);
+			}
 		}
 		else {
 			// No token is derived from this version, and a constant costs the server
@@ -123,17 +140,36 @@ final class MongoRecords implements RecordStore {
 			next.append(VERSION, exists ? new BsonInt64(seen.getValue() + 1) : NEXT_VERSION)
 				.append(FREE_SINCE, new BsonString("$$NOW"));
 		}
-		List<Bson> update = List
-			.of(new BsonDocument("$replaceWith", operator("$cond", unchanged, next, new BsonString("$$ROOT"))));
+		List<Bson> update = List.of(new BsonDocument("$replaceWith",
+				MongoRoom.operator("$cond", MongoRoom.condition(unchanged, change), next, new BsonString("$$ROOT"))));
 		return call(exists ? this.changes : this.others, (locks) -> {
 			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
-					new FindOneAndUpdateOptions().upsert(!exists).returnDocument(ReturnDocument.AFTER));
+					new FindOneAndUpdateOptions().upsert(!exists)
+						.returnDocument(ReturnDocument.AFTER)
+						.projection(WITHOUT_ROOM));
 			return new Outcome(now != null && write.equals(now.get(WRITE)), stored(now));
 		});
 	}
 
-	private static BsonDocument operator(String name, BsonValue... operands) {
-		return new BsonDocument(name, new BsonArray(List.of(operands)));
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		Bson filter = Filters.eq(visit.key().value());
+		Bson fields = (visit.limit() > 0) ? Projections.slice(MongoRoom.ROOM, visit.limit()) : WITHOUT_ROOM;
+		// Always changes the document, which a replaced primary cannot confirm.
+		List<Bson> update = List.of(new BsonDocument("$set",
+				new BsonDocument(MongoRoom.ROOM, MongoRoom.updated(visit)).append(WRITE, new BsonObjectId())));
+		return call(this.others, (locks) -> {
+			Document lock = (visit.written().isEmpty() && visit.removed().isEmpty()) ? null
+					: locks.findOneAndUpdate(filter, update,
+							new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER).projection(fields));
+			lock = (lock != null) ? lock : readLatest(locks, filter, fields);
+			return new View(stored(lock), MongoRoom.tickets(lock), "");
+		});
 	}
 
 	private static Stored stored(@Nullable Document lock) {
@@ -160,12 +196,12 @@ final class MongoRecords implements RecordStore {
 	/** {@inheritDoc} A primary that was replaced without noticing it does not answer. */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()))));
+		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()), WITHOUT_ROOM)));
 	}
 
-	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter) {
+	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter, Bson fields) {
 		try {
-			return locks.withReadConcern(ReadConcern.LINEARIZABLE).find(filter).first();
+			return locks.withReadConcern(ReadConcern.LINEARIZABLE).find(filter).projection(fields).first();
 		}
 		catch (MongoServerException ex) {
 			if (ex.getCode() != NOT_A_REPLICA_SET) {
@@ -173,13 +209,29 @@ final class MongoRecords implements RecordStore {
 			}
 			// No other server can replace a standalone one. This is not remembered,
 			// because the server may join a replica set while the application runs.
-			return locks.find(filter).first();
+			return locks.find(filter).projection(fields).first();
 		}
 	}
 
 	@Override
 	public Subscription watch(LockKey key, Consumer<Stored> changed) {
 		return this.poll.watch(key, changed);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		this.addresses.add(address);
+		CompletionStage<?> ignored = readAll(Set.of(key.value()))
+			.thenAccept((found) -> changed.accept(found.getOrDefault(key.value(), Stored.NONE)));
+		return this.notifications.watch(key, (stored) -> {
+			if (stored.exists()) {
+				changed.accept(stored);
+			}
+		});
+	}
+
+	private CompletionStage<Map<String, Stored>> readNotified(Set<String> keys) {
+		return find(Filters.and(Filters.in(ID, keys), Filters.in(MongoRoom.NOTIFIED, this.addresses)), keys.size());
 	}
 
 	private CompletionStage<Map<String, Stored>> readAll(Set<String> keys) {
@@ -202,6 +254,7 @@ final class MongoRecords implements RecordStore {
 		return call(this.others, (locks) -> {
 			Map<String, Stored> found = new HashMap<>();
 			locks.find(filter)
+				.projection(WITHOUT_ROOM)
 				.sort(Sorts.ascending(ID))
 				.limit(limit)
 				.forEach((lock) -> found.put(lock.getString(ID), stored(lock)));

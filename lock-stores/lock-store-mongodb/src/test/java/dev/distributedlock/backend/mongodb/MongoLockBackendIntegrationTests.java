@@ -27,6 +27,7 @@ import dev.distributedlock.backend.record.RecordStore.Stored;
 import dev.distributedlock.backend.record.RecordStore.Swap;
 import dev.distributedlock.backend.tck.LossyConnection;
 import dev.distributedlock.backend.tck.RecordStoreContract;
+import dev.distributedlock.backend.tck.WaitingRoomContract;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
@@ -43,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The contract of stores on a replica set of one server.
  */
-class MongoLockBackendIntegrationTests extends RecordStoreContract {
+class MongoLockBackendIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
 	private static final String COLLECTION = MongoLockBackend.DEFAULT_COLLECTION;
 
