@@ -31,6 +31,7 @@ import dev.distributedlock.backend.jdbc.LockTable.Reading;
 import dev.distributedlock.backend.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.backend.record.GrantPoll.Observed;
 import dev.distributedlock.backend.record.LockRecord;
+import dev.distributedlock.backend.record.QuietLocks;
 import dev.distributedlock.backend.record.RecordDecision;
 import dev.distributedlock.backend.record.RecordDecision.Ended;
 import dev.distributedlock.backend.record.RecordDecision.Granted;
@@ -149,7 +150,7 @@ final class LockStore {
 				}
 				continue;
 			}
-			LockRecord lock = RowCodec.record(reading.row());
+			LockRecord lock = record(reading);
 			List<RecordDecision> decisions = decide.apply(lock, new RecordTime(reading.now()));
 			List<Granted> granted = decisions.stream().flatMap((decision) -> decision.granted().stream()).toList();
 			if (write(connection, id, command.key(), reading, lock, granted)) {
@@ -159,6 +160,10 @@ final class LockStore {
 			}
 		}
 		throw tooManyConflicts();
+	}
+
+	private static LockRecord record(Reading reading) {
+		return QuietLocks.apply(RowCodec.record(reading.row()), reading.now());
 	}
 
 	private OptionalLong makeRow(Connection connection, boolean alone, AcquireCommand command, String id)
@@ -225,7 +230,7 @@ final class LockStore {
 			if (reading == null) {
 				return missing;
 			}
-			LockRecord lock = RowCodec.record(reading.row());
+			LockRecord lock = record(reading);
 			T decision = decide.apply(lock, new RecordTime(reading.now()));
 			if (write(connection, id, key, reading, lock, granted.apply(decision))) {
 				return decision;
@@ -240,7 +245,7 @@ final class LockStore {
 		for (Granted grant : granted) {
 			others.add(new Message(grant.holder().address(), GrantMessage.granted(key, grant)));
 		}
-		if (lock.isChanged() && !write(connection, id, reading.row(), lock, others)) {
+		if (lock.isChanged() && !write(connection, id, reading, lock, others)) {
 			return false;
 		}
 		this.messages.addAndGet(others.size());
@@ -250,14 +255,15 @@ final class LockStore {
 		return true;
 	}
 
-	private boolean write(Connection connection, String id, LockRow row, LockRecord lock, List<Message> messages)
+	private boolean write(Connection connection, String id, Reading reading, LockRecord lock, List<Message> messages)
 			throws SQLException {
+		LockRow row = reading.row();
 		if (this.queue != null && row.owner() != null) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(lock.holders())) {
 				// While the lock is passed on with single statements, its version may
 				// never last for a round trip.
-				return this.queue.merge(connection, id, before.waiters(), lock.waiters());
+				return this.queue.merge(connection, id, before.waiters(), record(reading).waiters(), lock.waiters());
 			}
 		}
 		return this.table.write(connection, id, RowCodec.row(lock, row.version()), messages);
@@ -309,7 +315,7 @@ final class LockStore {
 		List<StoredLock> locks = new ArrayList<>();
 		found.forEach((name, reading) -> {
 			LockKey key = Names.key(name);
-			LockRecord lock = RowCodec.record(reading.row());
+			LockRecord lock = record(reading);
 			if ((within == null || key.isWithin(within)) && !lock.isFree(reading.now())) {
 				locks.add(lock.describe(key, reading.now()));
 			}

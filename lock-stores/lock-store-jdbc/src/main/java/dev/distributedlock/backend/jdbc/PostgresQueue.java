@@ -161,11 +161,14 @@ final class PostgresQueue {
 	/**
 	 * Writes the difference between two queues, and keeps what others have changed in the
 	 * meantime.
+	 * @param stored the waiters in the row
+	 * @param before the same waiters as they were decided on, with possibly later times
+	 * @param after the waiters after the decision
 	 * @return whether it was written, for which an owner that it does not concern must
 	 * hold the lock exclusively
 	 */
-	boolean merge(Connection connection, String id, List<RecordWaiter> before, List<RecordWaiter> after)
-			throws SQLException {
+	boolean merge(Connection connection, String id, List<RecordWaiter> stored, List<RecordWaiter> before,
+			List<RecordWaiter> after) throws SQLException {
 		Map<String, RecordWaiter> gone = new HashMap<>();
 		before.forEach((waiter) -> gone.put(waiter.owner(), waiter));
 		List<String> owners = new ArrayList<>();
@@ -178,7 +181,10 @@ final class PostgresQueue {
 		}
 		owners.addAll(gone.keySet());
 		// With the time, so that a silent waiter stays if it has asked in the meantime.
-		List<String> removed = gone.values().stream().map((waiter) -> waiter.owner() + ' ' + waiter.seen()).toList();
+		List<String> removed = stored.stream()
+			.filter((waiter) -> gone.containsKey(waiter.owner()))
+			.map((waiter) -> waiter.owner() + ' ' + waiter.seen())
+			.toList();
 		return execute(connection, this.edit, String.join("\n", lines), String.join("\n", removed), id,
 				String.join("\n", owners), id)
 			.written();

@@ -173,6 +173,31 @@ class PostgresQueueIntegrationTests {
 	}
 
 	@Test
+	void waitersBehindALongHolderKeepTheirPlacesWithoutWriting() throws SQLException {
+		put(heldForAnHourUntil(HOUR));
+		long version = read().row().version();
+
+		acquire(this.store, this.connection, waiting("second"), true);
+		assertThat(read().row().version()).isEqualTo(version);
+
+		assertThat(this.store.release(this.connection, KEY, "holder", 1)).isTrue();
+		assertThat(owners()).containsExactly("first", "second");
+	}
+
+	@Test
+	void waiterThatStaysSilentAtTheEndOfALongLeaseLosesItsPlace() throws SQLException {
+		put(heldForAnHourUntil(-1));
+
+		assertThat(acquire(this.store, this.connection, waiting("second"), true)).isInstanceOf(Acquired.class);
+	}
+
+	private LockRecord heldForAnHourUntil(long left) throws SQLException {
+		long now = read().now();
+		return new LockRecord(List.of(new RecordHolder("holder", "shop", "", 1, 1, now - HOUR, now + left, 1)),
+				List.of(waiter("first", "dl_two", now - HOUR), waiter("second", "dl_one", now - HOUR)), 1);
+	}
+
+	@Test
 	void silentWaitersAreRemovedUnlessTheyAskInTheMeantime() throws SQLException {
 		long now = read().now();
 		put(held(waiter("late", "dl_two", now - HOUR), waiter("dead", "dl_dead", now - HOUR)));
