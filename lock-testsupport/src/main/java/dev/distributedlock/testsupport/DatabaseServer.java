@@ -225,8 +225,10 @@ public abstract class DatabaseServer extends TestServer {
 			}
 			run(concat(user, List.of(program.resolveSibling("initdb").toString(), "--no-sync", "--auth=trust",
 					"--username=postgres", "--encoding=UTF8", "--locale=C.UTF-8", "--pgdata=" + data)));
+			// The benchmark with 32 instances needs more than the default 100
+			// connections.
 			return concat(user, List.of(program.toString(), "-D", data.toString(), "-p", Integer.toString(port), "-h",
-					"127.0.0.1", "-k", data.toString(), "-c", "fsync=off"));
+					"127.0.0.1", "-k", data.toString(), "-c", "fsync=off", "-c", "max_connections=400"));
 		}
 
 		@Override
