@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * One thread reads from all connections and one writes to them. All data is delayed by
  * the same time, so the next piece to write is always the one that was read first.
+ * Neither thread spins while it waits, because clients and server need the processors.
  */
 final class DelayProxy implements AutoCloseable {
 
@@ -31,7 +32,7 @@ final class DelayProxy implements AutoCloseable {
 	 * The limit for the average lateness of timers; more than this is caused by a busy
 	 * machine.
 	 */
-	private static final long MAX_LATENESS_NANOS = 200_000;
+	static final long MAX_LATENESS_NANOS = 200_000;
 
 	private final InetSocketAddress target;
 
@@ -48,6 +49,8 @@ final class DelayProxy implements AutoCloseable {
 	private final Thread writer = new Thread(this::writeAll, "delay-proxy-writer");
 
 	private volatile boolean closed;
+
+	private volatile Traffic traffic = new Traffic(0, 0, 0);
 
 	/** The average lateness of timers; waits end earlier by this time. */
 	private long latenessNanos = 50_000;
@@ -78,6 +81,11 @@ final class DelayProxy implements AutoCloseable {
 
 	int port() {
 		return this.server.socket().getLocalPort();
+	}
+
+	/** Returns what has been delivered so far, in both directions. */
+	Traffic traffic() {
+		return this.traffic;
 	}
 
 	private void readAll() {
@@ -162,6 +170,7 @@ final class DelayProxy implements AutoCloseable {
 			while (true) {
 				Piece piece = this.underWay.take();
 				waitUntil(piece.due());
+				count(piece);
 				deliver(piece);
 			}
 		}
@@ -171,19 +180,26 @@ final class DelayProxy implements AutoCloseable {
 	}
 
 	private void waitUntil(long due) {
-		long left = due - System.nanoTime();
-		while (left > 0) {
-			long sleep = left - this.latenessNanos;
-			if (sleep > 0) {
-				LockSupport.parkNanos(sleep);
-				long late = System.nanoTime() - due + left - sleep;
-				this.latenessNanos = Math.min(Math.max(0, this.latenessNanos + (late - this.latenessNanos) / 8),
-						MAX_LATENESS_NANOS);
-			}
-			else {
-				Thread.onSpinWait();
-			}
-			left = due - System.nanoTime();
+		long wakeUp = due - this.latenessNanos;
+		long left = wakeUp - System.nanoTime();
+		if (left <= 0) {
+			return;
+		}
+		for (; left > 0; left = wakeUp - System.nanoTime()) {
+			LockSupport.parkNanos(left);
+		}
+		// Limits each sample, so that one long pause does not shorten the next delays.
+		long late = Math.min(-left, MAX_LATENESS_NANOS);
+		this.latenessNanos += (late - this.latenessNanos) / 8;
+	}
+
+	private void count(Piece piece) {
+		ByteBuffer data = piece.data();
+		if (data != null) {
+			long delay = System.nanoTime() - piece.due() + this.delayNanos;
+			Traffic before = this.traffic;
+			this.traffic = new Traffic(before.bytes() + data.remaining(), before.pieces() + 1,
+					before.delayNanos() + delay);
 		}
 	}
 
@@ -227,6 +243,29 @@ final class DelayProxy implements AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * The data that a proxy has delivered.
+	 *
+	 * @param bytes the number of bytes
+	 * @param pieces the number of pieces in which they were read
+	 * @param delayNanos the sum of the times for which the pieces were actually delayed
+	 */
+	record Traffic(long bytes, long pieces, long delayNanos) {
+
+		Traffic since(Traffic earlier) {
+			return new Traffic(this.bytes - earlier.bytes, this.pieces - earlier.pieces,
+					this.delayNanos - earlier.delayNanos);
+		}
+
+		/**
+		 * Returns the mean delay of a round trip in microseconds, or NaN without data.
+		 */
+		double roundTripMicros() {
+			return 2 * this.delayNanos / 1000.0 / this.pieces;
+		}
+
 	}
 
 	/**

@@ -27,6 +27,9 @@ class DelayProxyTests {
 
 	private static final Duration ONE_WAY = Duration.ofMillis(20);
 
+	/** The proxy wakes up early by the time that timers are usually late. */
+	private static final long SHORTEST_NANOS = ONE_WAY.toNanos() - DelayProxy.MAX_LATENESS_NANOS;
+
 	private ServerSocket server;
 
 	private DelayProxy proxy;
@@ -58,11 +61,23 @@ class DelayProxyTests {
 		long start = System.nanoTime();
 		this.near.getOutputStream().write(1);
 		assertThat(this.far.getInputStream().read()).isEqualTo(1);
-		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(ONE_WAY.toNanos());
+		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORTEST_NANOS);
 		start = System.nanoTime();
 		this.far.getOutputStream().write(2);
 		assertThat(this.near.getInputStream().read()).isEqualTo(2);
-		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(ONE_WAY.toNanos());
+		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORTEST_NANOS);
+	}
+
+	@Test
+	void trafficHasTheBytesOfBothDirectionsAndTheirActualDelay() throws IOException {
+		long start = System.nanoTime();
+		this.near.getOutputStream().write(new byte[3]);
+		this.far.getInputStream().readNBytes(3);
+		this.far.getOutputStream().write(new byte[4]);
+		this.near.getInputStream().readNBytes(4);
+		double observedMicros = (System.nanoTime() - start) / 1000.0;
+		assertThat(this.proxy.traffic().bytes()).isEqualTo(7);
+		assertThat(this.proxy.traffic().roundTripMicros()).isBetween(2 * SHORTEST_NANOS / 1000.0, observedMicros);
 	}
 
 	@Test
