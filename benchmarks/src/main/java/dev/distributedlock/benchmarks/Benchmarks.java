@@ -7,7 +7,7 @@ import java.util.List;
  */
 public final class Benchmarks {
 
-	/** The argument of a child process that simulates distance to Redis. */
+	/** The argument of a child process that simulates distance to a server. */
 	static final String PROXY = "proxy";
 
 	/** The argument of a child process that competes for a key. */
@@ -15,6 +15,9 @@ public final class Benchmarks {
 
 	/** The argument of a child process that holds a lock. */
 	static final String HOLDER = "holder";
+
+	/** The argument of a child process that measures one store for {@code scale}. */
+	static final String STORE = "store";
 
 	private Benchmarks() {
 	}
@@ -36,15 +39,17 @@ public final class Benchmarks {
 			case "drain" -> new DrainBenchmark(report).run();
 			case "renewal" -> new RenewalBenchmark(report).run();
 			case "stores" -> new StoresBenchmark(report).run();
+			case "scale" -> new ScaleBenchmark(report).run();
 			case "advice" -> new AdviceReport(report).run();
 			case "behavior" -> new BehaviorTable(report).run();
-			case PROXY -> RedisUnderTest.runProxy(args[1], args[2], args[3]);
+			case PROXY -> ProxyProcess.run(args[1], args[2], args[3]);
+			case STORE -> ScaleProcess.run(args[1], args[2]);
 			case CONTENDER -> ContenderProcess.run(args[1], args[2], args[3]);
 			case HOLDER -> HolderProcess.run(args[1], args[2], args[3], args[4]);
 			default -> {
 				System.err.println("Usage: java [-Drivals=ours,RLock] [-Drtt=600us] [-Dredis.url=redis://host:port] "
 						+ "-jar benchmarks.jar "
-						+ "summary|uncontended|parallel|contended|jvms|drain|renewal|stores|advice|behavior");
+						+ "summary|uncontended|parallel|contended|jvms|drain|renewal|stores|scale|advice|behavior");
 				System.err.println("Rivals: " + Rivals.NAMES);
 				System.exit(2);
 			}
@@ -55,7 +60,7 @@ public final class Benchmarks {
 	// keep it alive.
 	private static void fail(String[] args, Throwable ex) {
 		ex.printStackTrace();
-		if (List.of(PROXY, CONTENDER, HOLDER).contains(args[0])) {
+		if (List.of(PROXY, CONTENDER, HOLDER, STORE).contains(args[0])) {
 			// The parent is waiting for an answer, so there is no time for an orderly
 			// shutdown.
 			Runtime.getRuntime().halt(1);

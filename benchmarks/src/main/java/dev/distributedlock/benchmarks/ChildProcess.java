@@ -22,6 +22,12 @@ import java.util.concurrent.TimeUnit;
  */
 final class ChildProcess implements AutoCloseable {
 
+	/**
+	 * The option that switches the optimizing compiler off. It would occupy a processor
+	 * for longer than a short measurement lasts.
+	 */
+	static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+
 	/** The prefix of the lines that are exchanged. */
 	private static final String MARK = "@ ";
 
@@ -36,12 +42,22 @@ final class ChildProcess implements AutoCloseable {
 	 * @param args its command line
 	 */
 	ChildProcess(String... args) {
+		this(List.of(), args);
+	}
+
+	/**
+	 * Starts a child with further options, which override the default ones.
+	 * @param options the options of its JVM
+	 * @param args its command line
+	 */
+	ChildProcess(List<String> options, String... args) {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// Small heaps with one collecting thread, because several of these processes
 		// share the machine.
 		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
 		command.addAll(Settings.forChild());
+		command.addAll(options);
 		command.addAll(List.of("-cp", System.getProperty("java.class.path"), Benchmarks.class.getName()));
 		command.addAll(List.of(args));
 		try {

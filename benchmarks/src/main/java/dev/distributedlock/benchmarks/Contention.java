@@ -55,10 +55,25 @@ final class Contention implements AutoCloseable {
 	 * @throws InterruptedException if interrupted
 	 */
 	Tally run(Rival rival, String key, long start, long end) throws InterruptedException {
+		return run(rival, List.of(rival.lock()), key, start, end);
+	}
+
+	/**
+	 * Competes in the same way, with the threads spread over several instances.
+	 * @param rival the rival, for messages
+	 * @param instances how each instance locks
+	 * @param key the key to lock
+	 * @param start when to start, on the monotonic clock
+	 * @param end when to stop
+	 * @return the observations of the threads
+	 * @throws InterruptedException if interrupted
+	 */
+	Tally run(Rival rival, List<Rival.Lock> instances, String key, long start, long end) throws InterruptedException {
 		List<Callable<Tally>> work = new ArrayList<>();
 		for (int thread = 1; thread <= this.threads; thread++) {
 			long who = this.jvm * PER_JVM + thread;
-			work.add(() -> new Worker(who).run(rival.lock(), key, start, end));
+			Rival.Lock lock = instances.get((thread - 1) % instances.size());
+			work.add(() -> new Worker(who).run(lock, key, start, end));
 		}
 		List<Tally> tallies = new ArrayList<>();
 		for (Future<Tally> worker : this.executor.invokeAll(work)) {

@@ -1,10 +1,12 @@
 package dev.distributedlock.benchmarks;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.backend.LockBackend;
@@ -20,7 +22,10 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 /**
  * A relational database. Each instance has a pool of connections.
  */
-final class DatabaseUnderTest extends StoreUnderTest {
+final class DatabaseUnderTest extends ServerUnderTest {
+
+	/** Only PostgreSQL has it. */
+	private static final String ADVISORY = "advisory lock";
 
 	private static final int POOL = 16;
 
@@ -36,7 +41,7 @@ final class DatabaseUnderTest extends StoreUnderTest {
 	DatabaseUnderTest(DatabaseServer server, String time) throws SQLException {
 		server.assumePresent();
 		this.server = server;
-		try (HikariDataSource source = connect();
+		try (HikariDataSource source = pool(server.url());
 				Connection connection = source.getConnection();
 				Statement statement = connection.createStatement()) {
 			statement.execute("create table INT_LOCK (LOCK_KEY char(36) not null, REGION varchar(100) not null, "
@@ -47,13 +52,23 @@ final class DatabaseUnderTest extends StoreUnderTest {
 		}
 	}
 
-	private HikariDataSource connect() {
+	private HikariDataSource pool(String url) {
 		HikariDataSource source = new HikariDataSource();
-		source.setJdbcUrl(this.server.url());
+		source.setJdbcUrl(url);
 		source.setUsername(this.server.user());
 		source.setMaximumPoolSize(POOL);
 		source.setMinimumIdle(1);
 		return source;
+	}
+
+	@Override
+	String url() {
+		return this.server.url();
+	}
+
+	@Override
+	List<String> peers() {
+		return List.of(ADVISORY);
 	}
 
 	@Override
@@ -62,10 +77,45 @@ final class DatabaseUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	Lock open(String rival) {
-		HikariDataSource source = closing(connect());
-		return rival.equals("ShedLock") ? LettuceLocks.shedLock(new JdbcTemplateLockProvider(source))
-				: springIntegration(source);
+	Lock open(String rival, String url) {
+		HikariDataSource source = closing(pool(url));
+		return switch (rival) {
+			case ADVISORY -> advisory(source);
+			case "ShedLock" -> LettuceLocks.shedLock(new JdbcTemplateLockProvider(source));
+			default -> springIntegration(source);
+		};
+	}
+
+	/**
+	 * Returns the advisory lock of a session. It has neither lease nor token, and each
+	 * holder and waiter occupies a connection.
+	 */
+	private static Lock advisory(HikariDataSource source) {
+		return (key) -> {
+			Connection connection = call(source::getConnection);
+			call(() -> select(connection, "pg_advisory_lock", key));
+			return () -> call(() -> {
+				try (connection) {
+					return select(connection, "pg_advisory_unlock", key);
+				}
+			});
+		};
+	}
+
+	private static boolean select(Connection connection, String function, String key) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement("select " + function + "(?)")) {
+			statement.setLong(1, key.hashCode());
+			return statement.execute();
+		}
+	}
+
+	private static <T> T call(Callable<T> action) {
+		try {
+			return action.call();
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 	private Lock springIntegration(HikariDataSource source) {
@@ -82,8 +132,8 @@ final class DatabaseUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockBackend open() {
-		JdbcLockBackend store = new JdbcLockBackend(closing(connect()));
+	LockBackend openStore(String url) {
+		JdbcLockBackend store = new JdbcLockBackend(closing(pool(url)));
 		store.createTable();
 		return store;
 	}

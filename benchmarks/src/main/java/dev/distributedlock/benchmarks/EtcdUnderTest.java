@@ -3,6 +3,9 @@ package dev.distributedlock.benchmarks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.etcd.EtcdLockBackend;
@@ -14,7 +17,7 @@ import io.etcd.jetcd.Client;
 /**
  * etcd. Each instance has a client.
  */
-final class EtcdUnderTest extends StoreUnderTest {
+final class EtcdUnderTest extends ServerUnderTest {
 
 	/** Longer than any run, so that nobody has to renew it. */
 	private static final Duration LEASE = Duration.ofHours(1);
@@ -23,8 +26,18 @@ final class EtcdUnderTest extends StoreUnderTest {
 		EtcdServer.SHARED.assumePresent();
 	}
 
-	private Client connect() {
-		return closing(Client.builder().endpoints(EtcdServer.SHARED.url()).build());
+	private Client connect(String url) {
+		return closing(Client.builder().endpoints(url).build());
+	}
+
+	@Override
+	String url() {
+		return EtcdServer.SHARED.url();
+	}
+
+	@Override
+	List<String> peers() {
+		return List.of("jetcd Lock");
 	}
 
 	@Override
@@ -33,23 +46,28 @@ final class EtcdUnderTest extends StoreUnderTest {
 	}
 
 	/**
-	 * Returns the lock of etcd itself. Its owner is a lease, so each thread has one.
+	 * Returns the lock of etcd itself. Its owner is a lease, so each caller needs one.
+	 * Leases are reused and never renewed, which is the best case for this lock.
 	 */
 	@Override
-	Lock open(String rival) {
-		Client client = connect();
-		ThreadLocal<Long> leases = ThreadLocal
-			.withInitial(() -> answer(client.getLeaseClient().grant(LEASE.toSeconds())).getID());
+	Lock open(String rival, String url) {
+		Client client = connect(url);
+		Queue<Long> unused = new ConcurrentLinkedQueue<>();
 		return (key) -> {
+			long lease = Objects.requireNonNullElseGet(unused.poll(),
+					() -> answer(client.getLeaseClient().grant(LEASE.toSeconds())).getID());
 			ByteSequence name = ByteSequence.from(key, StandardCharsets.UTF_8);
-			ByteSequence held = answer(client.getLockClient().lock(name, leases.get())).getKey();
-			return () -> answer(client.getLockClient().unlock(held));
+			ByteSequence held = answer(client.getLockClient().lock(name, lease)).getKey();
+			return () -> {
+				answer(client.getLockClient().unlock(held));
+				unused.add(lease);
+			};
 		};
 	}
 
 	@Override
-	LockBackend open() {
-		return new EtcdLockBackend(connect());
+	LockBackend openStore(String url) {
+		return new EtcdLockBackend(connect(url));
 	}
 
 }

@@ -106,7 +106,7 @@ final class Figures {
 	 * Returns the ratios within each round, so that a round that is slow for all rivals
 	 * has no effect.
 	 */
-	private double[] ratios(String name, Rival rival, Rival to) {
+	double[] ratios(String name, Rival rival, Rival to) {
 		double[] ratios = of(name, rival).clone();
 		double[] base = of(name, to);
 		for (int i = 0; i < ratios.length; i++) {
@@ -119,7 +119,8 @@ final class Figures {
 		return this.figures.containsKey(name);
 	}
 
-	private double[] of(String name, Rival rival) {
+	/** Returns a figure for each round. */
+	double[] of(String name, Rival rival) {
 		double[] values = this.figures.getOrDefault(name, Map.of()).get(rival);
 		if (values == null) {
 			throw new IllegalArgumentException("'" + name + "' of '" + rival + "' was not measured");

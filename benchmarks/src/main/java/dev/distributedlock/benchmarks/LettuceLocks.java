@@ -65,7 +65,7 @@ final class LettuceLocks implements AutoCloseable {
 		AtomicLong count = new AtomicLong();
 		return (key) -> {
 			String owner = instance + ":" + count.incrementAndGet();
-			return poll(() -> {
+			return poll(1, () -> {
 				if (this.commands.set(key, owner, options) == null) {
 					return null;
 				}
@@ -96,7 +96,12 @@ final class LettuceLocks implements AutoCloseable {
 	 * millisecond.
 	 */
 	static Lock shedLock(LockProvider provider) {
-		return (key) -> poll(() -> {
+		return shedLock(provider, 1);
+	}
+
+	/** Returns ShedLock, retried after the given number of milliseconds. */
+	static Lock shedLock(LockProvider provider, long pauseMillis) {
+		return (key) -> poll(pauseMillis, () -> {
 			Optional<SimpleLock> lock = provider.lock(new LockConfiguration(Instant.now(), key, LEASE, Duration.ZERO));
 			return lock.<Hold>map((held) -> held::unlock).orElse(null);
 		});
@@ -110,11 +115,11 @@ final class LettuceLocks implements AutoCloseable {
 		};
 	}
 
-	/** Repeats an attempt after a millisecond until it succeeds. */
-	private static Hold poll(Supplier<@Nullable Hold> attempt) throws InterruptedException {
+	/** Repeats an attempt after a pause until it succeeds. */
+	private static Hold poll(long pauseMillis, Supplier<@Nullable Hold> attempt) throws InterruptedException {
 		Hold hold = attempt.get();
 		while (hold == null) {
-			TimeUnit.MILLISECONDS.sleep(1);
+			TimeUnit.MILLISECONDS.sleep(pauseMillis);
 			hold = attempt.get();
 		}
 		return hold;

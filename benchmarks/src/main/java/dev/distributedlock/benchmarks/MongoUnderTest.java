@@ -1,5 +1,6 @@
 package dev.distributedlock.benchmarks;
 
+import java.time.Duration;
 import java.util.List;
 
 import com.mongodb.client.MongoClients;
@@ -8,19 +9,36 @@ import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.mongodb.MongoLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
 import dev.distributedlock.testsupport.MongoServer;
+import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
 
 /**
  * MongoDB, a replica set of one server. Each instance has a client.
  */
-final class MongoUnderTest extends StoreUnderTest {
+final class MongoUnderTest extends ServerUnderTest {
+
+	/** With 32 instances, an attempt each millisecond would overload the server. */
+	private static final String POLLED = "ShedLock every 10 ms";
 
 	MongoUnderTest() {
 		MongoServer.SHARED.assumePresent();
 	}
 
-	private MongoDatabase connect() {
-		return closing(MongoClients.create(MongoServer.SHARED.url())).getDatabase("benchmark");
+	private MongoDatabase connect(String url) {
+		// Otherwise the driver bypasses a proxy, with the address that the server
+		// reports.
+		String direct = url + (url.contains("?") ? "&" : "?") + "directConnection=true";
+		return closing(MongoClients.create(url.equals(url()) ? url : direct)).getDatabase("benchmark");
+	}
+
+	@Override
+	String url() {
+		return MongoServer.SHARED.url();
+	}
+
+	@Override
+	List<String> peers() {
+		return List.of(POLLED);
 	}
 
 	@Override
@@ -29,13 +47,22 @@ final class MongoUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	Lock open(String rival) {
-		return LettuceLocks.shedLock(new MongoLockProvider(connect().getCollection("shedLock")));
+	Lock open(String rival, String url) {
+		LockProvider provider = new MongoLockProvider(connect(url).getCollection("shedLock"));
+		return rival.equals(POLLED) ? LettuceLocks.shedLock(provider, 10) : LettuceLocks.shedLock(provider);
 	}
 
 	@Override
-	LockBackend open() {
-		return new MongoLockBackend(connect(), MongoLockBackend.DEFAULT_COLLECTION, PATIENCE);
+	LockBackend openStore(String url) {
+		MongoLockBackend store = new MongoLockBackend(connect(url), MongoLockBackend.DEFAULT_COLLECTION, PATIENCE);
+		store.createIndex();
+		return store;
+	}
+
+	/** The store still polls a lock for a second after its last waiter has left. */
+	@Override
+	Duration pauseAfter(String rival) {
+		return Duration.ofSeconds(rival.equals(OURS) ? 1 : 0);
 	}
 
 }

@@ -1,11 +1,9 @@
 package dev.distributedlock.benchmarks;
 
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.concurrent.BlockingQueue;
 
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RespClient;
@@ -14,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Redis that the rivals share: the one at {@code -Dredis.url=redis://host:port}, or
  * else one that is started for the run. With {@code -Drtt=600us} the rivals reach it
- * through a {@link DelayProxy} in a separate process.
+ * through a {@link ProxyProcess}.
  */
 final class RedisUnderTest implements AutoCloseable {
 
@@ -26,7 +24,7 @@ final class RedisUnderTest implements AutoCloseable {
 
 	private final @Nullable RedisServer server;
 
-	private final @Nullable ChildProcess proxy;
+	private final @Nullable ProxyProcess proxy;
 
 	private RedisUnderTest(URI direct, @Nullable RedisServer server, Duration roundTrip) {
 		this.direct = direct;
@@ -36,9 +34,8 @@ final class RedisUnderTest implements AutoCloseable {
 			this.forRivals = direct;
 			return;
 		}
-		this.proxy = new ChildProcess(Benchmarks.PROXY, direct.getHost(), Integer.toString(direct.getPort()),
-				Long.toString(roundTrip.toNanos() / 2));
-		this.forRivals = URI.create("redis://127.0.0.1:" + this.proxy.hear());
+		this.proxy = new ProxyProcess(direct.toString(), roundTrip);
+		this.forRivals = URI.create(this.proxy.url());
 	}
 
 	static RedisUnderTest open() {
@@ -49,14 +46,6 @@ final class RedisUnderTest implements AutoCloseable {
 		}
 		RedisServer started = RedisServer.start();
 		return new RedisUnderTest(URI.create(started.url()), started, roundTrip);
-	}
-
-	/** Runs the proxy until the parent ends; called in the child process. */
-	static void runProxy(String host, String port, String oneWayNanos) {
-		BlockingQueue<String> ignored = ChildProcess.hearParent();
-		DelayProxy proxy = new DelayProxy(new InetSocketAddress(host, Integer.parseInt(port)),
-				Duration.ofNanos(Long.parseLong(oneWayNanos)));
-		ChildProcess.tellParent(Integer.toString(proxy.port()));
 	}
 
 	/** Returns the address for the rivals. */

@@ -17,7 +17,8 @@ final class Settings {
 	private static final String OURS = "ours.";
 
 	/** The settings that a child process inherits. */
-	private static final List<String> INHERITED = List.of("rivals", "section", "threads", ShedLockInstance.SAFE_UPDATE);
+	private static final List<String> INHERITED = List.of("rivals", "section", "threads", "instances", "rounds",
+			"slice", "long-slice", "warmup", ShedLockInstance.SAFE_UPDATE);
 
 	private Settings() {
 	}

@@ -38,6 +38,7 @@ abstract class StoreUnderTest implements AutoCloseable {
 	/** Starts a server and connects nobody. */
 	static StoreUnderTest start(String name) throws Exception {
 		return switch (name) {
+			case "redis" -> new RedissonUnderTest();
 			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)");
 			case "mariadb" -> new DatabaseUnderTest(DatabaseServer.MARIADB, "datetime(6)");
 			case "mongodb" -> new MongoUnderTest();
@@ -74,14 +75,15 @@ abstract class StoreUnderTest implements AutoCloseable {
 
 	/** Opens an instance of an application that locks here. */
 	final Lock instance(String rival) throws Exception {
-		return rival.equals(OURS) ? ours() : open(rival);
-	}
-
-	private Lock ours() throws Exception {
 		// Every waiting thread must get the lock eventually.
 		LockOptions patient = LockOptions.builder().waitTime(Duration.ofMinutes(10)).maxWaiting(0).build();
+		return rival.equals(OURS) ? ours(open(), patient) : open(rival);
+	}
+
+	/** Opens an instance of an application that locks with this library. */
+	final Lock ours(LockBackend store, LockOptions options) {
 		LockRegistry registry = closing(
-				DefaultLockRegistry.builder(closing(open())).settings(new LockSettings(patient, Map.of())).build());
+				DefaultLockRegistry.builder(closing(store)).settings(new LockSettings(options, Map.of())).build());
 		return (key) -> {
 			LockLease lease = registry.acquire(LockRequest.of("orders", key));
 			return lease::close;

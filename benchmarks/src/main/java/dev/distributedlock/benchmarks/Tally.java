@@ -42,6 +42,11 @@ final class Tally {
 				parts.stream().mapToLong(Tally::overlaps).sum());
 	}
 
+	/** Returns how often each thread had the lock before the turn ended. */
+	long[] served() {
+		return this.served;
+	}
+
 	/** Returns how long the acquisitions took, in nanoseconds. */
 	long[] waits() {
 		return this.waits;

@@ -9,25 +9,39 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 
 /**
  * ZooKeeper, in this JVM. Each instance has a client.
  */
-final class ZooKeeperUnderTest extends StoreUnderTest {
+final class ZooKeeperUnderTest extends ServerUnderTest {
 
 	private final TestingServer server;
 
 	ZooKeeperUnderTest() throws Exception {
-		this.server = closing(new TestingServer());
+		// By default, the server accepts only 60 connections from one address.
+		InstanceSpec spec = new InstanceSpec(null, -1, -1, -1, true, -1, -1,
+				/* maxClientCnxns= */ 0);
+		this.server = closing(new TestingServer(spec, true));
 	}
 
-	private CuratorFramework connect() throws InterruptedException {
-		CuratorFramework client = closing(CuratorFrameworkFactory.newClient(this.server.getConnectString(),
+	private CuratorFramework connect(String url) throws InterruptedException {
+		CuratorFramework client = closing(CuratorFrameworkFactory.newClient(url,
 				new ExponentialBackoffRetry(/* baseSleepTimeMs= */ 100, /* maxRetries= */ 5)));
 		client.start();
 		client.blockUntilConnected();
 		return client;
+	}
+
+	@Override
+	String url() {
+		return this.server.getConnectString();
+	}
+
+	@Override
+	List<String> peers() {
+		return List.of("InterProcessMutex");
 	}
 
 	@Override
@@ -36,8 +50,8 @@ final class ZooKeeperUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	Lock open(String rival) throws InterruptedException {
-		CuratorFramework client = connect();
+	Lock open(String rival, String url) throws InterruptedException {
+		CuratorFramework client = connect(url);
 		return (key) -> {
 			InterProcessMutex mutex = new InterProcessMutex(client, "/mutexes/" + key);
 			call(mutex::acquire);
@@ -55,8 +69,8 @@ final class ZooKeeperUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockBackend open() throws InterruptedException {
-		return new ZooKeeperLockBackend(connect());
+	LockBackend openStore(String url) throws InterruptedException {
+		return new ZooKeeperLockBackend(connect(url));
 	}
 
 	/** A call of Curator. */

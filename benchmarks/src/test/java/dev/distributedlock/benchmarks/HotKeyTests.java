@@ -1,0 +1,66 @@
+package dev.distributedlock.benchmarks;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.benchmarks.Rival.Lock;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests for {@link HotKey}.
+ */
+@Tag("merge")
+class HotKeyTests {
+
+	@Test
+	void instancesThatDoNotExcludeEachOtherEndTheRun() throws Exception {
+		try (ServerUnderTest store = new SeparateStores()) {
+			HotKey hotKey = new HotKey(store, Duration.ZERO);
+			hotKey.growTo(2);
+			// The JVM may be paused for a whole turn, which then shows nothing.
+			Awaitility.await()
+				.atMost(1, TimeUnit.MINUTES)
+				.untilAsserted(() -> assertThatIllegalStateException()
+					.isThrownBy(() -> hotKey.measure(1, Duration.ofMillis(100)))
+					.withMessageContaining("'ours' had two holders"));
+		}
+	}
+
+	/** Gives each instance a store of its own. */
+	private static final class SeparateStores extends ServerUnderTest {
+
+		@Override
+		String url() {
+			return "";
+		}
+
+		@Override
+		List<String> peers() {
+			return List.of();
+		}
+
+		@Override
+		List<String> rivals() {
+			return List.of(OURS);
+		}
+
+		@Override
+		Lock open(String rival, String url) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
+		LockBackend openStore(String url) {
+			return new InMemoryLockBackend();
+		}
+
+	}
+
+}
