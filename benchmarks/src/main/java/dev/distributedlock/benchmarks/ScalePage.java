@@ -88,8 +88,8 @@ final class ScalePage {
 	private static String table(List<Row> rows) {
 		StringBuilder table = new StringBuilder(
 				"""
-						| store | lock | sections per second | KB per section | failed calls | least served instance | longest wait, ms |
-						| --- | --- | ---: | ---: | ---: | ---: | ---: |
+						| store | lock | sections per second | KB per section | failed calls | least served instance | longest wait, ms | actual delay, ms |
+						| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: |
 						""");
 		for (Row row : rows) {
 			boolean largest = rows.stream()
@@ -103,7 +103,8 @@ final class ScalePage {
 						ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0),
 						ScaleCharts.format(row.number(Column.BYTES_PER_SECTION) / 1000, 1),
 						row.text(Column.FAILED_CALLS), ScaleCharts.format(row.number(Column.LEAST_SERVED), 2),
-						ScaleCharts.format(row.number(Column.LONGEST_WAIT_MS), 0) + " |\n"));
+						ScaleCharts.format(row.number(Column.LONGEST_WAIT_MS), 0),
+						ScaleCharts.format(row.number(Column.ACTUAL_RTT_US) / 1000, 1) + " |\n"));
 			}
 		}
 		return table.toString();
