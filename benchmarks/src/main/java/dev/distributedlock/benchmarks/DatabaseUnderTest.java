@@ -58,6 +58,10 @@ final class DatabaseUnderTest extends ServerUnderTest {
 		source.setUsername(this.server.user());
 		source.setMaximumPoolSize(POOL);
 		source.setMinimumIdle(1);
+		if (this.server.equals(DatabaseServer.MARIADB)) {
+			// The test server logs statements, which JdbcLockRegistry cannot work with.
+			source.setConnectionInitSql("set binlog_format = ROW");
+		}
 		return source;
 	}
 
