@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires the locks of a {@link LockSequence} without blocking a thread, each after the
- * previous one was granted.
+ * Acquires the locks of a {@link LockSequence} without blocking a thread. Each step
+ * acquires a batch of locks, or one lock.
  */
 // Steps run one at a time, each started by the completion of the previous one. Only the
 // cancellation of the result may happen at any moment. Each step checks for it, and a
@@ -28,7 +28,7 @@ final class AsyncLockSequence {
 
 	private final LockSequence sequence;
 
-	private final List<LockRequest> requests;
+	private final LockBatches batches;
 
 	private final Executor user;
 
@@ -54,13 +54,14 @@ final class AsyncLockSequence {
 	 */
 	AsyncLockSequence(LockSequence sequence, Predicate<LockLease> reentrant, HeldLeases held, Executor user) {
 		this.sequence = sequence;
-		this.requests = sequence.requests();
+		List<LockRequest> requests = sequence.requests();
+		this.batches = (requests.size() > 1) ? sequence.batches(this.outer::containsKey) : LockBatches.NONE;
 		// The search for deadlocks reads them on another thread.
-		this.leases = Collections.synchronizedList(new ArrayList<>(this.requests.size()));
+		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
 		this.acquired = new LockLeases(this.leases);
 		this.user = user;
 		this.held = held;
-		for (LockRequest request : this.requests) {
+		for (LockRequest request : requests) {
 			List<LockLease> known = LockContext.leasesOf(request.key());
 			if (!known.isEmpty()) {
 				this.outer.put(request.key(), known.stream()
@@ -105,11 +106,16 @@ final class AsyncLockSequence {
 	}
 
 	private void takeNextStep() {
-		if (this.leases.size() == this.requests.size()) {
+		if (this.leases.size() == this.sequence.requests().size()) {
 			handOver(this::use);
 			return;
 		}
-		CompletionStage<LockLease> attempt = attempt(this.requests.get(this.leases.size()));
+		LockRequest request = this.sequence.requests().get(this.leases.size());
+		Duration left = this.sequence.nextWaitTime(request);
+		if (this.batches != LockBatches.NONE && this.batches.acquireAsync(this.leases, this.result, this::stepEnded)) {
+			return;
+		}
+		CompletionStage<LockLease> attempt = attempt(request, left);
 		try {
 			CompletionStage<LockLeases> cancellation = this.result;
 			cancellation.whenComplete((held, failure) -> attempt.toCompletableFuture().cancel(true));
@@ -184,10 +190,9 @@ final class AsyncLockSequence {
 	}
 
 	/** Attaches the caller's leases to whichever thread runs this step. */
-	private CompletionStage<LockLease> attempt(LockRequest request) {
+	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
 		try (LockContext.Scope scope = LockContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
 				LockContext.Scope wait = LockContext.holdWhileWaiting(held())) {
-			Duration left = this.sequence.nextWaitTime(request);
 			LockRegistry registry = this.sequence.registry();
 			return request
 				.given((left != null) ? registry.acquireAsync(request, left) : registry.acquireAsync(request));
@@ -211,7 +216,14 @@ final class AsyncLockSequence {
 			return;
 		}
 		this.leases.add(lease);
-		if (this.result.isDone()) {
+		stepEnded(null);
+	}
+
+	private void stepEnded(@Nullable Throwable failure) {
+		if (failure != null) {
+			fail(unwrap(failure));
+		}
+		else if (this.result.isDone()) {
 			fail(new CancellationException());
 		}
 		else {

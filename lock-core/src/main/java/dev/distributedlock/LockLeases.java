@@ -179,7 +179,7 @@ public final class LockLeases implements AutoCloseable {
 
 	private CompletionStage<Void> end(boolean used) {
 		try {
-			return endTogether(used);
+			return (this.leases.size() > 1) ? CommandGroup.send(() -> endTogether(used)) : endTogether(used);
 		}
 		catch (Error ex) {
 			// There may be no memory for the futures. A lease needs none to note that it

@@ -130,11 +130,15 @@ public interface LockRegistry {
 	}
 
 	/**
-	 * Acquires several locks, all or none. The locks are acquired in an order that all
+	 * Acquires several locks, all or none. The call waits for locks in an order that all
 	 * callers share, regardless of the order of the requests, so that callers cannot
 	 * deadlock. A key that is requested more than once is acquired once. All wait times
 	 * count from the start of the call, so the call waits no longer than the longest of
 	 * them.
+	 * <p>
+	 * Attempts for uncontended locks are sent to the store together. If one lock is busy,
+	 * those after it are released before the call waits, and listeners are not notified
+	 * of them. A caller that does not wait may find such a lock busy in the meantime.
 	 *
 	 * <pre>{@code
 	 * try (LockLeases leases = locks.acquireAll(List.of(LockRequest.of("accounts", from), LockRequest.of("accounts", to)))) {

@@ -13,18 +13,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires several locks one after another, all or none.
+ * Acquires several locks in one order, all or none.
  */
 /*-
  * All instances acquire locks in the same order, regardless of the order of the requests,
  * so that callers cannot deadlock. Keys are ordered by the unsigned bytes of their UTF-8
  * form. The order of String differs, because it puts surrogates before some other
  * characters, and other languages do not share it.
+ *
+ * Only waiting needs that order. Each step therefore offers the remaining locks to LockBatches,
+ * which acquires uncontended ones together, and acquires the next lock alone if it declines.
  *
  * All wait times count from the start of the sequence, so the caller waits for holders no
  * longer than the longest of them. A lock whose wait time has passed before its turn comes
@@ -43,7 +47,11 @@ public final class LockSequence {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
+	private static final LockBatches.Factory NO_BATCHES = (sequence, held) -> LockBatches.NONE;
+
 	private final LockRegistry registry;
+
+	private final LockBatches.Factory batches;
 
 	private final List<LockRequest> requests;
 
@@ -69,7 +77,7 @@ public final class LockSequence {
 	 * @param requests what to lock, at least one
 	 */
 	public LockSequence(LockRegistry registry, List<LockRequest> requests) {
-		this(registry, requests, () -> 0, null);
+		this(registry, requests, () -> 0, null, NO_BATCHES);
 	}
 
 	/**
@@ -81,7 +89,22 @@ public final class LockSequence {
 	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
 	 */
 	public LockSequence(LockRegistry registry, List<LockRequest> requests, LockSettings settings, LongSupplier nanos) {
-		this(registry, requests, nanos, settings);
+		this(registry, requests, settings, nanos, NO_BATCHES);
+	}
+
+	/**
+	 * Creates a sequence whose wait times start now, and which acquires uncontended locks
+	 * together.
+	 * @param registry grants the locks that are acquired alone
+	 * @param requests what to lock, at least one
+	 * @param settings supplies the wait times
+	 * @param nanos a monotonic clock
+	 * @param batches grants the other locks, on behalf of the same registry
+	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
+	 */
+	public LockSequence(LockRegistry registry, List<LockRequest> requests, LockSettings settings, LongSupplier nanos,
+			LockBatches.Factory batches) {
+		this(registry, requests, nanos, settings, batches);
 		if (this.requests.size() > 1) {
 			this.requests.stream()
 				.collect(Collectors.groupingBy(LockRequest::name))
@@ -114,7 +137,8 @@ public final class LockSequence {
 	}
 
 	private LockSequence(LockRegistry registry, List<LockRequest> requests, LongSupplier nanos,
-			@Nullable LockSettings settings) {
+			@Nullable LockSettings settings, LockBatches.Factory batches) {
+		this.batches = batches;
 		this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
 		if (requests.isEmpty()) {
 			throw new IllegalArgumentException("'requests' must not be empty");
@@ -187,10 +211,14 @@ public final class LockSequence {
 		// Created now, because there may be no memory for it after a grant.
 		LockLeases held = new LockLeases(leases);
 		try {
-			for (LockRequest request : this.requests) {
+			LockBatches batches = batches((key) -> !LockContext.leasesOf(key).isEmpty());
+			while (leases.size() < this.requests.size()) {
+				LockRequest request = this.requests.get(leases.size());
 				Duration left = nextWaitTime(request);
-				leases.add(request
-					.given((left != null) ? this.registry.acquire(request, left) : this.registry.acquire(request)));
+				if (!batches.acquire(leases)) {
+					leases.add(request
+						.given((left != null) ? this.registry.acquire(request, left) : this.registry.acquire(request)));
+				}
 			}
 			return held;
 		}
@@ -249,6 +277,14 @@ public final class LockSequence {
 		});
 	}
 
+	/**
+	 * Returns the batches of one call.
+	 * @param held selects the keys for which the caller already has a lease
+	 */
+	LockBatches batches(Predicate<LockKey> held) {
+		return (this.requests.size() > 1) ? this.batches.create(this, held) : LockBatches.NONE;
+	}
+
 	LockRegistry registry() {
 		return this.registry;
 	}
@@ -284,7 +320,12 @@ public final class LockSequence {
 		}
 	}
 
-	private @Nullable Duration left(LockRequest request) {
+	/**
+	 * Returns the rest of the wait time of a lock.
+	 * @param request one of the requests
+	 * @return the time, or {@code null} if the wait times are not known
+	 */
+	public @Nullable Duration left(LockRequest request) {
 		Duration waitTime = waitTime(request);
 		if (waitTime == null) {
 			return null;

@@ -198,6 +198,11 @@ final class Admission {
 				: this.attempts;
 	}
 
+	/** Returns the number of commands that would be admitted immediately. */
+	synchronized int room() {
+		return (this.waiting == 0) ? Math.max(0, (int) this.limit - this.inFlight) : 0;
+	}
+
 	/** Returns the time that a caller must have left for an attempt to be worthwhile. */
 	synchronized long timeForResponse() {
 		return Math.min(this.latency, 2 * this.target) * 3 / 2;

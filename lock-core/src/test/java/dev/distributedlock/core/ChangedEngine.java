@@ -72,7 +72,12 @@ final class ChangedEngine extends ClassLoader {
 
 	/** Runs a history with the changed engine and returns its violations. */
 	List<?> run(long seed, boolean errors) throws ReflectiveOperationException {
-		Class<?> history = loadClass(PACKAGE + ".ClusterHistory");
+		return run(ClusterHistory.class, seed, errors);
+	}
+
+	/** Does the same for another kind of history. */
+	List<?> run(Class<?> kind, long seed, boolean errors) throws ReflectiveOperationException {
+		Class<?> history = loadClass(kind.getName());
 		var run = history.getDeclaredMethod("run", long.class, boolean.class);
 		run.setAccessible(true);
 		Object verdict = run.invoke(null, seed, errors);

@@ -22,6 +22,7 @@ import dev.distributedlock.backend.RenewCommand;
 import dev.distributedlock.backend.StoreListener;
 import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The store in memory behind an unreliable connection. A test plans whether the next
@@ -70,6 +71,9 @@ final class FaultyBackend extends DelegatingLockBackend {
 
 	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
 
+	/** The number of commands that were counted, and whose fault is not applied yet. */
+	private int arriving;
+
 	private boolean dropSignals;
 
 	private boolean holdSignalsBack;
@@ -110,6 +114,11 @@ final class FaultyBackend extends DelegatingLockBackend {
 	/** Returns whether there is something to {@linkplain #deliver() deliver}. */
 	synchronized boolean isHoldingBack() {
 		return !this.heldBack.isEmpty();
+	}
+
+	/** Returns whether all counted commands have been executed or held back. */
+	synchronized boolean isSettled() {
+		return this.arriving == 0;
 	}
 
 	/** Delivers everything that was held back. */
@@ -211,7 +220,19 @@ final class FaultyBackend extends DelegatingLockBackend {
 			this.log.add(operation.name());
 			Fault planned = this.plan.get(operation).poll();
 			fault = (planned != null) ? planned : this.always.get(operation);
+			this.arriving++;
 		}
+		try {
+			return apply(fault, command);
+		}
+		finally {
+			synchronized (this) {
+				this.arriving--;
+			}
+		}
+	}
+
+	private <T> CompletionStage<T> apply(@Nullable Fault fault, Supplier<CompletionStage<T>> command) {
 		if (fault == null) {
 			return command.get();
 		}

@@ -24,6 +24,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -239,12 +240,13 @@ class FirstAnswerTests {
 		assertThat(this.store.size()).isZero();
 	}
 
-	@Test
-	void eachOfSeveralLocksGetsItsFirstAnswer() {
-		List<LockRequest> requests = List.of(ORDER, LockRequest.of("stock", 1).waitTime(Duration.ofMillis(5)));
+	@ParameterizedTest
+	@CsvSource({ "5, 1", "0, 2" })
+	void eachOfSeveralLocksGetsItsFirstAnswer(int waitTime, int roundTrips) {
+		List<LockRequest> requests = List.of(ORDER, LockRequest.of("stock", 1).waitTime(Duration.ofMillis(waitTime)));
 		this.line.always(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLeases> call = this.registry.acquireAllAsync(requests).toCompletableFuture();
-		for (int answers = 0; answers < 2; answers++) {
+		for (int answers = 0; answers < roundTrips; answers++) {
 			Awaitility.await("the next attempt").until(this.line::isHoldingBack);
 			this.time.advance(SLOW);
 			assertThat(call).isNotDone();

@@ -101,6 +101,7 @@ final class SimulatedLine implements LockBackend {
 
 	private <T> CompletionStage<T> send(LockKey key, Supplier<T> command, Consumer<T> delivered) {
 		Faults.maybe(300);
+		this.store.received();
 		CompletableFuture<T> answer = new CompletableFuture<>();
 		boolean requestLost = isLost();
 		boolean replyLost = isLost();

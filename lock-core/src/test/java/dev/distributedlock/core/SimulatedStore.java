@@ -32,6 +32,8 @@ final class SimulatedStore {
 
 	private long step;
 
+	private int commands;
+
 	/**
 	 * The latest time at which the store may have forgotten a grant or ended it early.
 	 */
@@ -62,6 +64,15 @@ final class SimulatedStore {
 
 	LockBackend backend() {
 		return this.store;
+	}
+
+	/** Counts a command of a node. */
+	void received() {
+		this.commands++;
+	}
+
+	int commands() {
+		return this.commands;
 	}
 
 	long lastFault() {
