@@ -210,7 +210,7 @@ final class MultiKeyHistory {
 		node.engine().sections().forEach((section) -> all.add(section.waiter));
 		for (Waiter waiter : waiters) {
 			Bid bid = Objects.requireNonNull(waiter.lock).asking;
-			boolean enlists = bid != null && bid.startedAt >= waiter.startedAt && bid.command.waiting();
+			boolean enlists = bid != null && bid.suits(waiter) && bid.command.waiting();
 			if (!waiter.waiting && !(enlists && waiter.lock.line.peekFirst() == waiter)) {
 				continue;
 			}
