@@ -3,6 +3,7 @@ package dev.distributedlock.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -43,7 +44,7 @@ class FixedAddressIntegrationTests {
 
 	private final RedisKeys keys = new RedisKeys();
 
-	private final RedisServer master = RedisServer.start();
+	private final RedisServer master = RedisServer.start("--repl-diskless-sync-delay", "0");
 
 	private final RedisServer successor = RedisServer.start("--replicaof", "127.0.0.1",
 			Integer.toString(this.master.port()), "--repl-diskless-sync-delay", "0");
@@ -101,16 +102,61 @@ class FixedAddressIntegrationTests {
 			Awaitility.await("it listens, as for every lock that is held for a second")
 				.atMost(Duration.ofSeconds(20))
 				.until(() -> !Objects.equals(this.master.send("PUBSUB", "CHANNELS"), List.of()));
-			assertThat(this.keys.on(this.successor)).anyMatch((key) -> key.endsWith(":held"));
-			this.successor.send("REPLICAOF", "NO", "ONE");
-			held.close();
-			assertThat(this.keys.on(this.successor)).anyMatch((key) -> key.endsWith(":held"));
+			releaseAfterPromotion(List.of(held));
 			this.address.leadTo(this.successor.port());
 			this.address.cut();
 			former.locks.acquire(request("other")).close();
 			next.locks.acquire(request("held")).close();
 			this.keys.assertNoneLeft(this.successor);
 		}
+	}
+
+	/** The instance has never waited, so no subscription tells it of the failover. */
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "lettuce" })
+	void instanceIsNotDeniedByGrantsThatItHasReleased(String client) {
+		try (TestClient former = new TestClient(client, this.address.url())) {
+			List<LockRequest> requests = List.of(request("first"), request("second").shared(), request("third"));
+			releaseAfterPromotion(requests.stream().map(former.locks::acquire).toList());
+			this.address.leadTo(this.successor.port());
+			this.address.cut();
+			former.locks.acquire(request("first")).close();
+			former.locks.acquire(request("second")).close();
+			Awaitility.await("an attempt that does not wait")
+				.atMost(Duration.ofSeconds(20))
+				.until(() -> former.locks.tryAcquire(request("third").waitTime(Duration.ZERO)), Optional::isPresent)
+				.orElseThrow()
+				.close();
+			this.keys.assertNoneLeft(this.successor);
+		}
+	}
+
+	/** The connections are not cut, so a subscription stays with the demoted master. */
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "lettuce" })
+	void releasesAreRepeatedWhenCommandsHaveLeftADemotedMaster(String client) {
+		try (TestClient former = new TestClient(client, this.address.url());
+				TestClient next = new TestClient(client, this.successor.url())) {
+			releaseAfterPromotion(List.of(former.locks.acquire(request("held"))));
+			this.master.send("REPLICAOF", "127.0.0.1", Integer.toString(this.successor.port()));
+			this.address.leadTo(this.successor.port());
+			Awaitility.await("the release is repeated").atMost(Duration.ofSeconds(30)).until(() -> {
+				former.locks.acquire(request("other")).close();
+				return this.keys.on(this.successor).stream().noneMatch((key) -> key.endsWith(":held"));
+			});
+			next.locks.acquire(request("held")).close();
+		}
+	}
+
+	/** Leaves the successor with grants whose releases it has missed. */
+	private void releaseAfterPromotion(List<LockLease> leases) {
+		this.master.send("SET", "replicated", "1");
+		Awaitility.await("the replica has the grants")
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> this.successor.send("GET", "replicated") != null);
+		this.successor.send("REPLICAOF", "NO", "ONE");
+		leases.forEach(LockLease::close);
+		assertThat(this.keys.on(this.successor)).filteredOn((key) -> key.contains(":lock:")).hasSameSizeAs(leases);
 	}
 
 	private static List<LockLease> acquireTogether(DefaultLockRegistry locks, String name) {
