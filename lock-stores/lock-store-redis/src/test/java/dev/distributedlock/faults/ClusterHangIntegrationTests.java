@@ -25,7 +25,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
@@ -76,7 +75,7 @@ class ClusterHangIntegrationTests {
 			.setMasterConnectionMinimumIdleSize(1)
 			.setTimeout((int) timeout.toMillis())
 			.setRetryAttempts(0);
-		RedissonClient client = Redisson.create(config);
+		RedissonClient client = Node.connect(config);
 		try (RedissonLockBackend backend = new RedissonLockBackend(client, "hang");
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(backend)
 					.commandTimeout(timeout)

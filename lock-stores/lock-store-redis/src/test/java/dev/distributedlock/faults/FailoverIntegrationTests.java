@@ -1,5 +1,6 @@
 package dev.distributedlock.faults;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 import org.redisson.config.ReadMode;
@@ -236,7 +236,7 @@ class FailoverIntegrationTests {
 			.setTimeout((int) COMMAND_TIMEOUT.toMillis())
 			.setConnectTimeout((int) COMMAND_TIMEOUT.toMillis())
 			.setRetryAttempts(0);
-		return Redisson.create(config);
+		return Node.connect(config);
 	}
 
 	private void awaitSections(String what, int number) {
@@ -248,8 +248,13 @@ class FailoverIntegrationTests {
 		return this.servers.stream().filter((server) -> info(server).contains("role:master")).findFirst().orElseThrow();
 	}
 
+	/** Sentinel closes all connections of a server when it changes its role. */
 	private static String info(RedisServer server) {
-		return String.valueOf(server.send("INFO", "replication"));
+		return Awaitility.await("a response")
+			.atMost(Duration.ofSeconds(30))
+			.pollDelay(Duration.ZERO)
+			.ignoreExceptionsInstanceOf(UncheckedIOException.class)
+			.until(() -> String.valueOf(server.send("INFO", "replication")), (info) -> true);
 	}
 
 	private static int count(RedisServer sentinel, String what) {

@@ -82,7 +82,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	/** Otherwise, it would learn late that its lock was taken away. */
 	@Test
 	void holderListensAgainAfterItsSubscriptionWasCut() {
-		LockLease held = registry().acquire(LockRequest.of("held").leaseTime(Duration.ofSeconds(2)));
+		LockLease held = registry().acquire(LockRequest.of("held").leaseTime(Duration.ofSeconds(9)));
 		Awaitility.await("it listens").atMost(PATIENCE).until(() -> !connections("subscribe").isEmpty());
 		this.server.send("CLIENT", "KILL", "TYPE", "pubsub");
 		Awaitility.await("it listens again").atMost(PATIENCE).until(() -> !connections("subscribe").isEmpty());

@@ -39,7 +39,8 @@ final class Node implements AutoCloseable {
 		this.registry = DefaultLockRegistry.builder(this.backend).instance(name).commandTimeout(commandTimeout).build();
 	}
 
-	private static RedissonClient connect(Config config) {
+	/** Creates a client whose timeouts may be too short for its first connection. */
+	static RedissonClient connect(Config config) {
 		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
 		while (true) {
 			try {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
@@ -37,7 +36,7 @@ class ReplicasIntegrationTests {
 		.waitTime(Duration.ofSeconds(5))
 		.leaseTime(Duration.ofSeconds(30));
 
-	private final RedisServer master = RedisServer.start();
+	private final RedisServer master = RedisServer.start("--repl-diskless-sync-delay", "0");
 
 	private final RedisServer replica = replicaOf(this.master);
 
@@ -61,7 +60,7 @@ class ReplicasIntegrationTests {
 			.setConnectionMinimumIdleSize(1)
 			.setConnectionPoolSize(8)
 			.setTimeout(1000);
-		return Redisson.create(config);
+		return Node.connect(config);
 	}
 
 	@BeforeEach
@@ -160,14 +159,15 @@ class ReplicasIntegrationTests {
 	/** A promoted replica lacks the scripts while the former master is still down. */
 	@Test
 	void forgottenScriptsAreSentWhileAnotherServerIsDown() {
-		RedisServer other = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(this.master.port()));
+		RedisServer other = replicaOf(this.master);
+		awaitLink(other);
 		Config config = new Config().setSlavesSyncTimeout(10_000);
 		config.useMasterSlaveServers()
 			.setMasterAddress(this.master.url())
 			.addSlaveAddress(this.replica.url(), other.url())
 			.setMasterConnectionMinimumIdleSize(1)
 			.setSlaveConnectionMinimumIdleSize(1);
-		RedissonClient three = Redisson.create(config);
+		RedissonClient three = Node.connect(config);
 		try (RedissonLockBackend backend = new RedissonLockBackend(three, "lock", 1)) {
 			assertThat(backend.probe()).succeedsWithin(Duration.ofSeconds(20));
 			other.kill();

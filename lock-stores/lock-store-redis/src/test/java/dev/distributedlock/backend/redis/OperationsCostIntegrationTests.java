@@ -56,12 +56,14 @@ class OperationsCostIntegrationTests {
 		this.registry.stored(null, 1);
 		this.server.send("CONFIG", "RESETSTAT");
 		assertThat(this.registry.stored(null, 100).values().iterator().next()).hasSize(100);
-		assertThat(scripts(this.server)).as("one for each lock, and renewals").isBetween(100L, 110L);
+		assertThat(scripts(this.server)).as("one for each lock").isBetween(100L, 110L);
 		held.forEach(LockLease::close);
 	}
 
 	private CompletableFuture<LockLease> acquire(String name) {
-		return this.registry.acquireAsync(LockRequest.of(name).waitTime(Duration.ofMinutes(5))).toCompletableFuture();
+		// No renewal is due: the first one starts the check for shards, with 65 scripts.
+		LockRequest request = LockRequest.of(name).waitTime(Duration.ofMinutes(5)).leaseTime(Duration.ofHours(1));
+		return this.registry.acquireAsync(request).toCompletableFuture();
 	}
 
 }
