@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.backend.Ticker;
 import dev.distributedlock.core.DefaultLockRegistry;
 import org.redisson.api.RScript;
 import org.redisson.api.RTopic;
@@ -31,10 +32,14 @@ public final class FreeLocks {
 
 	/** Acquires the locks. */
 	public static void main(String[] arguments) {
+		boolean cpu = List.of(arguments).contains("cpu");
+		// Under a debugger, a lock can take longer than the command timeout.
+		Ticker ticker = cpu ? Ticker.system() : () -> 42;
 		LockRegistry registry = DefaultLockRegistry.builder(new RedissonLockBackend(client(), "lock"))
 			.instance("shop-1")
+			.ticker(ticker)
 			.build();
-		if (List.of(arguments).contains("cpu")) {
+		if (cpu) {
 			System.out.println(LongStream.range(0, 100).map((slice) -> cpuNanos(registry)).min().orElseThrow() / 1000.0
 					+ " µs a lock");
 		}
