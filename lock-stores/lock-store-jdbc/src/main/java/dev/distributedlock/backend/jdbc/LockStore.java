@@ -22,6 +22,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.backend.AcquireCommand;
+import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.AcquireResult.Acquired;
 import dev.distributedlock.backend.AcquireResult.Denied;
 import dev.distributedlock.backend.LockBackend.Exchange;
@@ -154,12 +155,31 @@ final class LockStore {
 			List<RecordDecision> decisions = decide.apply(lock, new RecordTime(reading.now()));
 			List<Granted> granted = decisions.stream().flatMap((decision) -> decision.granted().stream()).toList();
 			if (write(connection, id, command.key(), reading, lock, granted)) {
+				boolean stored = lock.isChanged() || !command.waiting() || hasJoined(command, reading);
 				return decisions.stream()
-					.map((decision) -> new Exchange(decision.released(), decision.result()))
+					.map((decision) -> new Exchange(decision.released(),
+							stored ? decision.result() : withoutToken(decision.result())))
 					.toList();
 			}
 		}
 		throw tooManyConflicts();
+	}
+
+	/** Returns whether the statement that has read a row has also written an attempt. */
+	private static boolean hasJoined(AcquireCommand command, Reading reading) {
+		return RowCodec.record(reading.row())
+			.waiters()
+			.stream()
+			.anyMatch((waiter) -> waiter.owner().equals(command.owner()) && waiter.seen() == reading.now());
+	}
+
+	/**
+	 * A denial that wrote nothing can fall between the clock reading of a grant and its
+	 * commit, so the lease must not count from it. Without the last token, the engine
+	 * asks again when it is notified of the grant.
+	 */
+	private static AcquireResult withoutToken(AcquireResult result) {
+		return (result instanceof Denied denied) ? new Denied(denied.holder(), Long.MAX_VALUE) : result;
 	}
 
 	private static LockRecord record(Reading reading) {
