@@ -23,6 +23,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,9 +100,7 @@ class FixedAddressIntegrationTests {
 		try (TestClient former = new TestClient(client, this.address.url());
 				TestClient next = new TestClient(client, this.successor.url())) {
 			LockLease held = former.locks.acquire(request("held"));
-			Awaitility.await("it listens, as for every lock that is held for a second")
-				.atMost(Duration.ofSeconds(20))
-				.until(() -> !Objects.equals(this.master.send("PUBSUB", "CHANNELS"), List.of()));
+			awaitSubscription();
 			releaseAfterPromotion(List.of(held));
 			this.address.leadTo(this.successor.port());
 			this.address.cut();
@@ -109,6 +108,27 @@ class FixedAddressIntegrationTests {
 			next.locks.acquire(request("held")).close();
 			this.keys.assertNoneLeft(this.successor);
 		}
+	}
+
+	/** Lettuce may notice the end of its subscription only after the last command. */
+	@Test
+	void subscriptionOfLettuceFollowsItsCommands() {
+		try (TestClient former = new TestClient("lettuce", this.address.url());
+				TestClient next = new TestClient("lettuce", this.successor.url())) {
+			LockLease held = former.locks.acquire(request("held"));
+			awaitSubscription();
+			releaseAfterPromotion(List.of(held));
+			this.address.leadTo(this.successor.port());
+			this.master.send("CLIENT", "KILL", "TYPE", "normal");
+			former.locks.acquire(request("other")).close();
+			next.locks.acquire(request("held")).close();
+		}
+	}
+
+	private void awaitSubscription() {
+		Awaitility.await("it listens, as for every lock that is held for a second")
+			.atMost(Duration.ofSeconds(20))
+			.until(() -> !Objects.equals(this.master.send("PUBSUB", "CHANNELS"), List.of()));
 	}
 
 	/** The instance has never waited, so no subscription tells it of the failover. */

@@ -27,6 +27,8 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 
 	private final AtomicReference<@Nullable CompletableFuture<C>> current = new AtomicReference<>();
 
+	private final Runnable onLoss;
+
 	private volatile boolean closed;
 
 	/**
@@ -34,7 +36,18 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 	 * @param connect opens the connection; may throw
 	 */
 	LazyConnection(Supplier<? extends CompletionStage<? extends C>> connect) {
+		this(connect, () -> {
+		});
+	}
+
+	/**
+	 * Creates a connection that is not open yet.
+	 * @param connect opens the connection; may throw
+	 * @param onLoss runs when a connection that was lost, and not dropped, is replaced
+	 */
+	LazyConnection(Supplier<? extends CompletionStage<? extends C>> connect, Runnable onLoss) {
 		this.connect = connect;
+		this.onLoss = onLoss;
 	}
 
 	/** Returns the connection, or the attempt to open it; fails once this is closed. */
@@ -49,6 +62,9 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 				connect(attempt);
 				// Otherwise the client would keep what it knows of the lost one.
 				CompletionStage<Void> ignored = end(known);
+				if (known != null && !known.isCompletedExceptionally()) {
+					this.onLoss.run();
+				}
 				return attempt;
 			}
 		}
