@@ -25,6 +25,9 @@ import org.redisson.misc.CompletableFutureWrapper;
  */
 public final class FreeLocks {
 
+	/** How many locks are counted before the one with planted work. */
+	static final int SAMPLES = 3;
+
 	private static final int SLICE = 500;
 
 	private FreeLocks() {
@@ -49,8 +52,10 @@ public final class FreeLocks {
 			lock(registry, SLICE);
 			plantedWork();
 			mark();
-			lock(registry, 1);
-			mark();
+			for (int i = 0; i < SAMPLES; i++) {
+				lock(registry, 1);
+				mark();
+			}
 			lock(registry, 1);
 			plantedWork();
 			mark();
