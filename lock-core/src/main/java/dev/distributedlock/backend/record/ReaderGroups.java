@@ -49,6 +49,10 @@ final class ReaderGroups {
 		return this.groups.values().stream().allMatch((group) -> group.until <= now);
 	}
 
+	boolean isEmpty() {
+		return this.groups.isEmpty();
+	}
+
 	/** Forgets the groups that a confirmed write has replaced. */
 	void retain(Set<String> owners) {
 		this.groups.keySet().retainAll(owners);

@@ -57,6 +57,13 @@ final class RecordWriter {
 	private boolean busy;
 
 	/**
+	 * Whether a round with groups of readers has failed, and no response has arrived
+	 * since. The record is then read before the next decision: only that shows which of
+	 * the groups are stored, and a long outage would make this instance forget them.
+	 */
+	private boolean inDoubt;
+
+	/**
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
@@ -167,7 +174,8 @@ final class RecordWriter {
 		/** Returns whether the record is small, and other instances leave it alone. */
 		boolean isUncontested() {
 			LockRecord lock = RecordWriter.this.seen.lock();
-			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom();
+			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom()
+					&& !RecordWriter.this.inDoubt;
 		}
 
 		/** Decides the commands. Returns what to write, {@code null} for nothing. */
@@ -214,6 +222,16 @@ final class RecordWriter {
 		/** Writes the decisions, or reads the record if they change nothing. */
 		void send() {
 			join();
+			if (RecordWriter.this.inDoubt) {
+				read();
+			}
+			else {
+				proceed();
+			}
+		}
+
+		/** Sends the next request for the commands that have joined. */
+		private void proceed() {
 			Swap swap = decide();
 			Visit visit = RecordWriter.this.tickets.visit(RecordWriter.this.seen, swap != null, micros());
 			if (visit != null) {
@@ -253,6 +271,7 @@ final class RecordWriter {
 		<T> void await(CompletionStage<T> answer, Consumer<T> next) {
 			this.sentAt = nanos();
 			CompletionStage<?> ignored = answer.thenAccept(next).exceptionally((failure) -> {
+				RecordWriter.this.inDoubt = !RecordWriter.this.readers.isEmpty();
 				end((command) -> command.fail(failure));
 				return null;
 			});
@@ -278,6 +297,7 @@ final class RecordWriter {
 
 		/** Takes what a response shows, even if a later version was seen before. */
 		private void take(Stored stored) {
+			RecordWriter.this.inDoubt = false;
 			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
 					RecordWriter.this.calls.clocks());
 		}

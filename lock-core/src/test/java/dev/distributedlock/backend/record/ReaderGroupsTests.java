@@ -137,6 +137,24 @@ class ReaderGroupsTests {
 	}
 
 	@Test
+	void writeWhoseResponseIsLostKeepsAllMembersDuringALongOutage() {
+		Duration lease = Duration.ofHours(1);
+		List<Long> tokens = read(this.one, "reader-", 20, lease);
+		this.world.advance(Duration.ofSeconds(1));
+		CompletionStage<Boolean> lost = this.one.renew(KEY, "reader-0", tokens.get(0), lease);
+		this.world.advance(Duration.ofNanos(1));
+		this.world.losses = 1;
+		for (int i = 0; i < 30; i++) {
+			this.world.advance(Duration.ofSeconds(3));
+			assertThat(lost).isCompletedExceptionally();
+			lost = this.one.renew(KEY, "reader-0", tokens.get(0), lease);
+		}
+		this.world.advance(Duration.ofSeconds(3));
+		this.world.losses = 0;
+		assertThat(this.world.await(this.one.renew(KEY, "reader-1", tokens.get(1), lease))).isTrue();
+	}
+
+	@Test
 	void revocationByAnotherInstanceEndsOnlyTheGroupWithThatFirstToken() {
 		List<Long> first = read(this.one, "first-", 10, LEASE);
 		List<Long> second = read(this.other, "second-", 10, LEASE);
