@@ -127,15 +127,21 @@ final class OwnTickets {
 	}
 
 	/**
-	 * Returns the tickets to write in a visit.
+	 * Returns the tickets to write in a visit. A round has one such visit, so that a
+	 * burst of waiters does not delay renewals and releases.
 	 * @param quiet whether waiters need not show that they are alive
 	 */
 	Map<String, String> due(Set<String> named, boolean quiet, long now) {
-		boolean rewrites = !quiet && !this.hasWritten;
+		if (this.hasWritten) {
+			return Map.of();
+		}
 		Map<String, String> due = tickets(named, MAX_IN_REQUEST,
-				(entry) -> entry.state != State.WRITTEN || (rewrites && now - entry.writtenAt > REWRITE));
-		return (due.isEmpty() && rewrites && now - this.lastWrite > HEARTBEAT) ? tickets(named, 1, (entry) -> true)
-				: due;
+				(entry) -> entry.state != State.WRITTEN || (!quiet && now - entry.writtenAt > REWRITE));
+		return (due.isEmpty() && !quiet && now - this.lastWrite > HEARTBEAT) ? tickets(named, 1, (entry) -> true) : due;
+	}
+
+	boolean isAnyMissing(Set<String> named) {
+		return !tickets(named, 1, (entry) -> entry.state != State.WRITTEN).isEmpty();
 	}
 
 	private Map<String, String> tickets(Set<String> named, int limit, Predicate<Entry> which) {

@@ -169,6 +169,7 @@ final class RecordWriter {
 		private void join() {
 			this.commands.addAll(RecordWriter.this.arrived);
 			RecordWriter.this.arrived.clear();
+			RecordWriter.this.tickets.join();
 		}
 
 		/** Returns whether the record is small, and other instances leave it alone. */
@@ -262,7 +263,8 @@ final class RecordWriter {
 				RecordWriter.this.tickets.visited(visit, view, RecordWriter.this.seen, micros());
 				if (!endIfUnchanged()) {
 					requireTime();
-					send();
+					// With later commands, steady departures would never let it end.
+					proceed();
 				}
 			});
 		}

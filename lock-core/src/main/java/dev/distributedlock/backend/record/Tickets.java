@@ -63,6 +63,9 @@ final class Tickets {
 
 	private final OwnTickets own = new OwnTickets();
 
+	/** The attempts and departures whose commands wait for a round. */
+	private final List<Runnable> arrived = new ArrayList<>();
+
 	/** The first tickets when they were last read, by their unescaped owners. */
 	private final Map<String, Ticket> first = new LinkedHashMap<>();
 
@@ -87,14 +90,22 @@ final class Tickets {
 	/** Records the attempt of an exclusive waiter of this instance. */
 	void waits(RecordWaiter waiter) {
 		if (this.supported) {
-			this.own.waits(waiter);
+			this.arrived.add(() -> this.own.waits(waiter));
 		}
 	}
 
 	/** Records that an owner of this instance no longer wants the lock. */
 	void leaves(String owner) {
-		this.own.leaves(owner);
-		this.first.remove(owner);
+		this.arrived.add(() -> {
+			this.own.leaves(owner);
+			this.first.remove(owner);
+		});
+	}
+
+	/** Applies the attempts and departures whose commands have joined a round. */
+	void join() {
+		this.arrived.forEach(Runnable::run);
+		this.arrived.clear();
 	}
 
 	void beginRound() {
@@ -222,7 +233,7 @@ final class Tickets {
 
 	/** Returns whether a round is needed although there is no command. */
 	boolean needsRound(SeenRecord seen) {
-		return isOpen(seen) && (this.own.hasObsolete() || isLookaheadDue(seen));
+		return isOpen(seen) && (this.own.hasObsolete() || this.own.isAnyMissing(seen.owners()) || isLookaheadDue(seen));
 	}
 
 	/** Returns whether this instance lacks tickets to admit with its next release. */

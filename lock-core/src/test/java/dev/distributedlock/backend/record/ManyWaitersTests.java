@@ -134,6 +134,23 @@ class ManyWaitersTests {
 		assertThat(this.callers.failures).isZero();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1_500, 3_000 })
+	@Tag("merge")
+	void steadyArrivalsAndDeparturesFailNoCommandOfTheirInstance(int waitMillis) {
+		List<Instance> instances = start(1, true, 3);
+		instances.get(0).call(1, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(20));
+		queue(instances.subList(1, 3), WORK);
+		// Another caller arrives during each request, also while the holder renews.
+		for (int i = 0; i < 2_000; i++) {
+			instances.get(0).call(1, WORK, Duration.ofMillis(waitMillis), () -> {
+			});
+			this.world.advance(Duration.ofMillis(4));
+		}
+		assertThat(this.callers.failures).isZero();
+	}
+
 	private void giveUpAgainAndAgain(Instance instance) {
 		instance.call(1, WORK, Duration.ofMillis(this.world.random.nextInt(600)), () -> giveUpAgainAndAgain(instance));
 	}
