@@ -61,7 +61,7 @@ final class SeenRecord {
 	private static final String OPEN_ROOM = "room";
 
 	/** The time in which each waiter that is alive has asked again. */
-	private static final long ASKED_WITHIN = TimeUnit.SECONDS.toMicros(2);
+	static final long ASKED_WITHIN = TimeUnit.SECONDS.toMicros(2);
 
 	private final Stored stored;
 

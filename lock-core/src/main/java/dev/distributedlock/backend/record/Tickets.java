@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -81,6 +83,9 @@ final class Tickets {
 	/** Whether the current round has checked for dead instances. */
 	private boolean inspected;
 
+	/** The recent versions of the record since it was last quiet, by time. */
+	private final NavigableMap<Long, Long> versions = new TreeMap<>();
+
 	Tickets(LockKey key, String address, boolean supported) {
 		this.key = key;
 		this.address = address;
@@ -151,6 +156,7 @@ final class Tickets {
 	LockRecord extend(LockRecord lock, SeenRecord seen, long now) {
 		this.viewNeeded = false;
 		this.own.forgetAbandoned(now);
+		rememberVersion(seen, now);
 		if (!isOpen(seen)) {
 			return lock;
 		}
@@ -163,6 +169,29 @@ final class Tickets {
 					this.own.outside(seen.owners()).stream())
 			.forEach((waiter) -> queue.putIfAbsent(waiter.owner(), isOwn(waiter) ? waiter.seenAt(ownSeen) : waiter));
 		return new LockRecord(lock.holders(), queue.values(), lock.lastToken());
+	}
+
+	private void rememberVersion(SeenRecord seen, long now) {
+		if (!isOpen(seen) || seen.isQuiet(now)) {
+			this.versions.clear();
+			return;
+		}
+		this.versions.put(now, seen.stored().version());
+		Long oldest = this.versions.floorKey(now - SeenRecord.ASKED_WITHIN);
+		if (oldest != null) {
+			this.versions.headMap(oldest).clear();
+		}
+	}
+
+	/**
+	 * Returns a version after which each live instance has written a ticket, if a lease
+	 * has expired; otherwise 0. A short lease expires before all of them have.
+	 */
+	private long versionOfLiveTickets(SeenRecord seen, long now) {
+		long version = seen.versionOfExpiredLease(now);
+		Map.Entry<Long, Long> earlier = this.versions.floorEntry(now - SeenRecord.ASKED_WITHIN);
+		boolean expired = seen.lock().holders().stream().anyMatch((holder) -> holder.isOver(now));
+		return (version == 0 && expired && earlier != null) ? earlier.getValue() : version;
 	}
 
 	private boolean isOwn(RecordWaiter waiter) {
@@ -260,7 +289,7 @@ final class Tickets {
 			return null;
 		}
 		int limit = 0;
-		if (writes && isOpen(seen) && !this.inspected && seen.versionOfExpiredLease(now) > 0) {
+		if (writes && isOpen(seen) && !this.inspected && versionOfLiveTickets(seen, now) > 0) {
 			limit = INSPECTED;
 		}
 		else if (isOpen(seen) && (writes ? this.viewNeeded : isLookaheadDue(seen))) {
@@ -303,7 +332,7 @@ final class Tickets {
 		}
 		this.inspected |= visit.limit() == INSPECTED;
 		forgetView();
-		Set<String> alive = alive(view, (visit.limit() == INSPECTED) ? seen.versionOfExpiredLease(now) : 0);
+		Set<String> alive = alive(view, (visit.limit() == INSPECTED) ? versionOfLiveTickets(seen, now) : 0);
 		boolean complete = view.first().size() < visit.limit();
 		for (Ticket ticket : view.first()) {
 			String owner = StoredNames.unescape(ticket.owner());

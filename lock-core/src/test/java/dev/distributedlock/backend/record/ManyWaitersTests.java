@@ -175,6 +175,21 @@ class ManyWaitersTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "true, 500", "true, 1000", "true, 1900", "true, 3000", "false, 1000" })
+	void deadInstancesWithShortLeasesDoNotBlockTheLockOneAfterTheOther(boolean rooms, int leaseMillis) {
+		List<Instance> instances = start(1, rooms, 24);
+		this.callers.lease = Duration.ofMillis(leaseMillis);
+		Caller holder = instances.get(0).call(1, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(20));
+		List<Caller> waiters = queue(instances.subList(1, 24), WORK);
+		this.world.advance(Duration.ofSeconds(5));
+		instances.subList(1, 21).forEach(Instance::kill);
+		holder.end();
+		this.world.advance(Duration.ofSeconds(7));
+		assertThat(this.callers.served).containsAll(waiters.subList(20, 23));
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "true, 0", "true, 25", "false, 0", "false, 25" })
 	void standbysWriteNothingAndTheFirstLiveOneLeadsSoonAfterTheLeaderDied(boolean rooms, int dead) {
 		List<Instance> instances = start(1, rooms, 51);

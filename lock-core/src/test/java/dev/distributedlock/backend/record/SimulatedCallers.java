@@ -41,6 +41,9 @@ final class SimulatedCallers {
 	 */
 	int failures;
 
+	/** The lease of callers that start later. */
+	Duration lease = LEASE;
+
 	private final SimulatedRecords world;
 
 	private final Set<Caller> holders = new HashSet<>();
@@ -162,7 +165,7 @@ final class SimulatedCallers {
 		Caller(Instance instance, int maxHolders, Duration work, Runnable then) {
 			this.instance = instance;
 			this.attempt = new AcquireCommand(KEY, "0123456789abcdef0123456789abcdef:" + SimulatedCallers.this.owners++,
-					"shop-7d9c5b6f4-x2k4p", LEASE, /* waiting= */ true, 1, maxHolders);
+					"shop-7d9c5b6f4-x2k4p", SimulatedCallers.this.lease, /* waiting= */ true, 1, maxHolders);
 			this.work = work;
 			this.then = then;
 		}
@@ -176,13 +179,14 @@ final class SimulatedCallers {
 			await(this.instance.store.acquire(this.attempt), (AcquireResult result) -> {
 				long pause = Duration.ofMillis(500 + SimulatedCallers.this.world.random.nextInt(500)).toNanos();
 				if (result instanceof Acquired grant) {
-					use(grant.token(), sentAt, LEASE);
+					use(grant.token(), sentAt, this.attempt.lease());
 				}
 				else if (result instanceof Denied denied) {
 					this.deniedAt = sentAt;
 					this.deniedToken = denied.lastToken();
 					Duration remaining = (denied.holder() != null) ? denied.holder().remaining() : null;
-					pause = Math.min(pause, ((remaining != null) ? remaining : LEASE).plusMillis(10).toNanos());
+					pause = Math.min(pause,
+							((remaining != null) ? remaining : this.attempt.lease()).plusMillis(10).toNanos());
 				}
 				later(pause, () -> {
 					if (this.token == 0) {
@@ -199,20 +203,22 @@ final class SimulatedCallers {
 				this.servedAt = now();
 				this.instance.turns++;
 				check(this);
-				later((lease.equals(LEASE) ? LEASE.dividedBy(3) : Duration.ofMillis(25)).toNanos(), this::renew);
+				later((lease.equals(this.attempt.lease()) ? this.attempt.lease().dividedBy(3) : Duration.ofMillis(25))
+					.toNanos(), this::renew);
 				later(this.work.toNanos(), this::end);
 			}
 		}
 
 		private void renew() {
 			long sentAt = now();
-			await(this.instance.store.renew(KEY, this.attempt.owner(), this.token, LEASE), (Boolean held) -> {
-				if (Boolean.TRUE.equals(held) && isValid()) {
-					this.validUntil = sentAt + LEASE.toNanos();
-				}
-				SimulatedCallers.this.failures += (Boolean.FALSE.equals(held) && isValid()) ? 1 : 0;
-				later(LEASE.dividedBy((held != null) ? 3 : 100).toNanos(), this::renew);
-			});
+			await(this.instance.store.renew(KEY, this.attempt.owner(), this.token, this.attempt.lease()),
+					(Boolean held) -> {
+						if (Boolean.TRUE.equals(held) && isValid()) {
+							this.validUntil = sentAt + this.attempt.lease().toNanos();
+						}
+						SimulatedCallers.this.failures += (Boolean.FALSE.equals(held) && isValid()) ? 1 : 0;
+						later(this.attempt.lease().dividedBy((held != null) ? 3 : 100).toNanos(), this::renew);
+					});
 		}
 
 		/** Releases the lock, or stops waiting for it. */
