@@ -2,8 +2,8 @@ package dev.distributedlock.backend.record;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -42,7 +42,8 @@ final class KnownLock {
 
 	private final StoreListeners listeners;
 
-	private final Set<String> waiting = new HashSet<>();
+	/** The waiting owners, and whether each would share the lock. */
+	private final Map<String, Boolean> waiting = new HashMap<>();
 
 	private @Nullable Subscription watch;
 
@@ -107,14 +108,14 @@ final class KnownLock {
 			this.deniedToken = denied.lastToken();
 		}
 		if (result instanceof Denied && attempt.waiting()) {
-			this.waiting.add(attempt.owner());
+			this.waiting.put(attempt.owner(), attempt.maxHolders() > 1);
 		}
-		else if (this.waiting.remove(attempt.owner())) {
+		else if (this.waiting.remove(attempt.owner()) != null) {
 			// The watch has not reported the grant, and may be broken.
 			endWatch();
 		}
 		if (!this.waiting.isEmpty()) {
-			watch(this.waiting.contains(attempt.owner()) && attempt.maxHolders() > 1);
+			watch(this.waiting.containsValue(true));
 		}
 		return result;
 	}
@@ -134,7 +135,7 @@ final class KnownLock {
 
 	/** Ends the wait of an owner. */
 	private void leave(String owner) {
-		if (this.waiting.remove(owner) && this.waiting.isEmpty()) {
+		if (this.waiting.remove(owner) != null && this.waiting.isEmpty()) {
 			this.endOfLinger = this.calls.timeline().after(LINGER_NANOS, this::endWatch);
 		}
 	}
@@ -151,7 +152,7 @@ final class KnownLock {
 	private void reportGrants(LockRecord lock) {
 		for (RecordHolder holder : lock.holders()) {
 			long left = holder.until() - this.calls.now().micros();
-			if (left > 0 && this.waiting.contains(holder.owner())) {
+			if (left > 0 && this.waiting.containsKey(holder.owner())) {
 				leave(holder.owner());
 				// Without a time: it counts from the last denial, as the grant is later.
 				Grant grant = new Grant(this.key, holder.owner(),

@@ -189,6 +189,26 @@ class ManyWaitersTests {
 		assertThat(this.callers.served).containsAll(waiters.subList(20, 23));
 	}
 
+	@Test
+	void callersWithPermitsAreStillNotifiedAfterOneOfThemFoundItsGrantByAsking() {
+		List<Instance> instances = start(1, true, 2);
+		Caller first = instances.get(0).call(2, SimulatedCallers.FOREVER);
+		Caller second = instances.get(0).call(2, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(50));
+		this.world.deaf = true;
+		Caller asking = instances.get(1).call(2, SimulatedCallers.FOREVER);
+		Caller notified = instances.get(1).call(2, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(50));
+		first.end();
+		this.world.advance(Duration.ofMillis(50));
+		this.world.deaf = false;
+		this.world.await(instances.get(1).store.acquire(asking.attempt));
+		this.world.advance(Duration.ofMillis(50));
+		second.end();
+		this.world.advance(Duration.ofMillis(50));
+		assertThat(this.callers.served).contains(notified);
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "true, 0", "true, 25", "false, 0", "false, 25" })
 	void standbysWriteNothingAndTheFirstLiveOneLeadsSoonAfterTheLeaderDied(boolean rooms, int dead) {
