@@ -189,6 +189,8 @@ class RedisTopologyIntegrationTests {
 				// seconds are passed over.
 				assertThat(get(backend.acquire(command(key, "b")))).isInstanceOf(Denied.class);
 				assertThat(get(backend.release(key, "a"))).isTrue();
+				// Otherwise the grant ends after three seconds.
+				assertThat(get(backend.renew(key, "b", LockBackend.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
 			}
 			Awaitility.await("all grants").atMost(Duration.ofSeconds(60)).until(() -> granted.get() == locks);
 			for (int i = 0; i < locks; i++) {
