@@ -47,7 +47,9 @@ final class OwnTickets {
 	}
 
 	void waits(RecordWaiter waiter) {
-		this.entries.computeIfAbsent(waiter.owner(), (owner) -> new Entry(waiter)).waiter = waiter;
+		Entry entry = this.entries.computeIfAbsent(waiter.owner(), (owner) -> new Entry(waiter));
+		entry.waiter = waiter;
+		entry.asked = true;
 	}
 
 	void leaves(String owner) {
@@ -80,6 +82,7 @@ final class OwnTickets {
 					evict(owner);
 				}
 				entry.state = State.NONE;
+				entry.asked = false;
 			}
 		}
 		// A holder that loses the lock does not wait for it again.
@@ -116,6 +119,7 @@ final class OwnTickets {
 	List<RecordWaiter> outside(Set<String> named) {
 		return this.entries.values()
 			.stream()
+			.filter((entry) -> entry.asked || entry.state != State.NONE)
 			.map((entry) -> entry.waiter)
 			.filter((waiter) -> !named.contains(waiter.owner()))
 			.toList();
@@ -147,7 +151,8 @@ final class OwnTickets {
 	private Map<String, String> tickets(Set<String> named, int limit, Predicate<Entry> which) {
 		Map<String, String> tickets = new LinkedHashMap<>();
 		this.entries.forEach((owner, entry) -> {
-			if (tickets.size() < limit && !named.contains(owner) && !isObsolete(owner) && which.test(entry)) {
+			if (tickets.size() < limit && entry.asked && !named.contains(owner) && !isObsolete(owner)
+					&& which.test(entry)) {
 				RecordWaiter waiter = entry.waiter;
 				tickets.put(StoredNames.escape(owner), StoredNames.escape(waiter.instance()) + ' ' + waiter.address()
 						+ ' ' + waiter.tokens() + ' ' + waiter.lease());
@@ -168,6 +173,7 @@ final class OwnTickets {
 		each(owners, (entry) -> {
 			entry.state = (entry.state == State.UNKNOWN) ? State.WRITTEN : entry.state;
 			entry.writtenAt = now;
+			entry.asked = false;
 			this.lastWrite = now;
 			this.hasWritten = true;
 		});
@@ -216,6 +222,12 @@ final class OwnTickets {
 		private RecordWaiter waiter;
 
 		private State state = State.NONE;
+
+		/**
+		 * Whether it has asked since it was last known to have a place. Only then is its
+		 * ticket written, because that shows other instances that it is alive.
+		 */
+		private boolean asked;
 
 		private long writtenAt;
 

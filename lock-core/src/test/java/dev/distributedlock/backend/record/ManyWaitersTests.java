@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.record.SimulatedCallers.Caller;
 import dev.distributedlock.backend.record.SimulatedCallers.Instance;
 import org.junit.jupiter.api.Tag;
@@ -240,6 +241,26 @@ class ManyWaitersTests {
 
 		assertThat(this.callers.served).isEqualTo(waiters);
 		assertNothingLeft();
+	}
+
+	/** The store client of the instance still reacts to notifications. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 500, 1_500 })
+	void waitersThatNoLongerAskHaveOneTurnAlthoughTheirInstanceIsAlive(int heldMillis) {
+		List<Instance> instances = start(1, true, 2);
+		Caller holder = instances.get(0).call(1, SimulatedCallers.FOREVER);
+		this.world.advance(Duration.ofMillis(20));
+		for (int i = 0; i < 6; i++) {
+			this.world.await(instances.get(1).store.acquire(
+					new AcquireCommand(SimulatedCallers.KEY, "silent-" + i, "shop", SimulatedCallers.LEASE, true)));
+		}
+		Caller living = instances.get(0).call(1, WORK);
+		this.world.advance(Duration.ofMillis(50 + heldMillis));
+
+		holder.end();
+		this.world.advance(Duration.ofMillis(4_200));
+
+		assertThat(this.callers.served).containsExactly(holder, living);
 	}
 
 	@Test
