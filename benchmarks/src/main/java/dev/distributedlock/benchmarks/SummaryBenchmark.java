@@ -157,7 +157,8 @@ final class SummaryBenchmark {
 		Rival base = find(rivals, "RLock");
 		this.report
 			.title("Free locks, to Redisson's `RLock` (smallest / **median** / largest of " + this.rounds + " rounds)");
-		this.report.header("", "time, young JVM", "time, warm JVM", THREADS_WITH_OWN_KEYS + " threads, own keys: rate");
+		this.report.header("", "time before JIT warm-up", "time after it",
+				THREADS_WITH_OWN_KEYS + " threads, own keys: rate");
 		TITLES.forEach((name, title) -> {
 			Rival rival = find(rivals, name);
 			this.report.row(title, young.ratio("p50", rival, base), warm.ratio("p50", rival, base),

@@ -17,7 +17,9 @@ public enum StoreFeature {
 	 * affect the others. In a {@link #QUEUE}, no owner overtakes another: even an owner
 	 * that could share the lock with its holders waits behind one that cannot, so that
 	 * exclusive requests are not starved. A lock that is granted to the first owner in
-	 * the queue is also granted to those behind it that can share it.
+	 * the queue is also granted to those behind it that can share it. Exclusive owners in
+	 * a {@linkplain dev.distributedlock.backend.record.WaitingRoom waiting room} can be
+	 * overtaken by owners that share the lock, until they are admitted from it.
 	 */
 	SHARED,
 

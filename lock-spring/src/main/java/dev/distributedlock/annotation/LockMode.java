@@ -10,7 +10,8 @@ public enum LockMode {
 
 	/**
 	 * Allows any number of shared holders but no exclusive one: a read lock. Readers that
-	 * arrive later do not overtake a waiting writer.
+	 * arrive later do not overtake a waiting writer. On etcd, ZooKeeper, Consul and
+	 * MongoDB, that applies to the first two waiting writers.
 	 */
 	SHARED
 

@@ -39,7 +39,7 @@ class FreeLockCostTests {
 	@Test
 	void freeLockStaysWithinItsBudgetAndOneMoreStreamDoesNot() throws Exception {
 		List<Integer> instructions = count();
-		System.out.println("Instructions for free locks, and with planted work: " + instructions);
+		System.out.println("Instructions for uncontended locks, and with planted work: " + instructions);
 		// On a busy machine, a single lock occasionally takes some hundred more.
 		assertThat(Collections.min(instructions.subList(0, FreeLocks.SAMPLES))).isLessThanOrEqualTo(BUDGET);
 		assertThat(instructions.get(FreeLocks.SAMPLES)).as("with planted work").isGreaterThan(BUDGET);
