@@ -131,12 +131,13 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * The last three types are internal, and public for auto-configurations.
+	 * The types from {@code LocationProbe} on are internal, and public for
+	 * auto-configurations.
 	 */
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".core", "(DefaultLockRegistry|LockRegistryBuilder)"))
 			.and(publicTypes(this.root + ".backend.*..",
-					"(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe|FrozenNameMapper|ManagedStore)"));
+					"(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe|FrozenNameMapper|ManagedStore|Redisson(Api|Version))"));
 	}
 
 	private String[] families() {

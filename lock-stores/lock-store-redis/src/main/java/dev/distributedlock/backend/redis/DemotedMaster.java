@@ -31,7 +31,8 @@ final class DemotedMaster {
 	static void leave(RedissonClient client, String key) {
 		try {
 			if (client instanceof Redisson redisson) {
-				leave(redisson.getCommandExecutor().getConnectionManager(), key);
+				leave(redisson.getCommandExecutor().getConnectionManager(),
+						RedissonApi.nameMapper(client.getConfig()).map(key));
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
@@ -39,8 +40,7 @@ final class DemotedMaster {
 		}
 	}
 
-	private static void leave(ConnectionManager connections, String key) {
-		String name = connections.getServiceManager().getNameMapper().map(key);
+	private static void leave(ConnectionManager connections, String name) {
 		MasterSlaveEntry node = connections.getServiceManager().isShuttingDown() ? null
 				: connections.getWriteEntry(connections.calcSlot(name));
 		if (node == null) {

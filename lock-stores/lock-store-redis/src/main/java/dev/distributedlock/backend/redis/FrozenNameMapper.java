@@ -1,23 +1,20 @@
 package dev.distributedlock.backend.redis;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
-import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
-import org.redisson.config.NameMapper;
 
 /**
- * The prefix and suffix that an application's {@link NameMapper} adds on a thread without
+ * The prefix and suffix that an application's {@code NameMapper} adds on a thread without
  * thread-local values. Redisson calls a mapper on the thread that sends a command, which
  * for one lock may be the caller's, the heartbeat's or Netty's. A mapper that reads a
  * tenant from the thread would give that lock several keys, and thus several holders.
  */
 @Internal
-public final class FrozenNameMapper implements NameMapper {
+public final class FrozenNameMapper {
 
 	private final String prefix;
 
@@ -36,10 +33,10 @@ public final class FrozenNameMapper implements NameMapper {
 	 * @throws IllegalStateException if the mapper fails, or does more than add a constant
 	 * prefix and suffix
 	 */
-	public static NameMapper of(Config config, String keyPrefix) {
-		NameMapper mapper = mapper(config);
-		if (isConstant(mapper)) {
-			return mapper;
+	public static FrozenNameMapper of(Config config, String keyPrefix) {
+		RedissonNameMapper mapper = RedissonApi.nameMapper(config);
+		if (mapper.isDirect()) {
+			return new FrozenNameMapper("", "");
 		}
 		RedisKeys keys = new RedisKeys(keyPrefix);
 		List<String> names = Stream
@@ -53,59 +50,26 @@ public final class FrozenNameMapper implements NameMapper {
 		for (String name : names) {
 			String mapped = NameMapping.mapWithoutThreadLocals(mapper, name);
 			if (!mapped.equals(frozen.map(name))) {
-				throw new IllegalStateException("The NameMapper " + mapper.getClass().getName()
-						+ " does more than add a constant prefix or suffix: it maps '" + name + "' to '" + mapped
-						+ "'");
+				throw new IllegalStateException(
+						"The NameMapper " + mapper.name() + " does more than add a constant prefix or suffix: it maps '"
+								+ name + "' to '" + mapped + "'");
 			}
 		}
 		return frozen;
 	}
 
-	/** Returns the mapper that a client with a configuration uses. */
-	static NameMapper mapper(Config config) {
-		return new Servers(config).mapper();
-	}
-
-	/** Returns whether a mapper is known to return the same on every thread. */
-	static boolean isConstant(NameMapper mapper) {
-		return mapper instanceof FrozenNameMapper || isDirect(mapper);
-	}
-
-	private static boolean isDirect(NameMapper mapper) {
-		return mapper.getClass() == NameMapper.direct().getClass();
-	}
-
-	@Override
+	/**
+	 * Adds the prefix and the suffix.
+	 * @param name the name of a key or channel
+	 * @return its name in Redis
+	 */
 	public String map(String name) {
 		return this.prefix + name + this.suffix;
 	}
 
-	@Override
-	public String unmap(String name) {
+	String unmap(String name) {
 		boolean mapped = name.startsWith(this.prefix) && name.substring(this.prefix.length()).endsWith(this.suffix);
 		return mapped ? name.substring(this.prefix.length(), name.length() - this.suffix.length()) : name;
-	}
-
-	/** Only subclasses can read the settings of the servers without changing them. */
-	private static final class Servers extends Config {
-
-		Servers(Config config) {
-			super(config);
-		}
-
-		/** The deprecated setting of the servers takes precedence. */
-		@SuppressWarnings("deprecation")
-		NameMapper mapper() {
-			return Stream
-				.<BaseConfig<?>>of(getSingleServerConfig(), getSentinelServersConfig(), getClusterServersConfig(),
-						getMasterSlaveServersConfig(), getReplicatedServersConfig())
-				.filter(Objects::nonNull)
-				.map(BaseConfig::getNameMapper)
-				.filter((mapper) -> !isDirect(mapper))
-				.findFirst()
-				.orElseGet(this::getNameMapper);
-		}
-
 	}
 
 }

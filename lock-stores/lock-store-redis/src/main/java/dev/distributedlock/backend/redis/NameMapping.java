@@ -1,6 +1,5 @@
 package dev.distributedlock.backend.redis;
 
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.backend.DaemonThreads;
 import org.redisson.api.RedissonClient;
-import org.redisson.config.NameMapper;
 
 /**
  * Keeps keys independent of the sending thread if the store uses an application's client,
@@ -27,7 +25,7 @@ final class NameMapping {
 
 	private static final ThreadFactory THREADS = new DaemonThreads("distributed-lock-redis-names");
 
-	private final NameMapper mapper;
+	private final RedissonNameMapper mapper;
 
 	private final boolean constant;
 
@@ -40,8 +38,8 @@ final class NameMapping {
 			THREADS);
 
 	NameMapping(RedissonClient client, RedisKeys keys) {
-		this.mapper = FrozenNameMapper.mapper(client.getConfig());
-		this.constant = FrozenNameMapper.isConstant(this.mapper);
+		this.mapper = RedissonApi.nameMapper(client.getConfig());
+		this.constant = this.mapper.isConstant();
 		this.sample = keys.probe().get(0);
 		this.expected = this.constant ? this.sample : mapWithoutThreadLocals(this.mapper, this.sample);
 	}
@@ -60,7 +58,7 @@ final class NameMapping {
 	private <T> T checked(Supplier<T> action) {
 		if (!isNeutralThread()) {
 			throw new LockBackendException(
-					"The NameMapper " + this.mapper.getClass().getName() + " no longer maps '" + this.sample + "' to '"
+					"The NameMapper " + this.mapper.name() + " no longer maps '" + this.sample + "' to '"
 							+ this.expected + "'. Next step: give the store a RedissonClient with a constant mapping",
 					null, /* retryable= */ false);
 		}
@@ -76,12 +74,12 @@ final class NameMapping {
 		}
 	}
 
-	static String mapWithoutThreadLocals(NameMapper mapper, String name) {
+	static String mapWithoutThreadLocals(RedissonNameMapper mapper, String name) {
 		try {
-			return withoutThreadLocals(() -> Objects.requireNonNull(mapper.map(name), "It returned null"));
+			return withoutThreadLocals(() -> mapper.map(name));
 		}
 		catch (CompletionException ex) {
-			throw new IllegalStateException("The NameMapper " + mapper.getClass().getName()
+			throw new IllegalStateException("The NameMapper " + mapper.name()
 					+ " fails on a thread without thread-local values, such as the one that renews locks: it must "
 					+ "return a name there", ex.getCause());
 		}

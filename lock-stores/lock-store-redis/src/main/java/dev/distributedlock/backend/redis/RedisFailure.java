@@ -50,6 +50,10 @@ final class RedisFailure {
 		if (cause instanceof LockBackendException known) {
 			return known;
 		}
+		String mismatch = RedissonVersion.mismatch(cause);
+		if (mismatch != null) {
+			return new LockBackendException(mismatch + ". Next step: " + RedissonVersion.ADVICE, cause, false);
+		}
 		String what = "Redis could not " + action + ": ";
 		return of(what, cause, withoutCommand(cause));
 	}
@@ -71,6 +75,12 @@ final class RedisFailure {
 	 */
 	static boolean isReadOnly(@Nullable Throwable failure) {
 		return failure != null && "READONLY".equals(code(failure));
+	}
+
+	/** Returns whether the server does not know a script. */
+	static boolean isNoScript(Throwable failure) {
+		// Redisson has an exception for this only since 3.48.
+		return String.valueOf(RedisErrors.unwrapped(failure).getMessage()).startsWith("NOSCRIPT");
 	}
 
 	private static @Nullable String code(Throwable failure) {

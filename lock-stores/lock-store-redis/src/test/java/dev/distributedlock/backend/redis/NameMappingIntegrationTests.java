@@ -17,7 +17,6 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
-import org.redisson.config.NameMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -38,7 +37,7 @@ class NameMappingIntegrationTests {
 		// Its own server, which knows no script: the retry comes from another thread.
 		try (RedisServer server = RedisServer.start()) {
 			RedissonClient client = TenantMapper.as("startup",
-					() -> Clients.connect(server, (config) -> config.setNameMapper(new TenantMapper(false))));
+					() -> Clients.connect(server, (config) -> TenantMapper.set(config, false)));
 			try (LockBackend store = TenantMapper.as("startup", () -> new RedissonLockBackend(client, this.prefix))) {
 				store.subscribe(new StoreListener() {
 				}, Ticker.system());
@@ -67,7 +66,7 @@ class NameMappingIntegrationTests {
 	@Test
 	void storeRefusesAClientWhoseMapperNeedsATenant() {
 		RedissonClient client = Clients.connect(RedisServer.shared(),
-				(config) -> config.setNameMapper(new TenantMapper(true)).setLazyInitialization(true));
+				(config) -> TenantMapper.set(config, true).setLazyInitialization(true));
 		try {
 			assertThatIllegalStateException()
 				.isThrownBy(() -> TenantMapper.as("startup", () -> new RedissonLockBackend(client, this.prefix)))
@@ -80,7 +79,7 @@ class NameMappingIntegrationTests {
 
 	@Test
 	void frozenMapperKeepsAConstantPrefixAndSuffix() {
-		NameMapper frozen = frozen((name) -> "{a}:" + name + ":v2");
+		FrozenNameMapper frozen = frozen((name) -> "{a}:" + name + ":v2");
 		assertThat(frozen.map("lock")).isEqualTo("{a}:lock:v2");
 		assertThat(frozen.unmap("{a}:lock:v2")).isEqualTo("lock");
 	}
@@ -93,20 +92,8 @@ class NameMappingIntegrationTests {
 				.withMessageContaining("constant prefix"));
 	}
 
-	private NameMapper frozen(UnaryOperator<String> mapping) {
-		return FrozenNameMapper.of(new Config().setNameMapper(new NameMapper() {
-
-			@Override
-			public String map(String name) {
-				return mapping.apply(name);
-			}
-
-			@Override
-			public String unmap(String name) {
-				return name;
-			}
-
-		}), this.prefix);
+	private FrozenNameMapper frozen(UnaryOperator<String> mapping) {
+		return FrozenNameMapper.of(TenantMapper.set(new Config(), mapping), this.prefix);
 	}
 
 	private static AcquireCommand command(String owner) {

@@ -45,7 +45,8 @@ class SentinelReleasesIntegrationTests {
 
 	@Test
 	void throughRedisson() {
-		Config config = new Config().setThreads(2).setNettyThreads(2).setPassword(SentinelGroup.PASSWORD);
+		Config config = new Config().setThreads(2).setNettyThreads(2);
+		new RedissonApi(config, config.useSentinelServers()).setLogin(null, SentinelGroup.PASSWORD);
 		config.useSentinelServers()
 			.setMasterName(SentinelGroup.NAME)
 			.addSentinelAddress(this.sentinel.url())

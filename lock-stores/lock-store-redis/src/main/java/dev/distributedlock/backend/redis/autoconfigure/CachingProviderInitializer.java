@@ -24,7 +24,7 @@ final class CachingProviderInitializer implements ApplicationContextInitializer<
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
 		boolean used = Stream
-			.of("org/redisson/spring/starter/RedissonAutoConfigurationV4.class", "redisson-jcache.yaml",
+			.of("org/redisson/spring/starter/RedissonAutoConfiguration.class", "redisson-jcache.yaml",
 					"redisson-jcache.json")
 			.anyMatch((file) -> context.getResource("classpath:" + file).exists());
 		if (!used && ClassUtils.isPresent("javax.cache.Caching", context.getClassLoader())) {

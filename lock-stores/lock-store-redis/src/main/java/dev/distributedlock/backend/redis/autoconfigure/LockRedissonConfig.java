@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.distributedlock.backend.redis.RedissonApi;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
@@ -15,7 +16,6 @@ import org.redisson.config.BaseMasterSlaveServersConfig;
 import org.redisson.config.ClusterServersConfig;
 import org.redisson.config.Config;
 import org.redisson.config.MasterSlaveServersConfig;
-import org.redisson.config.NameMapper;
 import org.redisson.config.ReadMode;
 import org.redisson.config.ReplicatedServersConfig;
 import org.redisson.config.SentinelServersConfig;
@@ -79,14 +79,9 @@ final class LockRedissonConfig extends Config {
 		}
 	}
 
-	/** Replaces the mapper, also in the deprecated setting that takes precedence. */
-	@SuppressWarnings("deprecation")
-	void replaceNameMapper(NameMapper mapper) {
-		setNameMapper(mapper);
-		// Redisson logs a warning whenever the deprecated setting is used.
-		if (servers().getNameMapper().getClass() != NameMapper.direct().getClass()) {
-			servers().setNameMapper(NameMapper.direct());
-		}
+	/** Returns the settings whose place depends on the version of Redisson. */
+	RedissonApi api() {
+		return new RedissonApi(this, servers());
 	}
 
 	/** Describes the servers for messages, without secrets. */

@@ -12,7 +12,9 @@ import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.backend.redis.FrozenNameMapper;
 import dev.distributedlock.backend.redis.ManagedStore;
 import dev.distributedlock.backend.redis.ManagedStore.Marker;
+import dev.distributedlock.backend.redis.RedissonApi;
 import dev.distributedlock.backend.redis.RedissonLockBackend;
+import dev.distributedlock.backend.redis.RedissonVersion;
 import dev.distributedlock.backend.redis.autoconfigure.LockRedisClient.Origin;
 import org.jspecify.annotations.Nullable;
 import org.redisson.Redisson;
@@ -20,7 +22,6 @@ import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
-import org.redisson.config.NameMapper;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
@@ -67,25 +68,27 @@ final class RedissonConnector {
 		if (config == null) {
 			throw RedisDiagnosis.mock();
 		}
+		RedissonVersion.check();
 		return new ApplicationRedisson(client, name,
 				new LockRedissonConfig(config, this.properties, this.commandTimeout));
 	}
 
 	LockRedisClient connect(ApplicationRedisson source, Origin origin) {
-		NameMapper names;
+		FrozenNameMapper names;
 		try {
 			names = checkingProperties(() -> FrozenNameMapper.of(source.config(), this.keyPrefix));
 		}
 		catch (IllegalStateException ex) {
 			throw RedisDiagnosis.nameMapper(source, ex);
 		}
-		source.config().replaceNameMapper(names);
+		source.config().api().setNameMapper(names);
 		String added = names.map("*");
 		return connect(new RedisTarget(source.config(), source.address() + " of the " + source.name()
 				+ (added.equals("*") ? "" : ", keys mapped to '" + added + "'")), origin);
 	}
 
 	LockRedisClient connect(RedisLocation location, Origin origin) {
+		RedissonVersion.check();
 		return connect(new RedisTargetFactory(location, this.properties, this.commandTimeout).create(), origin);
 	}
 
@@ -129,8 +132,7 @@ final class RedissonConnector {
 		@Override
 		public boolean delete(Marker marker) {
 			Long deleted = this.client.getScript(StringCodec.INSTANCE)
-				.eval(RScript.Mode.READ_WRITE, DELETE, RScript.ReturnType.LONG, List.of(marker.name()),
-						marker.storedName());
+				.eval(RScript.Mode.READ_WRITE, DELETE, RedissonApi.LONG, List.of(marker.name()), marker.storedName());
 			return deleted == 1;
 		}
 

@@ -21,6 +21,7 @@ import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.redis.LettuceLockBackend;
+import dev.distributedlock.backend.redis.RedissonApi;
 import dev.distributedlock.backend.redis.RedissonLockBackend;
 import dev.distributedlock.backend.redis.SentinelGroup;
 import dev.distributedlock.backend.redis.TenantMapper;
@@ -236,7 +237,7 @@ class ConnectionMatrixIntegrationTests {
 			case REDISSON_CLIENT, REDISSON_CLIENT_WITH_MAPPER -> {
 				Config config = redis.redisson();
 				if (way == Way.REDISSON_CLIENT_WITH_MAPPER) {
-					config.setNameMapper(new TenantMapper(false));
+					TenantMapper.set(config, false);
 				}
 				context.registerBean(RedissonClient.class, () -> Redisson.create(config),
 						(bean) -> bean.setDestroyMethodName("shutdown"));
@@ -321,7 +322,7 @@ class ConnectionMatrixIntegrationTests {
 		}
 
 		Config redisson() {
-			Config config = new Config().setPassword(PASSWORD).setThreads(1).setNettyThreads(1);
+			Config config = new Config().setThreads(1).setNettyThreads(1);
 			String url = "redis://" + address();
 			if (hasSentinel()) {
 				config.useSentinelServers()
@@ -340,6 +341,10 @@ class ConnectionMatrixIntegrationTests {
 			else {
 				config.useSingleServer().setAddress(url).setConnectionMinimumIdleSize(1).setTimeout(15_000);
 			}
+			new RedissonApi(config,
+					hasSentinel() ? config.useSentinelServers()
+							: isCluster() ? config.useClusterServers() : config.useSingleServer())
+				.setLogin(null, PASSWORD);
 			return config;
 		}
 

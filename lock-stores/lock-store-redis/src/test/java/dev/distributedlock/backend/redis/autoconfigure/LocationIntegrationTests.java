@@ -202,10 +202,9 @@ class LocationIntegrationTests {
 	}
 
 	@Test
-	@SuppressWarnings("deprecation")
 	void constantPartOfANameMapperStaysAndIsShownWithTheAddress(CapturedOutput output) {
 		Config config = config(0);
-		config.useSingleServer().setNameMapper(new TenantMapper(false));
+		TenantMapper.setOnServers(config);
 		TenantMapper.as("startup", () -> withRedisson(config).run((context) -> {
 			assertLocksIn(context, server, 0, "staging:");
 			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("listed"))) {
@@ -222,12 +221,11 @@ class LocationIntegrationTests {
 
 	@Test
 	void nameMapperThatNeedsATenantIsRefused() {
-		TenantMapper.as("startup",
-				() -> withRedisson(config(0).setNameMapper(new TenantMapper(true))).run((context) -> {
-					FailureAnalysis analysis = StartupFailure.analysis(context);
-					assertThat(analysis.getDescription()).contains("TenantMapper", "'redisson'");
-					assertThat(analysis.getAction()).contains("no tenant", "distributed-lock.redis.url");
-				}));
+		TenantMapper.as("startup", () -> withRedisson(TenantMapper.set(config(0), true)).run((context) -> {
+			FailureAnalysis analysis = StartupFailure.analysis(context);
+			assertThat(analysis.getDescription()).contains("TenantMapper", "'redisson'");
+			assertThat(analysis.getAction()).contains("no tenant", "distributed-lock.redis.url");
+		}));
 	}
 
 	@Test
