@@ -11,7 +11,7 @@
 	<name>Distributed Lock: integration tests</name>
 	<description>Tests of several modules together, which no module of the library waits for; never published</description>
 
-	<!-- Two modules, because auto-configuration depends on the class path. -->
+	<!-- Several modules, because auto-configuration depends on the class path. -->
 	<modules>
 		<module>advice</module>
 		<module>starter</module>
@@ -35,4 +35,13 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<profiles>
+		<profile>
+			<id>merge</id>
+			<modules>
+				<module>boot3</module>
+			</modules>
+		</profile>
+	</profiles>
 </project>

@@ -20,12 +20,20 @@
 			<artifactId>lock-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<!-- Provided: with Gradle, our version would replace an older one of the application. -->
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-autoconfigure</artifactId>
+			<scope>provided</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-test</artifactId>
+			<scope>provided</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-test</artifactId>
+			<scope>provided</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.assertj</groupId>

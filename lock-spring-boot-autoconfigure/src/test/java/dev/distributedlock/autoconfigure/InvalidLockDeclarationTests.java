@@ -18,6 +18,7 @@ import dev.distributedlock.testsupport.RecordingLockRegistry;
 import io.reactivex.rxjava3.core.Single;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -167,6 +168,7 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
+	@Tag("boot4")
 	void finalClassIsFineIfItsBeanChoosesInterfaces() {
 		this.runner.withUserConfiguration(ChosenInterfaces.class).run((context) -> {
 			context.getBean(Runnable.class).run();

@@ -75,7 +75,7 @@ class LockHealthIndicatorTests {
 	}
 
 	private LockHealthIndicator indicator(LockBackend backend) {
-		return new LockHealthIndicator(backend, this.locks, Map::of, Duration.ofMillis(100));
+		return new LockHealthIndicator(new LockHealth(backend, this.locks, Map::of, Duration.ofMillis(100)));
 	}
 
 	/** A store without a probe. */

@@ -4,18 +4,21 @@ import java.util.Objects;
 
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.actuate.endpoint.LocksEndpoint;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the recent lock events of this instance. Keys are
  * shown as in the {@link LocksEndpoint}.
  */
 @Endpoint(id = "lockevents", defaultAccess = Access.READ_ONLY)
+// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
+// Spring.
+@SuppressWarnings("deprecation")
 final class LockEventsEndpoint {
 
 	private final LockEventRing ring;

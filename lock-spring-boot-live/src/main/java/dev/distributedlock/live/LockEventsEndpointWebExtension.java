@@ -4,18 +4,21 @@ import java.util.Objects;
 import java.util.Set;
 
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} of the {@link LockEventsEndpoint}.
  * Shows keys to authorized users only.
  */
 @EndpointWebExtension(endpoint = LockEventsEndpoint.class)
+// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
+// Spring.
+@SuppressWarnings("deprecation")
 final class LockEventsEndpointWebExtension {
 
 	private final LockEventsEndpoint delegate;

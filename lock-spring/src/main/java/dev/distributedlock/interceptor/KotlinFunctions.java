@@ -6,12 +6,14 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
+import kotlin.jvm.JvmClassMappingKt;
+import kotlin.reflect.KCallable;
+import kotlin.reflect.full.KClasses;
 import kotlin.reflect.jvm.ReflectJvmMapping;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.Nullness;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
@@ -150,7 +152,25 @@ public final class KotlinFunctions {
 	 */
 	public static boolean neverReturnsNull(Method method) {
 		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(method.getDeclaringClass())
-				&& Nullness.forMethodReturnType(method) == Nullness.NON_NULL;
+				&& Reflection.neverReturnsNull(method);
+	}
+
+	/** Loaded only if Kotlin's reflection is present. */
+	private static final class Reflection {
+
+		static boolean neverReturnsNull(Method method) {
+			KCallable<?> callable = ReflectJvmMapping.getKotlinFunction(method);
+			if (callable == null) {
+				callable = KClasses.getMemberProperties(JvmClassMappingKt.getKotlinClass(method.getDeclaringClass()))
+					.stream()
+					.filter((property) -> method.equals(ReflectJvmMapping.getJavaGetter(property)))
+					.findFirst()
+					.orElse(null);
+			}
+			return callable != null && !callable.getReturnType().isMarkedNullable()
+					&& ReflectJvmMapping.getJavaType(callable.getReturnType()) != void.class;
+		}
+
 	}
 
 }

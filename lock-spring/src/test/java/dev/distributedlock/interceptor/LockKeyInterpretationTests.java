@@ -15,6 +15,7 @@ import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.annotation.DistributedLock;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -48,7 +49,7 @@ class LockKeyInterpretationTests {
 		Object[] numbers = { 1, 4294967297L, 2.5, "s", (short) 3 };
 		return Stream.of(Arguments.of("sum", numbers), Arguments.of("twice", new Object[] { 1, 4294967297L, 2.5 }),
 				Arguments.of("comparison", new Object[] { 1, 4294967296L, 6.5 }),
-				Arguments.of("elvis", new Object[] { "x", Optional.of("y"), Optional.empty(), "" }),
+				Arguments.of("elvis", new Object[] { "x", "" }),
 				Arguments.of("overload", new Object[] { 1, "s", 2L }), Arguments.of("text", numbers),
 				Arguments.of("value", new Object[] { 1, "s", 2L, UUID.randomUUID(), Optional.of("o"), Kind.ONE }));
 	}
@@ -95,6 +96,15 @@ class LockKeyInterpretationTests {
 		}
 		ColdAndWarmKey nullSafe = key("nullSafe").warmUp(new Reader());
 		assertFailsAsCold(nullSafe, (Object) null);
+	}
+
+	/** Since Spring Framework 7, both operators unwrap an {@link Optional}. */
+	@Test
+	@Tag("boot4")
+	void optionalGivesTheSameKeyWarmAsCold() {
+		valueOfAnotherClassGivesTheSameKeyWarmAsCold("elvis",
+				new Object[] { "x", Optional.of("y"), Optional.empty(), "" });
+		ColdAndWarmKey nullSafe = key("nullSafe").warmUp(new Reader());
 		assertThat(nullSafe.warm(Optional.of(new Reader()))).isEqualTo(nullSafe.cold(Optional.of(new Reader())));
 	}
 

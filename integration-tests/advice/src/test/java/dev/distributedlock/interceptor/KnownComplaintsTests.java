@@ -132,7 +132,9 @@ class KnownComplaintsTests {
 	void secondProxyCreatorDoesNotLockTwice() {
 		List<LockLease> acquired = new CopyOnWriteArrayList<>();
 		LockedBeans.engine()
-			.withBean("second", DefaultAdvisorAutoProxyCreator.class)
+			// As applications with Apache Shiro define it.
+			.withBean("second", DefaultAdvisorAutoProxyCreator.class, DefaultAdvisorAutoProxyCreator::new,
+					(definition) -> definition.getPropertyValues().add("proxyTargetClass", true))
 			.withBean("listener", LockListener.class, () -> new LockListener() {
 
 				@Override

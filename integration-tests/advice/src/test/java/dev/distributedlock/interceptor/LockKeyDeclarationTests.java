@@ -16,6 +16,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.annotation.DistributedLock;
 import jakarta.persistence.Entity;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -91,7 +92,6 @@ class LockKeyDeclarationTests {
 			bean.first(List.of("a", "b"));
 			bean.instant(new Date(0));
 			bean.uuid(UUID.fromString("00000000-0000-0001-0000-000000000002"));
-			bean.optional(Optional.of(new Order("o1", new Date())));
 			bean.formatted(7L, "x");
 			bean.selection(List.of(new Order("o1", new Date()), new Order("o2", new Date())));
 			bean.ternary(7L, null);
@@ -112,9 +112,18 @@ class LockKeyDeclarationTests {
 			bean.length(new byte[3]);
 			bean.handle(new Order("o3", new Date()));
 			assertThat(locks.keys()).extracting(LockKey::value)
-				.containsExactly("ABC", "a", "1970-01-01T00%3A00%3A00Z", "1", "o1", "7/x", "o1", "7", "true", "in",
+				.containsExactly("ABC", "a", "1970-01-01T00%3A00%3A00Z", "1", "7/x", "o1", "7", "true", "in",
 						"01", "02", "1", "Composite[tenant=t, id=00000000-0000-0001-0000-000000000002, day=1970-01-01]",
 						"6", "1.5", "/1.csv", "127.0.0.1", "1/all", "i1", "p1", "3", "o3");
+		});
+	}
+
+	@Test
+	@Tag("boot4")
+	void safeNavigationUnwrapsAnOptional() {
+		LockedBeans.with(Fine.class, (bean, locks) -> {
+			bean.optional(Optional.of(new Order("o1", new Date())));
+			assertThat(locks.keys()).extracting(LockKey::value).containsExactly("o1");
 		});
 	}
 

@@ -24,7 +24,6 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.StoreFeature;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
@@ -33,6 +32,7 @@ import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the declared locks and the locks that this
@@ -43,6 +43,9 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
  * equal keys have equal fingerprints (see {@link LockKeyDisplay}).
  */
 @Endpoint(id = "locks", defaultAccess = Access.READ_ONLY)
+// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
+// Spring.
+@SuppressWarnings("deprecation")
 public final class LocksEndpoint {
 
 	static final int DEFAULT_LIMIT = 100;

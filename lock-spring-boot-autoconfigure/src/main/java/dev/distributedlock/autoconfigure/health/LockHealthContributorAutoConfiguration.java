@@ -1,8 +1,5 @@
 package dev.distributedlock.autoconfigure.health;
 
-import java.util.List;
-import java.util.Map;
-
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.health.LockHealthIndicator;
@@ -33,13 +30,7 @@ public final class LockHealthContributorAutoConfiguration {
 	@ConditionalOnMissingBean(name = { "distributedLockHealthIndicator", "distributedLockHealthContributor" })
 	LockHealthIndicator distributedLockHealthIndicator(LockBackend store, LockMonitor monitor,
 			LockHealthIndicatorProperties properties, ObjectProvider<LeaderElection> elections) {
-		return new LockHealthIndicator(store, monitor, () -> leaderOf(elections.stream().toList()),
-				properties.timeout());
-	}
-
-	private static Map<String, List<String>> leaderOf(List<LeaderElection> elections) {
-		return (elections.isEmpty()) ? Map.of() : Map.of("leaderOf",
-				elections.stream().filter(LeaderElection::isLeader).map(LeaderElection::name).sorted().toList());
+		return new LockHealthIndicator(properties.health(store, monitor, elections));
 	}
 
 }

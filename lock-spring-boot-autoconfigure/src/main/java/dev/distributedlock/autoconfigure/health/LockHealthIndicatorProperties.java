@@ -1,7 +1,15 @@
 package dev.distributedlock.autoconfigure.health;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.health.LockHealth;
+import dev.distributedlock.leader.LeaderElection;
+
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -12,6 +20,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param timeout How long a health check waits for the store before reporting it as down.
  */
 @ConfigurationProperties("management.health.distributedlock")
-record LockHealthIndicatorProperties(@DefaultValue("true") boolean enabled, @DefaultValue("1s") Duration timeout) {
+public record LockHealthIndicatorProperties(@DefaultValue("true") boolean enabled,
+		@DefaultValue("1s") Duration timeout) {
+
+	/**
+	 * Creates the health check with these properties.
+	 * @param store the store
+	 * @param monitor provides the held and awaited locks
+	 * @param elections the elections of the application
+	 * @return the health check
+	 */
+	public LockHealth health(LockBackend store, LockMonitor monitor, ObjectProvider<LeaderElection> elections) {
+		return new LockHealth(store, monitor, () -> leaderOf(elections.stream().toList()), this.timeout);
+	}
+
+	private static Map<String, List<String>> leaderOf(List<LeaderElection> elections) {
+		return (elections.isEmpty()) ? Map.of() : Map.of("leaderOf",
+				elections.stream().filter(LeaderElection::isLeader).map(LeaderElection::name).sorted().toList());
+	}
 
 }

@@ -1,9 +1,10 @@
 package dev.distributedlock.autoconfigure.web;
 
+import java.util.stream.Stream;
+
 import dev.distributedlock.web.LockExceptionHandler;
 import dev.distributedlock.web.LockProblem;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorViewResolver;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.ProblemDetail;
@@ -26,7 +28,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
  * Auto-configuration of problem details for lock exceptions in servlet and reactive web
  * applications.
  */
-@AutoConfiguration(afterName = "org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration")
+@AutoConfiguration(afterName = { "org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration",
+		"org.springframework.boot.autoconfigure.web.servlet.WebMvcAutoConfiguration" })
 @ConditionalOnWebApplication
 @ConditionalOnClass({ ProblemDetail.class, RestControllerAdvice.class })
 @ConditionalOnBooleanProperty(name = "distributed-lock.web.problem-details.enabled", matchIfMissing = true)
@@ -42,15 +45,28 @@ public final class LockProblemDetailsAutoConfiguration {
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
-	@ConditionalOnClass({ HandlerExceptionResolver.class, ErrorViewResolver.class })
+	@ConditionalOnClass(HandlerExceptionResolver.class)
 	@ConditionalOnBean(name = "handlerExceptionResolver")
 	static final class ServletConfiguration {
 
 		@Bean("dev.distributedlock.exceptionResolver")
 		ServletLockExceptionResolver distributedLockExceptionResolver(LockExceptionHandler handler,
-				ListableBeanFactory beans, @Qualifier("handlerExceptionResolver") HandlerExceptionResolver resolver,
-				ObjectProvider<ErrorViewResolver> pages) {
+				ApplicationContext beans, @Qualifier("handlerExceptionResolver") HandlerExceptionResolver resolver,
+				ObjectProvider<ErrorPages> pages) {
 			return new ServletLockExceptionResolver(handler, new NamedExceptions(beans), resolver, pages);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	@ConditionalOnClass(ErrorViewResolver.class)
+	static final class ErrorPagesConfiguration {
+
+		@Bean("dev.distributedlock.errorPages")
+		ErrorPages distributedLockErrorPages(ObjectProvider<ErrorViewResolver> resolvers) {
+			return (request, status, model) -> resolvers.orderedStream()
+				.flatMap((resolver) -> Stream.ofNullable(resolver.resolveErrorView(request, status, model)));
 		}
 
 	}
@@ -62,7 +78,7 @@ public final class LockProblemDetailsAutoConfiguration {
 
 		@Bean("dev.distributedlock.exceptionAdvice")
 		ReactiveLockExceptionAdvice distributedLockExceptionAdvice(LockExceptionHandler handler,
-				ListableBeanFactory beans, ObjectProvider<DispatchExceptionHandler> others,
+				ApplicationContext beans, ObjectProvider<DispatchExceptionHandler> others,
 				ObjectProvider<HandlerResultHandler> results) {
 			return new ReactiveLockExceptionAdvice(handler, new NamedExceptions(beans), others, results);
 		}

@@ -9,7 +9,7 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.web.LockExceptionHandler;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.ApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.method.ControllerAdviceBean;
@@ -26,11 +26,11 @@ final class NamedExceptions {
 
 	private final Map<Class<?>, ExceptionHandlerMethodResolver> controllers = new ConcurrentHashMap<>();
 
-	NamedExceptions(ListableBeanFactory beans) {
+	NamedExceptions(ApplicationContext beans) {
 		this.advices = SingletonSupplier.of(() -> advices(beans));
 	}
 
-	private static Map<ControllerAdviceBean, ExceptionHandlerMethodResolver> advices(ListableBeanFactory beans) {
+	private static Map<ControllerAdviceBean, ExceptionHandlerMethodResolver> advices(ApplicationContext beans) {
 		Map<ControllerAdviceBean, ExceptionHandlerMethodResolver> advices = new LinkedHashMap<>();
 		for (ControllerAdviceBean advice : ControllerAdviceBean.findAnnotatedBeans(beans)) {
 			Class<?> type = advice.getBeanType();

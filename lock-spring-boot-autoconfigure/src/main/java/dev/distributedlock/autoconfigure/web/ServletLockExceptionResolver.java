@@ -12,7 +12,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.webmvc.autoconfigure.error.ErrorViewResolver;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -40,14 +39,14 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 
 	private final HandlerExceptionResolver resolver;
 
-	private final ObjectProvider<ErrorViewResolver> pages;
+	private final ObjectProvider<ErrorPages> pages;
 
 	/**
 	 * Creates a resolver.
 	 * @param resolver that of Spring MVC
 	 */
 	ServletLockExceptionResolver(LockExceptionHandler handler, NamedExceptions named, HandlerExceptionResolver resolver,
-			ObjectProvider<ErrorViewResolver> pages) {
+			ObjectProvider<ErrorPages> pages) {
 		this.handler = handler;
 		this.controller = new HandlerMethod(handler,
 				ClassUtils.getMethod(LockExceptionHandler.class, "answer", DistributedLockException.class));
@@ -82,8 +81,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 		Map<String, Object> model = Map.of("timestamp", Date.from(InstantSource.system().instant()), "status",
 				status.value(), "error", status.getReasonPhrase(), "message", message, "path", request.getRequestURI());
 		ModelAndView page = this.pages.orderedStream()
-			.map((resolver) -> resolver.resolveErrorView(request, status, model))
-			.filter(Objects::nonNull)
+			.flatMap((pages) -> pages.resolve(request, status, model))
 			.findFirst()
 			.orElseGet(() -> new ModelAndView("error", model));
 		page.setStatus(status);

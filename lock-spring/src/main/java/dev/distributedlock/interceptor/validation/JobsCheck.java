@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.scheduling.config.TaskManagementConfigUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -41,9 +41,10 @@ record JobsCheck(LockOperationSource operations, ListableBeanFactory beans) impl
 					.addAll(beansOf(type).map((bean) -> bean + "." + job.declaration().method().getName() + "()")
 						.toList());
 			}));
-		// Some applications schedule jobs on some of their instances only.
+		// Some applications schedule jobs on some of their instances only. The name of
+		// this bean differs between Spring Framework 6 and 7.
 		if (!methods.isEmpty()
-				&& !this.beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+				&& this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length == 0) {
 			logger.info("These jobs never run on this instance, because no configuration has @EnableScheduling: {}",
 					methods.keySet());
 		}

@@ -13,34 +13,39 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.jdbc.init.DatabaseInitializationProperties;
-import org.springframework.boot.jdbc.init.PropertiesBasedDataSourceScriptDatabaseInitializer;
-import org.springframework.boot.sql.autoconfigure.init.OnDatabaseInitializationCondition;
+import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
+import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
+import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.util.StringUtils;
 
 /**
  * Auto-configuration of the fencing guard for relational databases. The guard does
  * nothing until it is called. An application with several data sources defines a guard
  * for each one that it wants to protect.
  */
-@AutoConfiguration(afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
-@ConditionalOnClass({ JdbcTemplate.class, DatabaseInitializationProperties.class })
+@AutoConfiguration(afterName = { "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration" })
+@ConditionalOnClass({ JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class })
 @ConditionalOnSingleCandidate(DataSource.class)
 @EnableConfigurationProperties(JdbcFencingGuardProperties.class)
 @ImportRuntimeHints(FencingSchemaRuntimeHints.class)
 public final class JdbcFencingGuardAutoConfiguration {
 
+	private static final String INITIALIZE_SCHEMA = "distributed-lock.fencing.jdbc.initialize-schema";
+
 	@Bean("dev.distributedlock.jdbcFencingGuard")
 	@ConditionalOnMissingBean
 	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties,
 			Environment environment) {
-		return new JdbcFencingGuard(dataSource, qualified(properties.getTable(), environment));
+		return new JdbcFencingGuard(dataSource, qualified(properties.table(), environment));
 	}
 
 	private static String qualified(String table, Environment environment) {
@@ -48,16 +53,23 @@ public final class JdbcFencingGuardAutoConfiguration {
 	}
 
 	@Bean("dev.distributedlock.fencingSchemaInitializer")
-	@ConditionalOnProperty("distributed-lock.fencing.jdbc.initialize-schema")
-	@Conditional(OnInitialization.class)
-	PropertiesBasedDataSourceScriptDatabaseInitializer<JdbcFencingGuardProperties> distributedLockFencingSchemaInitializer(
-			DataSource dataSource, JdbcFencingGuardProperties properties, Environment environment) {
+	@ConditionalOnProperty(INITIALIZE_SCHEMA)
+	@Conditional(UnlessNever.class)
+	DataSourceScriptDatabaseInitializer distributedLockFencingSchemaInitializer(DataSource dataSource,
+			JdbcFencingGuardProperties properties, Environment environment) {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
-		return new PropertiesBasedDataSourceScriptDatabaseInitializer<>(dataSource, properties) {
+		PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
+		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
+		settings.setSchemaLocations(StringUtils.hasText(properties.platform())
+				? platforms.resolveAll(properties.platform(), properties.schema())
+				: platforms.resolveAll(dataSource, properties.schema()));
+		settings.setMode(properties.initializeSchema());
+		settings.setContinueOnError(properties.continueOnError());
+		return new DataSourceScriptDatabaseInitializer(dataSource, settings) {
 
 			@Override
 			protected void runScripts(Scripts scripts) {
-				if (!properties.getSchema().equals(properties.getDefaultSchemaLocation())) {
+				if (!properties.schema().equals(JdbcFencingGuardProperties.SCRIPTS)) {
 					super.runScripts(scripts);
 					return;
 				}
@@ -74,10 +86,15 @@ public final class JdbcFencingGuardAutoConfiguration {
 	 * Does not match {@code never}, as the initializer would query the database for its
 	 * type.
 	 */
-	static final class OnInitialization extends OnDatabaseInitializationCondition {
+	static final class UnlessNever extends NoneNestedConditions {
 
-		OnInitialization() {
-			super("Fencing", "distributed-lock.fencing.jdbc.initialize-schema");
+		UnlessNever() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnProperty(name = INITIALIZE_SCHEMA, havingValue = "never")
+		static final class Never {
+
 		}
 
 	}

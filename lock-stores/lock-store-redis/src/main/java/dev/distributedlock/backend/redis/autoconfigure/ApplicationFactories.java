@@ -1,7 +1,6 @@
 package dev.distributedlock.backend.redis.autoconfigure;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import org.jspecify.annotations.Nullable;
@@ -9,16 +8,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer;
-import org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.util.ClassUtils;
 
 /**
  * Finds the application's connection factory. Looks for the interface, which is what most
  * applications declare.
  */
 final class ApplicationFactories {
+
+	/** The types in Spring Boot 4 and 3. */
+	private static final List<String> CUSTOMIZERS = List.of(
+			"org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer",
+			"org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer",
+			"org.springframework.boot.autoconfigure.data.redis.LettuceClientConfigurationBuilderCustomizer",
+			"org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer");
 
 	private final ObjectProvider<RedisConnectionFactory> factories;
 
@@ -71,7 +76,10 @@ final class ApplicationFactories {
 	}
 
 	private boolean hasCustomizers() {
-		return Stream.of(LettuceClientConfigurationBuilderCustomizer.class, LettuceClientOptionsBuilderCustomizer.class)
+		ClassLoader classes = this.beans.getBeanClassLoader();
+		return CUSTOMIZERS.stream()
+			.filter((name) -> ClassUtils.isPresent(name, classes))
+			.map((name) -> ClassUtils.resolveClassName(name, classes))
 			.anyMatch((type) -> this.beans.getBeanNamesForType(type, true, false).length > 0);
 	}
 

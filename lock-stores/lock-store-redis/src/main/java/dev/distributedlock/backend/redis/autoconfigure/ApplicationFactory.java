@@ -147,7 +147,12 @@ final class ApplicationFactory implements ApplicationClient {
 	}
 
 	private static List<Node> nodes(Collection<RedisNode> nodes) {
-		return nodes.stream().map((node) -> new Node(node.getRequiredHost(), node.getRequiredPort())).toList();
+		return nodes.stream().map(ApplicationFactory::address).toList();
+	}
+
+	static Node address(RedisNode node) {
+		return new Node(Objects.requireNonNull(node.getHost(), "A Redis node must have a host"),
+				Objects.requireNonNull(node.getPort(), "A Redis node must have a port"));
 	}
 
 	@Override

@@ -1,6 +1,5 @@
 package dev.distributedlock.backend.redis.autoconfigure;
 
-import java.net.URI;
 import java.util.List;
 
 import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Cluster;
@@ -28,7 +27,9 @@ final class ConnectionDetailsLocation {
 	 * @param url the property {@code spring.data.redis.url}
 	 */
 	static RedisLocation of(DataRedisConnectionDetails details, @Nullable String url) {
-		boolean tls = details.getSslBundle() != null || isTlsUrl(details, url);
+		DataRedisConnectionDetails.Standalone standalone = details.getStandalone();
+		Node server = (standalone != null) ? new Node(standalone.getHost(), standalone.getPort()) : null;
+		boolean tls = details.getSslBundle() != null || RedisLocation.isTlsUrl(server, url);
 		return new RedisLocation(servers(details, tls),
 				RedisLogin.of(details.getUsername(), details.getPassword(), tls), details.getSslBundle());
 	}
@@ -54,20 +55,6 @@ final class ConnectionDetailsLocation {
 
 	private static List<Node> nodes(List<DataRedisConnectionDetails.Node> nodes) {
 		return nodes.stream().map((node) -> new Node(node.host(), node.port())).toList();
-	}
-
-	/**
-	 * Returns whether the connection details come from a {@code rediss} URL, for which
-	 * Spring Boot provides no bundle. The URL is ignored if a service connection has
-	 * replaced it.
-	 */
-	private static boolean isTlsUrl(DataRedisConnectionDetails details, @Nullable String url) {
-		DataRedisConnectionDetails.Standalone standalone = details.getStandalone();
-		if (url == null || standalone == null || !url.startsWith("rediss://")) {
-			return false;
-		}
-		URI uri = URI.create(url);
-		return standalone.getHost().equals(uri.getHost()) && standalone.getPort() == uri.getPort();
 	}
 
 }

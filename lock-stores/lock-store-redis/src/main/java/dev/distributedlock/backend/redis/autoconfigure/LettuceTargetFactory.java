@@ -125,8 +125,7 @@ final class LettuceTargetFactory {
 	}
 
 	private RedisURI uri(RedisNode node) {
-		RedisURI.Builder builder = RedisURI.Builder.redis(node.getRequiredHost(), node.getRequiredPort())
-			.withDatabase(this.configuration.getDatabaseOrElse(() -> 0));
+		RedisURI.Builder builder = builder(node).withDatabase(this.configuration.getDatabaseOrElse(() -> 0));
 		return secure(logIn(builder)).build();
 	}
 
@@ -136,7 +135,7 @@ final class LettuceTargetFactory {
 			.withDatabase(sentinel.getDatabase());
 		RedisCredentialsProviderFactory provider = this.client.getRedisCredentialsProviderFactory().orElse(null);
 		for (RedisNode node : sentinel.getSentinels()) {
-			RedisURI.Builder one = RedisURI.Builder.redis(node.getRequiredHost(), node.getRequiredPort());
+			RedisURI.Builder one = builder(node);
 			if (provider != null) {
 				one.withAuthentication(provider.createSentinelCredentialsProvider(sentinel));
 			}
@@ -147,6 +146,11 @@ final class LettuceTargetFactory {
 			builder.withSentinel(secure(one).build());
 		}
 		return secure(logIn(builder)).build();
+	}
+
+	private static RedisURI.Builder builder(RedisNode node) {
+		RedisLocation.Node address = ApplicationFactory.address(node);
+		return RedisURI.Builder.redis(address.host(), address.port());
 	}
 
 	private static String master(RedisSentinelConfiguration sentinel) {

@@ -1,5 +1,6 @@
 package dev.distributedlock.backend.redis.autoconfigure;
 
+import java.net.URI;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,7 +17,23 @@ import org.springframework.boot.ssl.SslBundle;
  * @param login the login to the servers
  * @param bundle the certificates, {@code null} for those of the JVM
  */
-record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bundle) {
+public record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bundle) {
+
+	/**
+	 * Returns whether Spring Boot's connection details come from a {@code rediss} URL,
+	 * for which they provide no bundle. The URL is ignored if a service connection has
+	 * replaced it.
+	 * @param standalone the single server of the details, if they have one
+	 * @param url the property {@code spring.data.redis.url}
+	 * @return whether connections are encrypted because of the URL
+	 */
+	public static boolean isTlsUrl(@Nullable Node standalone, @Nullable String url) {
+		if (url == null || standalone == null || !url.startsWith("rediss://")) {
+			return false;
+		}
+		URI uri = URI.create(url);
+		return standalone.host().equals(uri.getHost()) && standalone.port() == uri.getPort();
+	}
 
 	/**
 	 * Describes the location for messages, without secrets.
@@ -36,14 +53,24 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	/**
 	 * The servers by the way in which they work together.
 	 */
-	sealed interface Servers {
+	public sealed interface Servers {
 
-		/** Returns the addresses that a client connects to first. */
+		/**
+		 * Returns the addresses that a client connects to first.
+		 * @return the addresses
+		 */
 		List<Node> nodes();
 
-		/** Returns the topology, for messages. */
+		/**
+		 * Returns the topology, for messages.
+		 * @return its name
+		 */
 		String mode();
 
+		/**
+		 * Returns the database.
+		 * @return its number
+		 */
 		int database();
 
 	}
@@ -54,7 +81,7 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 * @param node its address
 	 * @param database the number of the database
 	 */
-	record Standalone(Node node, int database) implements Servers {
+	public record Standalone(Node node, int database) implements Servers {
 
 		@Override
 		public List<Node> nodes() {
@@ -76,7 +103,7 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 * @param login the login to the sentinels
 	 * @param database the number of the database
 	 */
-	record Sentinel(String master, List<Node> sentinels, RedisLogin login, int database) implements Servers {
+	public record Sentinel(String master, List<Node> sentinels, RedisLogin login, int database) implements Servers {
 
 		@Override
 		public List<Node> nodes() {
@@ -95,7 +122,7 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 *
 	 * @param nodes some of its nodes
 	 */
-	record Cluster(List<Node> nodes) implements Servers {
+	public record Cluster(List<Node> nodes) implements Servers {
 
 		@Override
 		public String mode() {
@@ -115,7 +142,7 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 * @param nodes all nodes
 	 * @param database the number of the database
 	 */
-	record MasterReplica(List<Node> nodes, int database) implements Servers {
+	public record MasterReplica(List<Node> nodes, int database) implements Servers {
 
 		@Override
 		public String mode() {
@@ -130,7 +157,7 @@ record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBundle bund
 	 * @param host the host name or address
 	 * @param port the port
 	 */
-	record Node(String host, int port) {
+	public record Node(String host, int port) {
 
 	}
 

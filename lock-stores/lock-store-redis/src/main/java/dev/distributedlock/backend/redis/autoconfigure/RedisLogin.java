@@ -12,9 +12,16 @@ import org.springframework.util.StringUtils;
  * @param password the password, or {@code null} if there is none
  * @param tls whether connections are encrypted
  */
-record RedisLogin(@Nullable String username, @Nullable String password, boolean tls) {
+public record RedisLogin(@Nullable String username, @Nullable String password, boolean tls) {
 
-	static RedisLogin of(@Nullable String username, @Nullable String password, boolean tls) {
+	/**
+	 * Returns a login in which empty credentials are absent.
+	 * @param username the user name
+	 * @param password the password
+	 * @param tls whether connections are encrypted
+	 * @return the login
+	 */
+	public static RedisLogin of(@Nullable String username, @Nullable String password, boolean tls) {
 		return new RedisLogin(textOrNull(username), textOrNull(password), tls);
 	}
 

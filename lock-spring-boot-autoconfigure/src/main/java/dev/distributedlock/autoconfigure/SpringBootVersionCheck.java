@@ -1,0 +1,99 @@
+package dev.distributedlock.autoconfigure;
+
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+
+import org.springframework.aot.AotDetector;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.annotation.ImportCandidates;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.Ordered;
+
+/**
+ * Fails startup unless the modules on the class path support the application's version of
+ * Spring Boot. Otherwise, auto-configurations would back off without a message, and
+ * before Spring Boot 2.7, annotated methods would run without their locks. It is an
+ * initializer because these versions do not find the auto-configurations.
+ */
+final class SpringBootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
+
+	private static final String BOOT_3 = "dev.distributedlock.boot3.";
+
+	/** The modules that may need Spring Boot 4, by the names of their packages. */
+	private static final Pattern MODULE = Pattern
+		.compile("dev\\.distributedlock\\.(?:backend\\.(\\w+)|idempotency)\\..*");
+
+	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-jdbc");
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		String version = SpringBootVersion.getVersion();
+		checkMinimum(version);
+		// Checked at build time. A native image lacks the list of auto-configurations.
+		if (!AotDetector.useGeneratedArtifacts()) {
+			checkModules(version,
+					ImportCandidates.load(AutoConfiguration.class, context.getClassLoader()).getCandidates());
+		}
+	}
+
+	static void checkMinimum(String version) {
+		if (number(version, 0) < 3 || (number(version, 0) == 3 && number(version, 1) < 5)) {
+			throw new StoreStartupException(
+					"Distributed locks need Spring Boot 3.5 or later, but this application runs on " + version + ".",
+					"Upgrade to Spring Boot 3.5 and use dev.distributedlock:lock-spring-boot3-starter, or to "
+							+ "Spring Boot 4 and use dev.distributedlock:lock-spring-boot-starter.",
+					null);
+		}
+	}
+
+	static void checkModules(String version, List<String> autoConfigurations) {
+		boolean boot3 = number(version, 0) == 3;
+		boolean adapters = autoConfigurations.stream().anyMatch((name) -> name.startsWith(BOOT_3));
+		if (boot3 != adapters) {
+			String present = boot3 ? "lock-spring-boot" : "lock-spring-boot3";
+			String needed = boot3 ? "lock-spring-boot3" : "lock-spring-boot";
+			throw new StoreStartupException(
+					"This application runs on Spring Boot " + version + ", which needs dev.distributedlock:" + needed
+							+ "-starter, but it has the distributed locks for Spring Boot " + (boot3 ? 4 : 3) + ".",
+					"Replace the dependency " + present + "-starter with " + needed + "-starter, or " + present
+							+ "-autoconfigure with " + needed + "-autoconfigure.",
+					null);
+		}
+		List<String> unsupported = boot3 ? needingBoot4(autoConfigurations) : List.of();
+		if (!unsupported.isEmpty()) {
+			throw new StoreStartupException(
+					"This application runs on Spring Boot " + version + ", but these modules need Spring Boot 4: "
+							+ String.join(", ", unsupported) + ".",
+					"Upgrade to Spring Boot 4 and use dev.distributedlock:lock-spring-boot-starter, or remove these "
+							+ "dependencies. The stores for Spring Boot 3.5 are " + String.join(", ", STORES_ON_BOOT_3)
+							+ ".",
+					null);
+		}
+	}
+
+	private static List<String> needingBoot4(List<String> autoConfigurations) {
+		return autoConfigurations.stream()
+			.map(MODULE::matcher)
+			.filter(Matcher::matches)
+			.map((module) -> (module.group(1) != null) ? "lock-store-" + module.group(1) : "lock-idempotency")
+			.filter((module) -> !STORES_ON_BOOT_3.contains(module))
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
+	private static int number(String version, int index) {
+		return Integer.parseInt(version.split("\\.")[index]);
+	}
+
+	@Override
+	public int getOrder() {
+		return Ordered.HIGHEST_PRECEDENCE;
+	}
+
+}

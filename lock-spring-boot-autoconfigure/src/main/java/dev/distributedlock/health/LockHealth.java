@@ -1,0 +1,88 @@
+package dev.distributedlock.health;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.backend.StoreFeature;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health check of the store that holds the locks, independent of the health API,
+ * which differs between Spring Boot 3 and 4.
+ * <p>
+ * Reports {@code UP} if the store responds to a probe in time, {@code DOWN} if the probe
+ * fails or times out, and {@code UNKNOWN} if the store cannot be probed. Contention,
+ * waiting callers and lost locks do not affect health. Each call probes the store;
+ * {@code management.endpoint.health.cache.time-to-live} caches the result.
+ */
+public final class LockHealth {
+
+	private final LockBackend backend;
+
+	private final LockMonitor monitor;
+
+	private final Supplier<? extends Map<String, ?>> details;
+
+	private final Duration timeout;
+
+	/**
+	 * Creates a health check.
+	 * @param backend the store; probed if it {@linkplain StoreFeature#PROBE can be}
+	 * @param monitor provides the held and awaited locks
+	 * @param details provides further details
+	 * @param timeout how long a call waits for the store
+	 */
+	public LockHealth(LockBackend backend, LockMonitor monitor, Supplier<? extends Map<String, ?>> details,
+			Duration timeout) {
+		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
+		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
+		this.details = Objects.requireNonNull(details, "'details' must not be null");
+		this.timeout = Objects.requireNonNull(timeout, "'timeout' must not be null");
+	}
+
+	/**
+	 * Probes the store and waits for its response, at most for the timeout.
+	 * @return the result
+	 * @throws InterruptedException if the thread is interrupted while it waits
+	 */
+	public Result check() throws InterruptedException {
+		Map<String, Object> all = new LinkedHashMap<>();
+		all.put("backend", this.backend.name());
+		all.put("held", this.monitor.held().size());
+		all.put("waiting", this.monitor.waiting().size());
+		all.putAll(this.details.get());
+		if (!this.backend.traits().has(StoreFeature.PROBE)) {
+			return new Result("UNKNOWN", all, null);
+		}
+		try {
+			all.putAll(this.backend.probe().toCompletableFuture().get(this.timeout.toNanos(), TimeUnit.NANOSECONDS));
+			return new Result("UP", all, null);
+		}
+		catch (TimeoutException ex) {
+			all.put("error", "No answer within " + this.timeout.toMillis() + " ms");
+			return new Result("DOWN", all, null);
+		}
+		catch (ExecutionException ex) {
+			return new Result("DOWN", all, Objects.requireNonNullElse(ex.getCause(), ex));
+		}
+	}
+
+	/**
+	 * The result of a health check.
+	 *
+	 * @param status the code of Spring Boot's health status
+	 * @param details the details to show
+	 * @param failure the exception with which the probe failed, if any
+	 */
+	public record Result(String status, Map<String, Object> details, @Nullable Throwable failure) {
+	}
+
+}

@@ -1,0 +1,81 @@
+package dev.distributedlock.autoconfigure;
+
+import java.util.List;
+
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests for {@link SpringBootVersionCheck}. The script {@code .ci/generations} starts
+ * real applications with these mistakes.
+ */
+class SpringBootVersionCheckTests {
+
+	private static final String SHARED = DistributedLockAutoConfiguration.class.getName();
+
+	private static final String ADAPTER = "dev.distributedlock.boot3.Boot3HealthAutoConfiguration";
+
+	private static final String IDEMPOTENCY = "dev.distributedlock.idempotency.IdempotencyAutoConfiguration";
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2.3.12.RELEASE", "2.7.18", "3.0.0", "3.4.13" })
+	void olderVersionIsRefused(String version) {
+		assertThatExceptionOfType(StoreStartupException.class)
+			.isThrownBy(() -> SpringBootVersionCheck.checkMinimum(version))
+			.withMessageContainingAll("3.5 or later", version)
+			.satisfies((ex) -> assertThat(ex.action()).contains("lock-spring-boot3-starter"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "3.5.0", "3.5.16", "4.0.0", "4.3.0-SNAPSHOT", "5.0.0-M1" })
+	void supportedVersionIsAccepted(String version) {
+		assertThatNoException().isThrownBy(() -> SpringBootVersionCheck.checkMinimum(version));
+	}
+
+	@Test
+	void starterForBoot4IsRefusedOnBoot3() {
+		assertThatExceptionOfType(StoreStartupException.class)
+			.isThrownBy(() -> SpringBootVersionCheck.checkModules("3.5.16", List.of(SHARED)))
+			.withMessageContainingAll("3.5.16", "lock-spring-boot3-starter")
+			.satisfies((ex) -> assertThat(ex.action())
+				.contains("lock-spring-boot-autoconfigure with lock-spring-boot3-autoconfigure"));
+	}
+
+	@Test
+	void starterForBoot3IsRefusedOnBoot4() {
+		assertThatExceptionOfType(StoreStartupException.class)
+			.isThrownBy(() -> SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, ADAPTER)))
+			.withMessageContainingAll("4.0.0", "lock-spring-boot-starter")
+			.satisfies((ex) -> assertThat(ex.action())
+				.contains("lock-spring-boot3-starter with lock-spring-boot-starter"));
+	}
+
+	@Test
+	void modulesThatNeedBoot4AreNamedTogether() {
+		List<String> names = List.of(SHARED, ADAPTER, store("mongodb"), store("redis"), IDEMPOTENCY, store("jdbc"));
+		assertThatExceptionOfType(StoreStartupException.class)
+			.isThrownBy(() -> SpringBootVersionCheck.checkModules("3.5.16", names))
+			.withMessageEndingWith(": lock-idempotency, lock-store-mongodb.")
+			.satisfies((ex) -> assertThat(ex.action()).contains("Spring Boot 4", "lock-store-jdbc"));
+	}
+
+	@Test
+	void matchingModulesAndThoseOfOtherAuthorsAreAccepted() {
+		assertThatNoException().isThrownBy(() -> {
+			SpringBootVersionCheck.checkModules("3.5.0",
+					List.of(SHARED, ADAPTER, store("redis"), "com.example.backend.s3.S3AutoConfiguration"));
+			SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, store("mongodb"), IDEMPOTENCY));
+		});
+	}
+
+	private static String store(String name) {
+		return "dev.distributedlock.backend." + name + ".autoconfigure.StoreAutoConfiguration";
+	}
+
+}

@@ -1,0 +1,68 @@
+package dev.distributedlock.boot3;
+
+import java.util.List;
+
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockBackend;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLocation;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Node;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Servers;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLogin;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
+import org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/**
+ * {@link AutoConfiguration Auto-configuration} that reads the location of Redis from the
+ * {@link RedisConnectionDetails} of Spring Boot 3, which come from a service connection
+ * or from {@code spring.data.redis.*}.
+ */
+@AutoConfiguration(after = RedisAutoConfiguration.class)
+@ConditionalOnClass(RedisLocation.class)
+@ConditionalOnLockBackend("redis")
+@ConditionalOnBean(RedisConnectionDetails.class)
+public final class Boot3RedisAutoConfiguration {
+
+	@Bean("dev.distributedlock.redisLocation")
+	@Lazy
+	RedisLocation distributedLockRedisLocation(RedisConnectionDetails details, Environment environment) {
+		RedisConnectionDetails.Sentinel sentinel = details.getSentinel();
+		if (sentinel != null) {
+			boolean tls = sentinel.getSslBundle() != null;
+			RedisLogin login = RedisLogin.of(sentinel.getUsername(), sentinel.getPassword(), tls);
+			return location(details, new RedisLocation.Sentinel(sentinel.getMaster(), nodes(sentinel.getNodes()), login,
+					sentinel.getDatabase()), tls, sentinel.getSslBundle());
+		}
+		RedisConnectionDetails.Cluster cluster = details.getCluster();
+		if (cluster != null) {
+			return location(details, new RedisLocation.Cluster(nodes(cluster.getNodes())),
+					cluster.getSslBundle() != null, cluster.getSslBundle());
+		}
+		RedisConnectionDetails.Standalone standalone = details.getStandalone();
+		if (standalone == null) {
+			throw new IllegalStateException("The connection details of Redis do not name a server");
+		}
+		Node server = new Node(standalone.getHost(), standalone.getPort());
+		boolean tls = standalone.getSslBundle() != null
+				|| RedisLocation.isTlsUrl(server, environment.getProperty("spring.data.redis.url"));
+		return location(details, new RedisLocation.Standalone(server, standalone.getDatabase()), tls,
+				standalone.getSslBundle());
+	}
+
+	private static RedisLocation location(RedisConnectionDetails details, Servers servers, boolean tls,
+			@Nullable SslBundle bundle) {
+		return new RedisLocation(servers, RedisLogin.of(details.getUsername(), details.getPassword(), tls), bundle);
+	}
+
+	private static List<Node> nodes(List<RedisConnectionDetails.Node> nodes) {
+		return nodes.stream().map((node) -> new Node(node.host(), node.port())).toList();
+	}
+
+}

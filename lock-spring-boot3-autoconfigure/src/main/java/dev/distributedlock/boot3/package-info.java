@@ -1,0 +1,10 @@
+/**
+ * Adapters for the APIs that differ between Spring Boot 3.5 and 4: health, error pages
+ * and the connection details of Redis. All other code is shared by both generations.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.boot3;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

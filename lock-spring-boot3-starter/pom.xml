@@ -1,0 +1,77 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+	<modelVersion>4.0.0</modelVersion>
+	<parent>
+		<groupId>dev.distributedlock</groupId>
+		<artifactId>lock-spring-boot</artifactId>
+		<version>0.1.0-SNAPSHOT</version>
+	</parent>
+	<artifactId>lock-spring-boot3-starter</artifactId>
+	<name>Distributed Lock for Spring Boot 3: starter</name>
+	<description>Starter for distributed locking on Redis through Redisson, for Spring Boot 3.5</description>
+
+	<properties>
+		<module.name>dev.distributedlock.boot3.starter</module.name>
+		<spring-boot.version>${spring-boot3.version}</spring-boot.version>
+		<redisson.version>${redisson3.version}</redisson.version>
+		<!-- Its tests are in integration-tests. -->
+		<maven.test.skip>true</maven.test.skip>
+	</properties>
+
+	<dependencies>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-spring-boot3-autoconfigure</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-redis</artifactId>
+			<exclusions>
+				<exclusion>
+					<groupId>org.redisson</groupId>
+					<artifactId>redisson</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<!-- Version 4 would replace the Redisson 3 of the application's other starters, and is built for a newer Netty. -->
+			<groupId>org.redisson</groupId>
+			<artifactId>redisson</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter</artifactId>
+		</dependency>
+	</dependencies>
+
+	<build>
+		<plugins>
+			<!-- A starter has no code, so its jars contain only the license. Maven Central requires all three. -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-jar-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>javadoc-placeholder</id>
+						<goals>
+							<goal>jar</goal>
+						</goals>
+						<configuration>
+							<classifier>javadoc</classifier>
+							<includes>
+								<include>META-INF/LICENSE</include>
+							</includes>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-javadoc-plugin</artifactId>
+				<configuration>
+					<skip>true</skip>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
+</project>
