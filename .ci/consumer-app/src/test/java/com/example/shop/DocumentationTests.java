@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Code of the documentation is that of this application, so that it compiles and is tested.
  * A page names the file before the block: {@code <!-- code: java/com/example/shop/Order.java -->}.
  * The package is left out, unless it says {@code file} instead of {@code code}.
+ * With {@code Order.java#pay}, only the lines between {@code // tag::pay[]} and {@code // end::pay[]} are shown.
  * With {@code -Ddocumentation.write=true} the pages are brought up to date.
  */
 class DocumentationTests {
@@ -52,7 +53,11 @@ class DocumentationTests {
 
 	private static String withSource(MatchResult block) {
 		try {
-			String source = Files.readString(SOURCES.resolve(block.group(2))).strip();
+			String[] name = block.group(2).split("#");
+			String source = Files.readString(SOURCES.resolve(name[0])).strip();
+			if (name.length > 1) {
+				source = excerpt(source, name[1]);
+			}
 			if (block.group(1).equals("code")) {
 				source = source.replaceFirst("^package .*\n\n", "");
 			}
@@ -62,6 +67,12 @@ class DocumentationTests {
 		catch (IOException ex) {
 			throw new IllegalStateException("A page names a source that does not exist", ex);
 		}
+	}
+
+	private static String excerpt(String source, String tag) {
+		Matcher lines = Pattern.compile("(?s)// tag::" + tag + "\\[]\n(.*?)\n\t*// end::" + tag + "\\[]").matcher(source);
+		assertThat(lines.find()).as("the source has the tag %s", tag).isTrue();
+		return lines.group(1).stripIndent();
 	}
 
 }

@@ -1,0 +1,85 @@
+package dev.distributedlock.migration;
+
+import java.util.function.LongConsumer;
+
+import com.baomidou.lock.annotation.Lock4j;
+import dev.distributedlock.annotation.DistributedLock;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.transaction.annotation.Transactional;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Rolling deployments of an application that uses lock4j.
+ */
+class Lock4jTests {
+
+	@Test
+	void onlyTheReleaseWithBothLocksLosesNoUpdate() {
+		try (Deployment deployment = new Deployment()) {
+			LongConsumer before = start(deployment, Before.class);
+			LongConsumer both = start(deployment, Both.class);
+			LongConsumer after = start(deployment, After.class);
+			assertThat(deployment.storedOf20(before, both)).isEqualTo(20);
+			assertThat(deployment.storedOf20(both, after)).isEqualTo(20);
+			assertThat(deployment.storedOf20(before, after)).isEqualTo(10);
+		}
+	}
+
+	private static LongConsumer start(Deployment deployment, Class<? extends Service> release) {
+		Service service = deployment.start(release).getBean(release);
+		return (id) -> service.issue("berlin", id);
+	}
+
+	abstract static class Service {
+
+		@Autowired
+		Coupons coupons;
+
+		public abstract void issue(String shop, long id);
+
+	}
+
+	static class Before extends Service {
+
+		@Override
+		// tag::before[]
+		@Lock4j(name = "coupon", keys = { "#shop", "#id" }, acquireTimeout = 30_000)
+		@Transactional
+		public void issue(String shop, long id) {
+			this.coupons.issue(id);
+		}
+		// end::before[]
+
+	}
+
+	static class Both extends Service {
+
+		@Override
+		// tag::both[]
+		@Lock4j(name = "coupon", keys = { "#shop", "#id" }, acquireTimeout = 30_000)
+		@DistributedLock(name = "coupon", key = "#{#shop}/#{#id}", waitTime = "30s")
+		@Transactional
+		public void issue(String shop, long id) {
+			this.coupons.issue(id);
+		}
+		// end::both[]
+
+	}
+
+	static class After extends Service {
+
+		@Override
+		// tag::after[]
+		@DistributedLock(name = "coupon", key = "#{#shop}/#{#id}", waitTime = "30s")
+		@Transactional
+		public void issue(String shop, long id) {
+			this.coupons.issue(id);
+		}
+		// end::after[]
+
+	}
+
+}

@@ -1,0 +1,158 @@
+package dev.distributedlock.migration;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.annotation.DistributedLock;
+import org.aspectj.lang.ProceedingJoinPoint;
+import org.aspectj.lang.annotation.Around;
+import org.aspectj.lang.annotation.Aspect;
+import org.redisson.api.RLock;
+import org.redisson.api.RedissonClient;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.annotation.Order;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * An application with its own aspect, which also begins the transaction.
+ */
+final class OwnAspect {
+
+	private OwnAspect() {
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface RedisLock {
+
+		String value();
+
+	}
+
+	@Aspect
+	static class LockAspect {
+
+		@Autowired
+		private RedissonClient redisson;
+
+		@Autowired
+		private NewTransaction newTransaction;
+
+		// tag::aspect[]
+		@Around("@annotation(annotation)")
+		public Object lock(ProceedingJoinPoint call, RedisLock annotation) throws Throwable {
+			RLock lock = this.redisson.getLock(annotation.value() + ":" + call.getArgs()[0]);
+			if (!lock.tryLock(30, TimeUnit.SECONDS)) {
+				throw new IllegalStateException("Busy");
+			}
+			try {
+				return this.newTransaction.proceed(call); // has REQUIRES_NEW
+			}
+			finally {
+				lock.unlock();
+			}
+		}
+		// end::aspect[]
+
+	}
+
+	@Order(0)
+	static class OrderedLockAspect extends LockAspect {
+
+	}
+
+	static class NewTransaction {
+
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		public Object proceed(ProceedingJoinPoint call) throws Throwable {
+			return call.proceed();
+		}
+
+	}
+
+	/** Takes the transaction out of the aspect. */
+	static class NoTransaction extends NewTransaction {
+
+		@Override
+		@Transactional(propagation = Propagation.SUPPORTS)
+		public Object proceed(ProceedingJoinPoint call) throws Throwable {
+			return call.proceed();
+		}
+
+	}
+
+	abstract static class Service {
+
+		@Autowired
+		Coupons coupons;
+
+		public abstract void issue(long id);
+
+	}
+
+	static class Before extends Service {
+
+		@Override
+		// tag::before[]
+		@RedisLock("coupon")
+		public void issue(long id) {
+			this.coupons.issue(id);
+		}
+		// end::before[]
+
+	}
+
+	static class Both extends Service {
+
+		@Override
+		// tag::both[]
+		@RedisLock("coupon")
+		@DistributedLock(name = "coupon", key = "#id", waitTime = "30s")
+		public void issue(long id) {
+			this.coupons.issue(id);
+		}
+		// end::both[]
+
+	}
+
+	static class After extends Service {
+
+		@Override
+		// tag::after[]
+		@DistributedLock(name = "coupon", key = "#id", waitTime = "30s")
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		public void issue(long id) {
+			this.coupons.issue(id);
+		}
+		// end::after[]
+
+	}
+
+	/** Moves the transaction to the method in the release with both locks. */
+	static class BothWithTransaction extends Service {
+
+		@Override
+		@RedisLock("coupon")
+		@DistributedLock(name = "coupon", key = "#id", waitTime = "30s")
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		public void issue(long id) {
+			this.coupons.issue(id);
+		}
+
+	}
+
+	@Transactional(readOnly = true)
+	static class ReadOnlyByDefault extends Service {
+
+		@Override
+		@RedisLock("coupon")
+		@DistributedLock(name = "coupon", key = "#id", waitTime = "30s")
+		public void issue(long id) {
+			this.coupons.issue(id);
+		}
+
+	}
+
+}

@@ -1,0 +1,89 @@
+package dev.distributedlock.migration;
+
+import java.time.Duration;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongConsumer;
+
+import dev.distributedlock.LockOperations;
+import dev.distributedlock.LockRequest;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.integration.redis.util.RedisLockRegistry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Rolling deployments of an application that uses a lock registry of Spring Integration.
+ */
+class SpringIntegrationTests {
+
+	@Test
+	void onlyTheReleaseWithBothLocksLosesNoUpdate() {
+		try (Deployment deployment = new Deployment()) {
+			LettuceConnectionFactory connections = new LettuceConnectionFactory(deployment.redis().host(),
+					deployment.redis().port());
+			connections.start();
+			try {
+				LongConsumer before = start(deployment, connections)::before;
+				LongConsumer both = start(deployment, connections)::both;
+				LongConsumer after = start(deployment, connections)::after;
+				assertThat(deployment.storedOf20(before, both)).isEqualTo(20);
+				assertThat(deployment.storedOf20(both, after)).isEqualTo(20);
+				assertThat(deployment.storedOf20(before, after)).isEqualTo(10);
+			}
+			finally {
+				connections.destroy();
+			}
+		}
+	}
+
+	private static Releases start(Deployment deployment, LettuceConnectionFactory connections) {
+		ConfigurableApplicationContext instance = deployment.start();
+		return new Releases(new RedisLockRegistry(connections, "coupon"), instance.getBean(LockOperations.class),
+				instance.getBean(Coupons.class));
+	}
+
+	private record Releases(RedisLockRegistry registry, LockOperations locks, Coupons coupons) {
+
+		void before(long id) {
+			try {
+				// tag::before[]
+				this.registry.executeLocked(String.valueOf(id), Duration.ofSeconds(30), () -> this.coupons.issue(id));
+				// end::before[]
+			}
+			catch (InterruptedException | TimeoutException ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		void both(long id) {
+			try {
+				// tag::both[]
+				LockRequest request = LockRequest.of("coupon", id).waitTime(Duration.ofSeconds(30));
+				this.registry.executeLocked(String.valueOf(id), Duration.ofSeconds(30),
+						() -> this.locks.execute(request, (lease) -> {
+							this.coupons.issue(id);
+							return null;
+						}));
+				// end::both[]
+			}
+			catch (InterruptedException | TimeoutException ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		void after(long id) {
+			// tag::after[]
+			LockRequest request = LockRequest.of("coupon", id).waitTime(Duration.ofSeconds(30));
+			this.locks.execute(request, (lease) -> {
+				this.coupons.issue(id);
+				return null;
+			});
+			// end::after[]
+		}
+
+	}
+
+}

@@ -1,0 +1,2 @@
+distributed-lock:
+  backend: jdbc
