@@ -25,18 +25,9 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
-			<artifactId>lock-store-redis</artifactId>
-			<exclusions>
-				<exclusion>
-					<groupId>org.redisson</groupId>
-					<artifactId>redisson</artifactId>
-				</exclusion>
-			</exclusions>
-		</dependency>
-		<dependency>
-			<!-- Version 4 would replace the Redisson 3 of the application's other starters, and is built for a newer Netty. -->
-			<groupId>org.redisson</groupId>
-			<artifactId>redisson</artifactId>
+			<artifactId>lock-spring-boot3-redisson</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

@@ -8,11 +8,12 @@
 	</parent>
 	<artifactId>lock-boot3-tests</artifactId>
 	<name>Distributed Lock: tests on Spring Boot 3</name>
-	<description>The shared modules, as compiled for Spring Boot 4, on the class path of the oldest Spring Boot 3.5</description>
+	<description>The shared modules, as compiled for Spring Boot 4, on the class path of the oldest Spring Boot 3.5 and Redisson</description>
 
 	<properties>
 		<spring-boot.version>${spring-boot3.version}</spring-boot.version>
-		<redisson.version>${redisson3.version}</redisson.version>
+		<!-- The oldest supported version. -->
+		<redisson.version>3.41.0</redisson.version>
 	</properties>
 
 	<!-- All optional dependencies of the modules that support Spring Boot 3.5. -->
@@ -25,6 +26,12 @@
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-jdbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<!-- Supports Redisson 3, although only on Spring Boot 4. -->
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-redlock</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

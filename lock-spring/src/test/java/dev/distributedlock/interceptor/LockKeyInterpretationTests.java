@@ -49,8 +49,8 @@ class LockKeyInterpretationTests {
 		Object[] numbers = { 1, 4294967297L, 2.5, "s", (short) 3 };
 		return Stream.of(Arguments.of("sum", numbers), Arguments.of("twice", new Object[] { 1, 4294967297L, 2.5 }),
 				Arguments.of("comparison", new Object[] { 1, 4294967296L, 6.5 }),
-				Arguments.of("elvis", new Object[] { "x", "" }),
-				Arguments.of("overload", new Object[] { 1, "s", 2L }), Arguments.of("text", numbers),
+				Arguments.of("elvis", new Object[] { "x", "" }), Arguments.of("overload", new Object[] { 1, "s", 2L }),
+				Arguments.of("text", numbers),
 				Arguments.of("value", new Object[] { 1, "s", 2L, UUID.randomUUID(), Optional.of("o"), Kind.ONE }));
 	}
 

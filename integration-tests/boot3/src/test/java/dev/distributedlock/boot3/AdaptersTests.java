@@ -33,9 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class AdaptersTests {
 
-	private final ApplicationContextRunner redis = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(Boot3RedisAutoConfiguration.class, RedisAutoConfiguration.class,
-				SslAutoConfiguration.class));
+	private final ApplicationContextRunner redis = new ApplicationContextRunner().withConfiguration(AutoConfigurations
+		.of(Boot3RedisAutoConfiguration.class, RedisAutoConfiguration.class, SslAutoConfiguration.class));
 
 	private final ApplicationContextRunner health = new ApplicationContextRunner()
 		.withPropertyValues("distributed-lock.backend=in-memory")
@@ -97,7 +96,7 @@ class AdaptersTests {
 	void healthBacksOff() {
 		for (ApplicationContextRunner runner : List.of(
 				this.health.withPropertyValues("management.health.distributedlock.enabled=false"),
-				this.health.withClassLoader(new FilteredClassLoader("org.springframework.boot.actuate")),
+				this.health.withClassLoader(new FilteredClassLoader(HealthIndicator.class)),
 				this.health.withBean("distributedLockHealthIndicator", HealthIndicator.class, () -> () -> null))) {
 			runner.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(Boot3HealthIndicator.class));
 		}
@@ -105,7 +104,8 @@ class AdaptersTests {
 
 	@Test
 	void errorPagesAreThoseOfTheApplication() {
-		new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(Boot3ErrorPagesAutoConfiguration.class))
+		new WebApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(Boot3ErrorPagesAutoConfiguration.class))
 			.withBean("none", ErrorViewResolver.class, () -> (request, status, model) -> null)
 			.withBean("own", ErrorViewResolver.class, () -> (request, status, model) -> new ModelAndView("busy"))
 			.run((context) -> assertThat(context.getBean(ErrorPages.class)

@@ -8,7 +8,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.distributedlock.backend.redis.RedissonVersion;
 import org.junit.jupiter.api.Test;
+import org.redisson.Redisson;
 
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassWriter;
@@ -21,6 +23,7 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.core.type.classreading.SimpleMetadataReaderFactory;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -53,8 +56,10 @@ class LinkageTests {
 	private final Linkage linkage = new Linkage();
 
 	@Test
-	void classPathIsThatOfSpringBoot35() {
-		assertThat(SpringBootVersion.getVersion()).startsWith("3.5.");
+	void classPathHasTheOldestVersions() {
+		assertThat(SpringBootVersion.getVersion()).isEqualTo("3.5.0");
+		assertThat(Redisson.class.getPackage().getImplementationVersion())
+			.isEqualTo(ReflectionTestUtils.getField(RedissonVersion.class, "OLDEST"));
 	}
 
 	@Test
@@ -121,6 +126,8 @@ class LinkageTests {
 			for (String attribute : List.of("afterName", "beforeName")) {
 				Map<Boolean, List<String>> present = Stream.of(order.getStringArray(attribute))
 					.filter((other) -> other.startsWith("org.springframework.boot."))
+					// It has the same name in both.
+					.filter((other) -> !other.endsWith(".SslAutoConfiguration"))
 					.collect(Collectors.partitioningBy((other) -> ClassUtils.isPresent(other, null)));
 				assertThat(present.get(true)).as("%s of %s for Spring Boot 3", attribute, name)
 					.hasSameSizeAs(present.get(false));

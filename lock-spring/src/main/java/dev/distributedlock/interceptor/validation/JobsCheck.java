@@ -43,8 +43,8 @@ record JobsCheck(LockOperationSource operations, ListableBeanFactory beans) impl
 			}));
 		// Some applications schedule jobs on some of their instances only. The name of
 		// this bean differs between Spring Framework 6 and 7.
-		if (!methods.isEmpty()
-				&& this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false).length == 0) {
+		if (!methods.isEmpty() && this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true,
+				false).length == 0) {
 			logger.info("These jobs never run on this instance, because no configuration has @EnableScheduling: {}",
 					methods.keySet());
 		}
