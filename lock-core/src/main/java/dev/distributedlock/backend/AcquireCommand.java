@@ -23,15 +23,18 @@ import dev.distributedlock.LockKey;
  * with {@link StoreFeature#SHARED} or {@link StoreFeature#PERMITS}
  * @param tokenFloor the minimum value of the first token of a new grant, 0 for none;
  * other values require a store with {@link StoreFeature#TOKEN_FLOOR}
+ * @param name the name of the lock, for display, or empty. Unlike any part of the key, it
+ * contains no personal data. Attempts for the same key may have different names
  */
 public record AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
-		int maxHolders, long tokenFloor) {
+		int maxHolders, long tokenFloor, String name) {
 
 	public AcquireCommand {
 		Objects.requireNonNull(key, "'key' must not be null");
 		Objects.requireNonNull(owner, "'owner' must not be null");
 		Objects.requireNonNull(instance, "'instance' must not be null");
 		Objects.requireNonNull(lease, "'lease' must not be null");
+		Objects.requireNonNull(name, "'name' must not be null");
 		if (tokens < 1) {
 			throw new IllegalArgumentException("'tokens' must be at least 1 but was " + tokens);
 		}
@@ -41,7 +44,23 @@ public record AcquireCommand(LockKey key, String owner, String instance, Duratio
 	}
 
 	/**
-	 * Creates an attempt without a token floor.
+	 * Creates an attempt without a name.
+	 * @param key the lock
+	 * @param owner the id of the acquiring owner
+	 * @param instance the name of the acquiring instance
+	 * @param lease how long the store keeps the lock unless it is renewed
+	 * @param waiting whether the owner keeps waiting after a denial
+	 * @param tokens the maximum number of tokens for the grant
+	 * @param maxHolders how many may hold the lock at the same time
+	 * @param tokenFloor the minimum value of the first token, 0 for none
+	 */
+	public AcquireCommand(LockKey key, String owner, String instance, Duration lease, boolean waiting, int tokens,
+			int maxHolders, long tokenFloor) {
+		this(key, owner, instance, lease, waiting, tokens, maxHolders, tokenFloor, "");
+	}
+
+	/**
+	 * Creates an attempt without a name and a token floor.
 	 * @param key the lock
 	 * @param owner the id of the acquiring owner
 	 * @param instance the name of the acquiring instance

@@ -46,7 +46,7 @@ public final class PrefixedLockBackend extends DelegatingLockBackend {
 
 	private AcquireCommand stored(AcquireCommand command) {
 		return new AcquireCommand(stored(command.key()), command.owner(), command.instance(), command.lease(),
-				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor());
+				command.waiting(), command.tokens(), command.maxHolders(), command.tokenFloor(), command.name());
 	}
 
 	@Override

@@ -89,6 +89,7 @@ final class KnownLock {
 
 	/** Sends a command that includes an attempt. */
 	<T> CompletionStage<Decided<T>> send(RecordCommand<T> command, AcquireCommand attempt) {
+		this.writer.name = attempt.name();
 		if (attempt.waiting() && attempt.maxHolders() == 1) {
 			this.writer.tickets.waits(RecordWaiter.of(attempt, this.address, this.calls.now().micros()));
 		}

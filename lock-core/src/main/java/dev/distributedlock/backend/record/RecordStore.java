@@ -167,8 +167,20 @@ public interface RecordStore extends AutoCloseable {
 	 * @param key the lock
 	 * @param seen what must still be stored; {@link Stored#NONE} to create the value
 	 * @param next the new value; {@code null} to remove the one that was seen
+	 * @param name the name of the lock, for display; empty if this instance has not
+	 * recently asked for the lock
 	 */
-	record Swap(LockKey key, Stored seen, @Nullable String next) {
+	record Swap(LockKey key, Stored seen, @Nullable String next, String name) {
+
+		/**
+		 * Creates a write without a name.
+		 * @param key the lock
+		 * @param seen what must still be stored
+		 * @param next the new value; {@code null} to remove the one that was seen
+		 */
+		public Swap(LockKey key, Stored seen, @Nullable String next) {
+			this(key, seen, next, "");
+		}
 
 		/**
 		 * Returns the outcome if the store has made this write.
@@ -177,6 +189,16 @@ public interface RecordStore extends AutoCloseable {
 		 */
 		public Outcome written(long version) {
 			return new Outcome(true, (this.next != null) ? new Stored(version, this.next) : Stored.NONE);
+		}
+
+		/**
+		 * Returns the instances that hold the lock after this write, for a store whose
+		 * own tools can show them to operators.
+		 * @return the distinct names of the instances, in the order of their grants;
+		 * empty for a removal
+		 */
+		public List<String> holders() {
+			return (this.next != null) ? SeenRecord.holdingInstances(this.next) : List.of();
 		}
 
 	}

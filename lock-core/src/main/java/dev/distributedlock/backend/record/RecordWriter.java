@@ -52,6 +52,9 @@ final class RecordWriter {
 
 	final Contention contention;
 
+	/** The name of the lock in the last attempt. */
+	String name = "";
+
 	private SeenRecord seen = SeenRecord.NONE;
 
 	private boolean busy;
@@ -200,8 +203,10 @@ final class RecordWriter {
 			Division division = RecordWriter.this.tickets.divide(lock, seen);
 			this.change = division.change();
 			return new Swap(RecordWriter.this.key, seen.stored(),
-					removes ? null : seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
-							division.open(), confirmed, now, RecordWriter.this.calls.clocks()));
+					removes ? null
+							: seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
+									division.open(), confirmed, now, RecordWriter.this.calls.clocks()),
+					RecordWriter.this.name);
 		}
 
 		/** Returns whether the write of the last decision concerns only the record. */

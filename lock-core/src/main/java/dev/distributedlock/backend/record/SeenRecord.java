@@ -222,6 +222,15 @@ final class SeenRecord {
 		}
 	}
 
+	/** Returns the instances of the holders in a stored text. */
+	static List<String> holdingInstances(String text) {
+		return text.lines()
+			.filter((line) -> line.startsWith("holder "))
+			.map((line) -> StoredNames.unescape(line.split(" ", -1)[3]))
+			.distinct()
+			.toList();
+	}
+
 	private static int count(String[] words, int index) {
 		return (words.length > index) ? Integer.parseInt(words[index]) : 1;
 	}
