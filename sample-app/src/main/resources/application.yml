@@ -156,6 +156,15 @@ distributed-lock:
   consul:
     url: http://127.0.0.1:8500
 ---
+# In Leases, with the Role of docs/stores/kubernetes.md. A pod needs nothing else. Outside a cluster, run "kubectl proxy" and add
+# --distributed-lock.kubernetes.url=http://127.0.0.1:8001 --distributed-lock.kubernetes.namespace=default
+spring:
+  config:
+    activate:
+      on-profile: kubernetes
+distributed-lock:
+  backend: kubernetes
+---
 spring:
   config:
     activate:

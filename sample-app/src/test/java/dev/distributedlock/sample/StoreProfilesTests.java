@@ -12,6 +12,7 @@ import dev.distributedlock.testsupport.CassandraServer;
 import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.KubernetesServer;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.RabbitServer;
 import org.junit.jupiter.api.AfterAll;
@@ -115,6 +116,18 @@ class StoreProfilesTests {
 		List<String> options(List<Integer> ports) {
 			ConsulServer.SHARED.assumePresent();
 			return profile("consul", "url=" + ConsulServer.SHARED.url(), "connect-timeout=60s");
+		}
+
+	}
+
+	@Nested
+	class Kubernetes extends SeveralInstancesContract {
+
+		@Override
+		List<String> options(List<Integer> ports) {
+			KubernetesServer.Cluster cluster = KubernetesServer.SHARED.cluster();
+			return profile("kubernetes", "url=" + cluster.url(), "connect-timeout=60s",
+					"service-account-directory=" + cluster.serviceAccount("shop", "shop", KubernetesServer.VERBS));
 		}
 
 	}
