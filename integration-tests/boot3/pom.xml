@@ -29,6 +29,11 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-kubernetes</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<!-- Supports Redisson 3, although only on Spring Boot 4. -->
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-redlock</artifactId>

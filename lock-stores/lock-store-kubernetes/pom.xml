@@ -14,4 +14,11 @@
 		<module.name>dev.distributedlock.backend.kubernetes</module.name>
 		<maven.test.skip>${test.skipOtherStores}</maven.test.skip>
 	</properties>
+
+	<dependencies>
+		<dependency>
+			<groupId>com.fasterxml.jackson.jr</groupId>
+			<artifactId>jackson-jr-objects</artifactId>
+		</dependency>
+	</dependencies>
 </project>

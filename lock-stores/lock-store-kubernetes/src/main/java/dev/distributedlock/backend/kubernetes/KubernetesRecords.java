@@ -133,9 +133,10 @@ final class KubernetesRecords implements RecordStore {
 	}
 
 	private boolean isDenied(Call call, String verb) {
+		Map<String, String> request = Map.of("group", "coordination.k8s.io", "resource", "leases", "namespace",
+				this.leases.namespace(), "verb", verb);
 		ApiResponse review = call.send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
-				"{\"spec\":{\"resourceAttributes\":{\"group\":\"coordination.k8s.io\",\"resource\":\"leases\","
-						+ "\"namespace\":\"" + this.leases.namespace() + "\",\"verb\":\"" + verb + "\"}}}");
+				Json.write(Map.of("spec", Map.of("resourceAttributes", request))));
 		// A cluster may forbid reviews, which says nothing about Leases.
 		return !review.is(ApiResponse.FORBIDDEN) && !review.body().text("status", "allowed").equals("true");
 	}

@@ -2,9 +2,11 @@ package dev.distributedlock.backend.kubernetes;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockBackendException;
@@ -81,23 +83,19 @@ record Leases(String namespace, String prefix) {
 		Stored seen = swap.seen();
 		String[] tag = seen.tag().split(" ", 2);
 		// Without the uid, a PUT creates a deleted Lease again, whatever its version.
-		String condition = field("uid", tag[0]) + ',' + field("resourceVersion", Long.toString(seen.version()));
+		Map<String, String> condition = Map.of("uid", tag[0], "resourceVersion", Long.toString(seen.version()));
 		if (swap.next() == null) {
-			return "{\"preconditions\":{" + condition + "}}";
+			return Json.write(Map.of("preconditions", condition));
 		}
 		String lock = (tag.length > 1 && !tag[1].isEmpty()) ? tag[1] : swap.name();
 		String key = Base64.getEncoder().encodeToString(swap.key().value().getBytes(StandardCharsets.UTF_8));
-		String labels = field(PREFIX, label(this.prefix)) + ',' + field(NAME, label(lock));
-		String annotations = String.join(",", field(NAME, lock), field(KEY, key), field(RECORD, swap.next()),
-				field(PREVIOUS, Long.toString(seen.version())));
-		return "{\"apiVersion\":\"coordination.k8s.io/v1\",\"kind\":\"Lease\",\"metadata\":{"
-				+ (seen.exists() ? condition + ',' : "") + field("name", name(swap.key())) + ",\"labels\":{" + labels
-				+ "},\"annotations\":{" + annotations + "}},\"spec\":{"
-				+ field("holderIdentity", holderIdentity(swap.holders(), lock)) + "}}";
-	}
-
-	private static String field(String name, String value) {
-		return '"' + name + "\":" + Json.quote(value);
+		Map<String, Object> metadata = new HashMap<>(seen.exists() ? condition : Map.of());
+		metadata.put("name", name(swap.key()));
+		metadata.put("labels", Map.of(PREFIX, label(this.prefix), NAME, label(lock)));
+		metadata.put("annotations",
+				Map.of(NAME, lock, KEY, key, RECORD, swap.next(), PREVIOUS, Long.toString(seen.version())));
+		return Json.write(Map.of("apiVersion", "coordination.k8s.io/v1", "kind", "Lease", "metadata", metadata, "spec",
+				Map.of("holderIdentity", holderIdentity(swap.holders(), lock))));
 	}
 
 	private static String holderIdentity(List<String> holders, String lock) {
