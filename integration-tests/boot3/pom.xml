@@ -13,7 +13,7 @@
 	<properties>
 		<spring-boot.version>${spring-boot3.version}</spring-boot.version>
 		<!-- The oldest supported version. -->
-		<redisson.version>3.41.0</redisson.version>
+		<redisson.version>3.44.0</redisson.version>
 	</properties>
 
 	<!-- All optional dependencies of the modules that support Spring Boot 3.5. -->

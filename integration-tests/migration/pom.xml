@@ -84,7 +84,7 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<!-- The exclusions are for Spring Boot 2. -->
+			<!-- Spring Boot 4 has renamed the excluded starter. -->
 			<groupId>com.baomidou</groupId>
 			<artifactId>lock4j-redisson-spring-boot-starter</artifactId>
 			<version>${lock4j.version}</version>
@@ -93,10 +93,6 @@
 				<exclusion>
 					<groupId>org.springframework.boot</groupId>
 					<artifactId>spring-boot-starter-aop</artifactId>
-				</exclusion>
-				<exclusion>
-					<groupId>org.redisson</groupId>
-					<artifactId>redisson-spring-boot-starter</artifactId>
 				</exclusion>
 			</exclusions>
 		</dependency>

@@ -17,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class RedissonVersion {
 
 	/**
-	 * The oldest version that passes the contract and the fault tests. Up to 3.40.0, a
-	 * subscription does not follow a failover with Sentinel, so lost releases are not
-	 * repeated. Before 3.37, parts of the API are missing.
+	 * The oldest version that passes the contract and the fault tests. Up to 3.43, a lazy
+	 * client blocks its own I/O thread if the server refuses the login. Up to 3.40.0, a
+	 * subscription does not follow a failover with Sentinel. Before 3.37, parts of the
+	 * API are missing.
 	 */
-	static final String OLDEST = "3.41.0";
+	static final String OLDEST = "3.44.0";
 
 	/** What to do about an unsupported version. */
 	public static final String ADVICE = "Use Redisson " + OLDEST + " or later, and the same version for all its "

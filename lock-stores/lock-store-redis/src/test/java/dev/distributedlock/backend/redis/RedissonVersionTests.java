@@ -21,7 +21,7 @@ class RedissonVersionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "2.15.2", "3.9.1", "3.17.7", "3.40.1-SNAPSHOT" })
+	@ValueSource(strings = { "2.15.2", "3.9.1", "3.17.7", "3.43.1-SNAPSHOT" })
 	void olderVersionIsRefused(String version) {
 		assertThatIllegalStateException().isThrownBy(() -> RedissonVersion.check(version))
 			.withMessageContainingAll("has Redisson " + version, "Use Redisson " + RedissonVersion.OLDEST);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -95,6 +96,41 @@ class RedisTopologyIntegrationTests {
 				assertThat(context).hasNotFailed();
 				useLocks(context.getBean(RedissonLockBackend.class));
 			});
+	}
+
+	/** Redisson 3 handles the connection events of a lazy client differently. */
+	@Test
+	void lazyClientConnectsOnceItsLoginIsAccepted() {
+		RedisServer master = start();
+		assertConnectsLater(master, "spring.data.redis.sentinel.master=mymaster", "spring.data.redis.sentinel.nodes="
+				+ nodes(List.of(startSentinel(master, "user locks on >s3cret ~* &* +@all\n"))));
+		try (RedisCluster cluster = RedisCluster.start(RedisVersion.REDIS_6, 2)) {
+			cluster.masters()
+				.stream()
+				.filter((node) -> node != cluster.first())
+				.forEach(RedisTopologyIntegrationTests::addUser);
+			assertConnectsLater(cluster.first(), "spring.data.redis.cluster.nodes=" + nodes(List.of(cluster.first())));
+		}
+	}
+
+	private void assertConnectsLater(RedisServer refusing, String... location) {
+		this.contexts.withPropertyValues(location)
+			.withPropertyValues("distributed-lock.redis.fail-fast=false", "spring.data.redis.username=locks",
+					"spring.data.redis.password=s3cret")
+			.run((context) -> {
+				RedissonLockBackend store = context.getBean(RedissonLockBackend.class);
+				assertThat(store.probe()).failsWithin(Duration.ofSeconds(60))
+					.withThrowableOfType(ExecutionException.class);
+				addUser(refusing);
+				Awaitility.await("the store")
+					.atMost(Duration.ofSeconds(60))
+					.ignoreExceptions()
+					.until(() -> get(store.probe()) != null);
+			});
+	}
+
+	private static void addUser(RedisServer server) {
+		server.send("ACL", "SETUSER", "locks", "on", ">s3cret", "~*", "&*", "+@all");
 	}
 
 	@Test
