@@ -43,7 +43,7 @@ final class AsyncLockSequence {
 
 	private final LockLeases acquired;
 
-	private final CompletableFuture<LockLeases> result = new CompletableFuture<>();
+	private final CompletableFuture<LockLeases> result;
 
 	/** The number of steps that were requested and have not returned. */
 	private final AtomicInteger steps = new AtomicInteger();
@@ -71,6 +71,7 @@ final class AsyncLockSequence {
 					.toList());
 			}
 		}
+		this.result = sequence.startResult();
 	}
 
 	CompletableFuture<LockLeases> start() {

@@ -70,6 +70,8 @@ public final class LockSequence {
 	/** Whether a lock was requested. Further requests have the rest of its wait time. */
 	private boolean begun;
 
+	private LockTracer tracer = LockTracer.NONE;
+
 	/**
 	 * Creates a sequence for a registry that does not expose its wait times. Each lock
 	 * then has its full wait time, counted from its own first attempt.
@@ -175,12 +177,33 @@ public final class LockSequence {
 	}
 
 	/**
+	 * Records the wait for all locks as one span.
+	 * @param tracer records it
+	 * @return this
+	 */
+	public LockSequence tracedBy(LockTracer tracer) {
+		this.tracer = tracer;
+		return this;
+	}
+
+	/**
+	 * Returns the future for the result of an asynchronous acquisition that starts now.
+	 */
+	CompletableFuture<LockLeases> startResult() {
+		return this.tracer.traceAsync(this.requests);
+	}
+
+	/**
 	 * Acquires all locks for the current thread and blocks until they are granted.
 	 * @return the leases of all locks
 	 * @throws DistributedLockException if one of them was not granted; the others were
 	 * released, the last one first
 	 */
 	public LockLeases acquire() {
+		return (this.tracer == LockTracer.NONE) ? acquireValid() : this.tracer.trace(this.requests, this::acquireValid);
+	}
+
+	private LockLeases acquireValid() {
 		while (true) {
 			LockLeases held = acquireOnce();
 			// The first lease may have ended by the time the last lock is granted.

@@ -22,6 +22,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSequence;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
 
 /**
  * A history of calls with overlapping keys on several nodes, in virtual time and on one
@@ -272,12 +273,12 @@ final class MultiKeyHistory {
 
 		@Override
 		public CompletionStage<LockLease> acquireAsync(LockRequest request) {
-			return this.acquirer.acquireAsync(request, null);
+			return this.acquirer.acquireAsync(request, null, LockTracer.NONE);
 		}
 
 		@Override
 		public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-			return this.acquirer.acquireAsync(request, waitLimit);
+			return this.acquirer.acquireAsync(request, waitLimit, LockTracer.NONE);
 		}
 
 	}

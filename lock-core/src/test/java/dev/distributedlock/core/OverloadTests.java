@@ -21,6 +21,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
@@ -207,7 +208,7 @@ class OverloadTests {
 	}
 
 	private CompletableFuture<LockLease> acquire(LockRequest request) {
-		return this.acquirer.acquireAsync(request, null).toCompletableFuture();
+		return this.acquirer.acquireAsync(request, null, LockTracer.NONE).toCompletableFuture();
 	}
 
 	private CompletableFuture<?> call(String name, Duration waitTime) {

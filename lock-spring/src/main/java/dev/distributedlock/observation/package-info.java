@@ -1,5 +1,5 @@
 /**
- * Meters for the locks of this instance.
+ * Meters and spans for the locks of this instance.
  */
 @Internal
 @NullMarked

@@ -1,0 +1,121 @@
+package dev.distributedlock.observation;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockTracer;
+import io.micrometer.tracing.Span;
+import io.micrometer.tracing.Tracer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds the wait for locks to the trace of the caller, as a child of its current span. The
+ * span has the names of the locks, the store and the outcome, but never a key. A caller
+ * without a trace gets none.
+ */
+// This is a span and not an Observation, because Spring Boot would also turn an
+// Observation into timers that repeat distributed.lock.acquire.
+public final class LockSpans implements LockTracer {
+
+	private static final Logger logger = LoggerFactory.getLogger(LockSpans.class);
+
+	private final Supplier<Tracer> tracer;
+
+	private final Supplier<String> backend;
+
+	/**
+	 * Creates the spans of an application.
+	 * @param tracer provides the tracer
+	 * @param backend provides the name of the store
+	 */
+	public LockSpans(Supplier<Tracer> tracer, Supplier<String> backend) {
+		this.tracer = tracer;
+		this.backend = backend;
+	}
+
+	@Override
+	public @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests) {
+		try {
+			Tracer tracer = this.tracer.get();
+			Span parent = tracer.currentSpan();
+			if (parent == null || parent.isNoop()) {
+				return null;
+			}
+			String names = requests.stream().map(LockRequest::name).distinct().collect(Collectors.joining(","));
+			Span span = tracer.spanBuilder()
+				.setParent(parent.context())
+				.name("lock " + names)
+				.tag("lock.name", names)
+				.tag("lock.backend", this.backend.get())
+				.tag("lock.count", Integer.toString(requests.size()))
+				.start();
+			AtomicBoolean ended = new AtomicBoolean();
+			return (failure) -> {
+				if (ended.compareAndSet(false, true)) {
+					end(span, failure);
+				}
+			};
+		}
+		catch (Throwable ex) {
+			logger.warn("The span of a lock could not be started; the lock is not affected", ex);
+			return null;
+		}
+	}
+
+	private static void end(Span span, @Nullable Throwable failure) {
+		try {
+			AcquireOutcome outcome = outcome(failure);
+			span.tag("lock.outcome", outcome.name().toLowerCase(Locale.ROOT));
+			if (failure != null && outcome == AcquireOutcome.ERROR) {
+				span.error(new NotAcquired(failure));
+			}
+			span.end();
+		}
+		catch (Throwable ex) {
+			logger.warn("The span of a lock could not be ended; the lock is not affected", ex);
+		}
+	}
+
+	private static AcquireOutcome outcome(@Nullable Throwable failure) {
+		if (failure == null) {
+			return AcquireOutcome.ACQUIRED;
+		}
+		if (failure instanceof DistributedLockException refusal) {
+			AcquireOutcome outcome = AcquireOutcome.of(refusal);
+			boolean triedOnce = refusal instanceof LockBusyException busy
+					&& busy.waitTime().filter(Duration::isZero).isPresent();
+			return (outcome == AcquireOutcome.TIMEOUT && triedOnce) ? AcquireOutcome.SKIPPED : outcome;
+		}
+		// The caller has cancelled its future, or has given it a timeout of its own.
+		boolean givenUp = failure instanceof CancellationException || failure instanceof TimeoutException;
+		return givenUp ? AcquireOutcome.INTERRUPTED : AcquireOutcome.ERROR;
+	}
+
+	/**
+	 * Stands for a failure in a span. It has only the type, because the message or a
+	 * cause from the client of the store may contain a key.
+	 */
+	private static final class NotAcquired extends Exception {
+
+		private static final long serialVersionUID = 1L;
+
+		NotAcquired(Throwable failure) {
+			super(failure.getClass().getName(), null, /* enableSuppression= */ false,
+					/* writableStackTrace= */ false);
+		}
+
+	}
+
+}
