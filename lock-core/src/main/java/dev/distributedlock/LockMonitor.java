@@ -28,6 +28,15 @@ public interface LockMonitor {
 	List<Waiting> waiting();
 
 	/**
+	 * Returns the latest deadlocks between locks that this instance has detected. A
+	 * deadlock between instances is detected by the one whose call fails.
+	 * @return at most 20 deadlocks, newest first; they may have ended
+	 */
+	default List<Deadlock> deadlocks() {
+		return List.of();
+	}
+
+	/**
 	 * Asks the store which instance holds a lock. Blocks for one round trip.
 	 * @param key the identity of the lock
 	 * @return the holder, empty if the lock is free or the store does not know

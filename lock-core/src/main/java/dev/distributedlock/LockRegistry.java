@@ -66,7 +66,7 @@ public interface LockRegistry {
 	 * stays locked for longer than the lease time
 	 * @throws LockShutdownException if the registry is closed, or is closed while waiting
 	 * @throws LockDeadlockException if the caller shares the lock and requests it
-	 * exclusively or with fewer holders
+	 * exclusively or with fewer holders, or if it was chosen to end a deadlock
 	 * @throws LockLostException if an enclosing call of the annotation or of
 	 * {@link LockOperations} has lost this lock
 	 * @throws UnsupportedOperationException if the store does not support the request

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
+import dev.distributedlock.Deadlock;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
@@ -119,6 +120,27 @@ class LockMetricsTests {
 		assertThat(count("lost", "reason", "not_held")).isEqualTo(1);
 		assertThat(this.registry.get("distributed.lock.deadlocks").counter().count()).isEqualTo(1);
 		assertThat(count("lost", "reason", "expired")).isZero();
+	}
+
+	@Test
+	void deadlockIsCountedOnceAndNamesItsLocksAndInstancesInALimitedNumberOfSeries() {
+		this.metrics.bindTo(this.registry);
+		for (int i = 0; i < LockMetrics.MAX_NAMES + 10; i++) {
+			this.metrics.deadlocked(this.orders,
+					new Deadlock(Duration.ZERO, List.of(new Deadlock.Member("orders", "sha256/01", "shop-a"),
+							new Deadlock.Member("stock", "sha256/02", "pod-" + i))));
+		}
+		assertThat(this.registry.get("distributed.lock.deadlocks").counter().count()).isEqualTo(1010);
+		assertThat(members("orders", "shop-a")).isEqualTo(1010);
+		assertThat(members("stock", "pod-0")).isOne();
+		assertThat(members("other", "other")).isEqualTo(11);
+	}
+
+	private double members(String name, String holder) {
+		return this.registry.get("distributed.lock.deadlock.members")
+			.tags("lock.name", name, "holder", holder)
+			.counter()
+			.count();
 	}
 
 	@Test

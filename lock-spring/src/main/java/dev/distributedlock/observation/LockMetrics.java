@@ -3,16 +3,20 @@ package dev.distributedlock.observation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 
+import dev.distributedlock.Deadlock;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import org.slf4j.Logger;
@@ -67,6 +71,11 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * <td>counter: each deadlock once, for one of its locks</td>
  * <td></td>
  * </tr>
+ * <tr>
+ * <td>{@code distributed.lock.deadlock.members}</td>
+ * <td>counter: each lock of each deadlock; registered at its first deadlock</td>
+ * <td>{@code holder} = the name of the instance that holds the lock</td>
+ * </tr>
  * </table>
  * <p>
  * All series of a name are registered together, starting at zero: for declared names at
@@ -89,6 +98,9 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	private final Supplier<? extends Collection<String>> declaredNames;
 
 	private final ConcurrentMap<String, MeterSeries> series = new ConcurrentHashMap<>();
+
+	/** The locks and holders of deadlocks that have their own series. */
+	private final Set<Tags> members = ConcurrentHashMap.newKeySet();
 
 	/** Hands the meters on to each registry that Boot binds. */
 	private final CompositeMeterRegistry registries = new CompositeMeterRegistry();
@@ -155,6 +167,24 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	@Override
 	public void deadlocked(LockRequest request) {
 		of(request.name()).deadlocked();
+	}
+
+	@Override
+	public void deadlocked(LockRequest request, Deadlock deadlock) {
+		deadlocked(request);
+		for (Deadlock.Member member : deadlock.cycle()) {
+			Tags tags = Tags.of("lock.name", member.name(), "holder", member.instance());
+			// Instances get new names with each deployment, so these series are limited.
+			if (this.members.size() < MAX_NAMES) {
+				this.members.add(tags);
+			}
+			Counter.builder("distributed.lock.deadlock.members")
+				.description("Locks and holders that were part of a deadlock")
+				.tags(this.members.contains(tags) ? tags : Tags.of("lock.name", OVERFLOW_NAME, "holder", OVERFLOW_NAME))
+				.tag("lock.backend", this.backend.get())
+				.register(this.registries)
+				.increment();
+		}
 	}
 
 	@Override

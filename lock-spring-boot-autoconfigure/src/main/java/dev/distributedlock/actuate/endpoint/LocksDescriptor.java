@@ -3,6 +3,7 @@ package dev.distributedlock.actuate.endpoint;
 import java.time.Duration;
 import java.util.List;
 
+import dev.distributedlock.Deadlock;
 import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockMonitor;
@@ -32,11 +33,14 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param heldTotal the number of grants, {@code null} if {@code held} has all of them
  * @param waitingTotal the number of pending acquisitions, {@code null} if {@code waiting}
  * has all of them
+ * @param deadlocks the latest deadlocks that this instance has detected, newest first;
+ * {@code null} if there are none
  */
 record LocksDescriptor(String backend, @Nullable String instance, List<DefinitionDescriptor> definitions,
 		List<HeldDescriptor> held, List<WaitingDescriptor> waiting, @Nullable List<String> instances,
 		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated, @Nullable List<String> silentStores,
-		@Nullable Integer heldTotal, @Nullable Integer waitingTotal) implements OperationResponseBody {
+		@Nullable Integer heldTotal, @Nullable Integer waitingTotal,
+		@Nullable List<Deadlock> deadlocks) implements OperationResponseBody {
 
 	/**
 	 * Description of a declared lock.

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import dev.distributedlock.Deadlock;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockHolder;
@@ -215,7 +216,16 @@ public final class LocksEndpoint {
 				all ? instances(found) : null, all ? stored.stream().skip(before).limit(most).toList() : null,
 				all ? stored.size() > before + most
 						|| found.values().stream().anyMatch((locks) -> locks.size() >= asked) : null,
-				silent.isEmpty() ? null : silent, totalIfMore(held), totalIfMore(waiting));
+				silent.isEmpty() ? null : silent, totalIfMore(held), totalIfMore(waiting), deadlocks(name));
+	}
+
+	private @Nullable List<Deadlock> deadlocks(@Nullable String name) {
+		List<Deadlock> found = this.monitor.deadlocks()
+			.stream()
+			.filter((deadlock) -> name == null
+					|| deadlock.cycle().stream().anyMatch((lock) -> name.equals(lock.name())))
+			.toList();
+		return found.isEmpty() ? null : found;
 	}
 
 	private boolean isDeclared(String name) {

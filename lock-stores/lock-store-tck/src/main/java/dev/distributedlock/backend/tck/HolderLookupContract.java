@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a store that can look up the holder of a lock.
  */
-public interface HolderLookupContract extends BackendSubject {
+public interface HolderLookupContract extends DeadlockContract {
 
 	@Test
 	default void freeLockHasNoHolder() {
