@@ -14,6 +14,8 @@ shop:
 distributed-lock:
   instance-name: ${shop.instance}
   key-prefix: shop
+  # One call of a deadlock fails, also if the calls run on different instances.
+  deadlock-detection: fail
   defaults:
     # How long a call waits for a lock, and how long Redis keeps it for an instance that does not renew it.
     wait-time: 5s
@@ -28,6 +30,8 @@ distributed-lock:
       lease-time: 10s
       # All 200 buyers of a race get their turn.
       max-waiting: 200
+    account:
+      wait-time: 30s
 
 server:
   port: 8080

@@ -105,6 +105,12 @@ const scenes = {
 		await held(outcome(buy("?holdFor=5s")));
 		return buyerHere();
 	},
+	deadlock: async () => {
+		const start = performance.now();
+		const transfers = await post("transfers/opposite");
+		const told = transfers.map((each) => `${each.from} to ${each.to} on ${each.instance}: ${quote(each.detail)}`);
+		return `After ${((performance.now() - start) / 1000).toFixed(1)} s: ${told.join(" ")}`;
+	},
 	pause: () => accident("PAUSE"),
 	kill: () => accident("KILL"),
 	outage: async () => {

@@ -102,6 +102,32 @@ abstract class SeveralInstancesContract {
 	}
 
 	@Test
+	void oneOfTwoOppositeTransfersFailsAndIsReported() {
+		Buyers buyers = startRace();
+		List<JsonNode> transfers = List
+			.of(buyers.post(survivor().uri(), "/api/transfers?from=alice&to=bob", ""),
+					buyers.post(victim().uri(), "/api/transfers?from=bob&to=alice", ""))
+			.stream()
+			.map((answer) -> Buyers.read(answer.join()))
+			.toList();
+		List<Boolean> done = transfers.stream().map((transfer) -> transfer.get("done").asBoolean()).toList();
+		assertThat(done).as(transfers.toString()).containsExactlyInAnyOrder(true, false);
+		String[] instances = transfers.stream().map((its) -> its.get("instance").asString()).toArray(String[]::new);
+		assertThat(transfers.get(done.indexOf(false)).get("detail").asString()).contains(instances);
+		ShopProcess failed = done.get(0) ? victim() : survivor();
+		assertThat(buyers.get(failed.uri(), "/actuator/locks?name=account").at("/deadlocks/0/cycle").toString())
+			.contains(instances)
+			.contains("account")
+			.doesNotContain("alice");
+		Awaitility.await("the meter")
+			.atMost(Duration.ofMinutes(1))
+			.ignoreExceptions()
+			.untilAsserted(
+					() -> assertThat(buyers.text(failed.uri(), "/actuator/metrics/distributed.lock.deadlock.members"))
+						.contains(instances));
+	}
+
+	@Test
 	@Tag("proof")
 	void writeOfAPausedHolderIsRefusedByItsToken() throws Exception {
 		Buyers buyers = startRace();

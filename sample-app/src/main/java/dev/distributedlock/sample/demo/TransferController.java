@@ -1,0 +1,102 @@
+package dev.distributedlock.sample.demo;
+
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockDeadlockException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.sample.ShopProperties;
+import dev.distributedlock.sample.Work;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * <strong>Demo only.</strong> Simulated transfers between two accounts, with a mistake:
+ * each locks its source first and its target afterwards, so transfers in opposite
+ * directions deadlock. Production code acquires both locks together, with
+ * {@code @DistributedLock(name = "account", key = "{#from, #to}")}.
+ */
+@RestController
+@ConditionalOnBooleanProperty(name = "distributed-lock.enabled", matchIfMissing = true)
+final class TransferController {
+
+	private static final String ACCOUNT = "account";
+
+	private final LockRegistry locks;
+
+	private final LockMonitor monitor;
+
+	private final Instances instances;
+
+	private final Work work;
+
+	private final String instance;
+
+	TransferController(LockRegistry locks, LockMonitor monitor, Instances instances, Work work,
+			ShopProperties properties) {
+		this.locks = locks;
+		this.monitor = monitor;
+		this.instances = instances;
+		this.work = work;
+		this.instance = properties.instance();
+	}
+
+	/**
+	 * Starts a transfer here and the opposite one on another instance, if there is one.
+	 */
+	@PostMapping(path = "/api/transfers/opposite", produces = MediaType.APPLICATION_JSON_VALUE)
+	String opposite() {
+		List<URI> all = this.instances.all();
+		CompletableFuture<HttpResponse<String>> there = this.instances
+			.post(all.get(all.size() - 1).resolve("/api/transfers?from=bob&to=alice"));
+		CompletableFuture<HttpResponse<String>> here = this.instances
+			.post(all.get(0).resolve("/api/transfers?from=alice&to=bob"));
+		return "[" + here.join().body() + "," + there.join().body() + "]";
+	}
+
+	@PostMapping("/api/transfers")
+	Transfer transfer(@RequestParam String from, @RequestParam String to) {
+		try (LockLease source = this.locks.acquire(LockRequest.of(ACCOUNT, from))) {
+			awaitTheOppositeTransfer(to);
+			try (LockLease target = this.locks.acquire(LockRequest.of(ACCOUNT, to))) {
+				this.work.perform();
+				return new Transfer(from, to, this.instance, true, "Transferred");
+			}
+		}
+		catch (LockDeadlockException ex) {
+			return new Transfer(from, to, this.instance, false, String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/** Makes certain what otherwise needs bad timing, if a partner comes within 10 s. */
+	private void awaitTheOppositeTransfer(String to) {
+		for (int i = 0; i < 200 && this.monitor.findHolder(LockKey.of(ACCOUNT, to)).isEmpty(); i++) {
+			this.work.perform(Duration.ofMillis(50));
+		}
+	}
+
+	/**
+	 * The outcome of a transfer.
+	 *
+	 * @param from the source
+	 * @param to the target
+	 * @param instance the instance that ran it
+	 * @param done whether it got both locks
+	 * @param detail what happened
+	 */
+	record Transfer(String from, String to, String instance, boolean done, String detail) {
+
+	}
+
+}
