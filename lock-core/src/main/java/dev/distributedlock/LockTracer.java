@@ -29,6 +29,15 @@ public interface LockTracer {
 	@Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests);
 
 	/**
+	 * Starts to record a wait for locks that live in a transaction and not in the store.
+	 * @param requests the locks of the call, at least one
+	 * @return the same as {@link #start}
+	 */
+	default @Nullable Consumer<@Nullable Throwable> startInTransaction(List<LockRequest> requests) {
+		return start(requests);
+	}
+
+	/**
 	 * Records a blocking acquisition.
 	 * @param <T> the type of its result
 	 * @param requests the locks of the call

@@ -10,6 +10,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.annotation.DistributedLock;
@@ -194,7 +195,7 @@ public class AdviceBenchmark {
 					}, new TransactionLockAdvisor(operations, () -> {
 						throw new IllegalStateException("There are no transactions");
 					}, () -> new LockSettings(LockOptions.NONE, Map.of()), () -> RequestThreads.Lookup.NONE,
-							LockKeyDisplay.FINGERPRINT, System::nanoTime),
+							() -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT, System::nanoTime),
 					0));
 			this.proxy = (Service) factory.getProxy();
 		}

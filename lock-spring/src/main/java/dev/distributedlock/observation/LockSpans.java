@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
+
 /**
  * Adds the wait for locks to the trace of the caller, as a child of its current span. The
  * span has the names of the locks, the store and the outcome, but never a key. A caller
@@ -27,13 +29,16 @@ import org.slf4j.LoggerFactory;
  */
 // This is a span and not an Observation, because Spring Boot would also turn an
 // Observation into timers that repeat distributed.lock.acquire.
-public final class LockSpans implements LockTracer {
+public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockSpans.class);
 
 	private final Supplier<Tracer> tracer;
 
 	private final Supplier<String> backend;
+
+	/** Before that, the tracer may depend on the bean that is acquiring a lock. */
+	private volatile boolean started;
 
 	/**
 	 * Creates the spans of an application.
@@ -46,11 +51,30 @@ public final class LockSpans implements LockTracer {
 	}
 
 	@Override
+	public void afterSingletonsInstantiated() {
+		this.started = true;
+	}
+
+	@Override
 	public @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests) {
+		return start(requests, this.backend);
+	}
+
+	@Override
+	public @Nullable Consumer<@Nullable Throwable> startInTransaction(List<LockRequest> requests) {
+		return start(requests, () -> "transaction");
+	}
+
+	private @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests, Supplier<String> backend) {
+		if (!this.started) {
+			return null;
+		}
 		try {
 			Tracer tracer = this.tracer.get();
 			Span parent = tracer.currentSpan();
-			if (parent == null || parent.isNoop()) {
+			// Not isNoop(): with OpenTelemetry, that is also true for a parent that has
+			// ended, as the request of an @Async method usually has.
+			if (parent == null || Boolean.FALSE.equals(parent.context().sampled())) {
 				return null;
 			}
 			String names = requests.stream().map(LockRequest::name).distinct().collect(Collectors.joining(","));
@@ -58,7 +82,7 @@ public final class LockSpans implements LockTracer {
 				.setParent(parent.context())
 				.name("lock " + names)
 				.tag("lock.name", names)
-				.tag("lock.backend", this.backend.get())
+				.tag("lock.backend", backend.get())
 				.tag("lock.count", Integer.toString(requests.size()))
 				.start();
 			AtomicBoolean ended = new AtomicBoolean();

@@ -4,28 +4,34 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTracer;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
+import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import dev.distributedlock.backend.AcquireCommand;
 import dev.distributedlock.backend.AcquireResult;
 import dev.distributedlock.backend.DelegatingLockBackend;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.observation.LockMetrics;
+import dev.distributedlock.observation.LockSpans;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import io.micrometer.tracing.handler.DefaultTracingObservationHandler;
 import io.micrometer.tracing.otel.bridge.OtelCurrentTraceContext;
@@ -46,8 +52,12 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
+import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -220,6 +230,67 @@ class LockTracingAutoConfigurationTests {
 		});
 	}
 
+	/** As for an {@code @Async} method. */
+	@Test
+	void taskThatOutlivesItsRequestHasASpan() {
+		withLocks((locks) -> {
+			Observation request = Observation.start("request", this.observations);
+			request.stop();
+			request.scoped(() -> locks.acquire(ORDER).close());
+			onlyChildOfTheRequest("acquired");
+		});
+	}
+
+	@Test
+	void reactiveCallContinuesASpanWithinTheObservationOfItsContext() {
+		this.runner.run((context) -> inRequest(() -> {
+			Observation request = this.observations.getCurrentObservation();
+			Span child = this.tracer.nextSpan().start();
+			try (Tracer.SpanInScope scope = this.tracer.withSpan(child)) {
+				context.getBean(Orders.class)
+					.payReactively(KEY, () -> 0)
+					.contextWrite((its) -> its.put("micrometer.observation", request))
+					.block();
+			}
+			return assertThat(spansOfLocks()).extracting(SpanData::getParentSpanId)
+				.containsExactly(child.context().spanId());
+		}));
+	}
+
+	@Test
+	void lockInTheTransactionHasASpan() {
+		AtomicBoolean free = new AtomicBoolean(true);
+		this.runner.withBean(TransactionLocking.class, () -> (keys, wait) -> free.get())
+			.withBean(Accounts.class)
+			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class,
+					DataSourceTransactionManagerAutoConfiguration.class, TransactionAutoConfiguration.class,
+					LockTransactionAutoConfiguration.class))
+			.run((context) -> {
+				Accounts accounts = context.getBean(Accounts.class);
+				assertThat(inRequest(() -> accounts.book(KEY, this::ended))).isOne();
+				assertThat(attribute(onlyChildOfTheRequest("acquired"), "lock.backend")).isEqualTo("transaction");
+				this.exporter.reset();
+				free.set(false);
+				assertThatExceptionOfType(LockBusyException.class)
+					.isThrownBy(() -> inRequest(() -> accounts.book(KEY, this::ended)));
+				onlyChildOfTheRequest("timeout");
+			});
+	}
+
+	/** The tracer may depend on that bean. */
+	@Test
+	void lockDuringTheInitializationOfABeanDoesNotRequestTheTracer() {
+		LockSpans spans = new LockSpans(() -> {
+			this.meters.counter("requested").increment();
+			return this.tracer;
+		}, () -> "test");
+		spans.start(List.of(ORDER));
+		assertThat(this.meters.find("requested").counter()).isNull();
+		spans.afterSingletonsInstantiated();
+		spans.start(List.of(ORDER));
+		assertThat(this.meters.counter("requested").count()).isOne();
+	}
+
 	@Test
 	void metersAreNotDoubled() {
 		this.runner.run((context) -> {
@@ -318,6 +389,16 @@ class LockTracingAutoConfigurationTests {
 		@DistributedLock(name = "orders", key = "#id")
 		Flux<String> items(String id) {
 			return Flux.just("item");
+		}
+
+	}
+
+	static class Accounts {
+
+		@Transactional
+		@DistributedLock(name = "accounts", key = "#id", inTransaction = true)
+		int book(String id, Supplier<Integer> work) {
+			return work.get();
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -15,6 +16,7 @@ import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
@@ -55,22 +57,26 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient TransactionLine line;
 
+	private final transient Supplier<LockTracer> tracer;
+
 	/**
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
 	 * @param locking acquires the locks; requested by the first call
 	 * @param settings the options of locks; requested by the first call
 	 * @param servers finds the threads of the web server; requested by the first call
+	 * @param tracer records the waits; requested by the first call
 	 * @param keys how keys are displayed
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockOperationSource operations, Supplier<TransactionLocking> locking,
-			Supplier<LockSettings> settings, Supplier<RequestThreads.Lookup> servers, LockKeyDisplay keys,
-			LongSupplier nanos) {
+			Supplier<LockSettings> settings, Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer,
+			LockKeyDisplay keys, LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
 		this.settings = settings;
 		this.line = new TransactionLine(SingletonSupplier.of(servers));
+		this.tracer = SingletonSupplier.of(tracer);
 		this.keys = keys;
 		this.nanos = nanos;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
@@ -91,38 +97,54 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		}
 		Call call = call(operation, invocation);
 		transactions.beforeAcquire(operation.location(), call.requests(), invocation.getArguments());
+		Wait wait = startWait(call);
 		try {
 			this.line.enter(call);
 		}
 		catch (InterruptedException ex) {
-			throw interrupted(call, ex);
+			throw wait.failed(interrupted(call, ex));
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().answer(ex);
+			return operation.whenBusy().answer(wait.failed(ex));
+		}
+		catch (RuntimeException ex) {
+			throw wait.failed(ex);
 		}
 		try {
-			((ProxyMethodInvocation) invocation).setUserAttribute(CALL, call);
+			((ProxyMethodInvocation) invocation).setUserAttribute(CALL, wait);
 			return invocation.proceed();
+		}
+		catch (Throwable ex) {
+			// Counts only if the transaction could not begin.
+			throw wait.failed(ex);
 		}
 		finally {
 			this.line.leave(call);
+			// Other advice, such as a cache, may have answered without the lock.
+			wait.end(null);
 		}
+	}
+
+	private Wait startWait(Call call) {
+		return new Wait(call, this.tracer.get().startInTransaction(call.requests()));
 	}
 
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		LockOperation operation = this.operations.of(invocation);
 		Object waited = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL);
+		Wait wait = (waited instanceof Wait inLine) ? inLine : startWait(call(operation, invocation));
 		try {
-			if (waited instanceof Call call) {
-				lock(call);
-				this.line.locked(call);
-			}
-			else {
-				lock(call(operation, invocation));
-			}
+			lock(wait.call());
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().answer(ex);
+			return operation.whenBusy().answer(wait.failed(ex));
+		}
+		catch (RuntimeException ex) {
+			throw wait.failed(ex);
+		}
+		wait.end(null);
+		if (waited instanceof Wait) {
+			this.line.locked(wait.call());
 		}
 		return operation.requireFinished(invocation.proceed());
 	}
@@ -163,6 +185,27 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		return requests.stream()
 			.map((request) -> this.keys.describe(request.name(), request.key()))
 			.collect(Collectors.joining(", ", (requests.size() > 1) ? "one of the locks " : "lock ", ""));
+	}
+
+	/**
+	 * A call that waits, first in the line and then in the database.
+	 *
+	 * @param call the call
+	 * @param span ends the span of the wait, if it has one; only the first call counts
+	 */
+	private record Wait(Call call, @Nullable Consumer<@Nullable Throwable> span) {
+
+		void end(@Nullable Throwable failure) {
+			if (this.span != null) {
+				this.span.accept(failure);
+			}
+		}
+
+		<X extends Throwable> X failed(X failure) {
+			end(failure);
+			return failure;
+		}
+
 	}
 
 }
