@@ -24,7 +24,9 @@ import org.springframework.core.env.Environment;
  * {@link RedisConnectionDetails} of Spring Boot 3, which come from a service connection
  * or from {@code spring.data.redis.*}.
  */
-@AutoConfiguration(after = RedisAutoConfiguration.class)
+// Before the store, because the condition for the store no longer matches after it.
+@AutoConfiguration(after = RedisAutoConfiguration.class,
+		beforeName = "dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration")
 @ConditionalOnClass(RedisLocation.class)
 @ConditionalOnLockBackend("redis")
 @ConditionalOnBean(RedisConnectionDetails.class)

@@ -8,6 +8,7 @@ import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfigurat
 import dev.distributedlock.autoconfigure.web.ErrorPages;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLocation;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Node;
+import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import dev.distributedlock.backend.redis.autoconfigure.RedisLogin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,8 +34,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class AdaptersTests {
 
-	private final ApplicationContextRunner redis = new ApplicationContextRunner().withConfiguration(AutoConfigurations
-		.of(Boot3RedisAutoConfiguration.class, RedisAutoConfiguration.class, SslAutoConfiguration.class));
+	private final ApplicationContextRunner redis = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(Boot3RedisAutoConfiguration.class, RedisAutoConfiguration.class,
+				RedisLockBackendAutoConfiguration.class, SslAutoConfiguration.class));
 
 	private final ApplicationContextRunner health = new ApplicationContextRunner()
 		.withPropertyValues("distributed-lock.backend=in-memory")
