@@ -18,6 +18,9 @@ s#jetty-ee11#jetty-ee10#
 /\b(Proxyable|ProxyType)\b/d
 /[cC]ontext([(][)])?[.](pause|restart)[(][)];/d
 
+# Spring Boot 3 has no properties for a master with replicas.
+s#, "(spring[.]data[.]redis[.])?masterreplica[.]nodes=[^"]*"( [}]|,$)#\2#
+
 # Packages
 s#boot[.](jdbc|transaction|r2dbc|validation|jackson|data[.]redis|http[.]codec)[.]autoconfigure[.]#boot.autoconfigure.\1.#
 s#boot[.]http[.]converter[.]autoconfigure[.]#boot.autoconfigure.http.#
@@ -40,6 +43,9 @@ s#distributedlock[.]health[.]LockHealthIndicator;#distributedlock.boot3.Boot3Hea
 s#\bLockHealthIndicator\b#dev.distributedlock.boot3.Boot3HealthIndicator#g
 s#\bRedisLockBackendAutoConfiguration[.]class#&, dev.distributedlock.boot3.Boot3RedisAutoConfiguration.class#
 s#\bLockProblemDetailsAutoConfiguration[.]class#&, dev.distributedlock.boot3.Boot3ErrorPagesAutoConfiguration.class#
+
+# Advice in messages
+s#(contains[(]"dev[.]distributedlock:lock-spring-boot)-starter#\13-starter#
 
 # Applications on Spring Framework 6 use Spring Retry.
 s#resilience[.]annotation[.]#retry.annotation.#

@@ -50,8 +50,9 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>jakarta.servlet</groupId>
-			<artifactId>jakarta.servlet-api</artifactId>
+			<!-- Also brings the Servlet API. -->
+			<groupId>io.undertow</groupId>
+			<artifactId>undertow-servlet</artifactId>
 			<optional>true</optional>
 		</dependency>
 	</dependencies>

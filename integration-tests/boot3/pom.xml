@@ -34,7 +34,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<!-- Supports Redisson 3, although only on Spring Boot 4. -->
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-redlock</artifactId>
 			<scope>test</scope>
@@ -97,6 +96,11 @@
 		<dependency>
 			<groupId>io.micrometer</groupId>
 			<artifactId>micrometer-tracing</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.undertow</groupId>
+			<artifactId>undertow-servlet</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

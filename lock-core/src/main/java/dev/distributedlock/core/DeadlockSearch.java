@@ -26,7 +26,7 @@ final class DeadlockSearch {
 	 * Notes. A caller that has waited for long writes a WaitNote for each lock that it holds,
 	 * under the digest of that lock's key. It then reads the note of the lock that it wants, the
 	 * note of the lock which that holder wants, and so on. A note of its own closes a cycle.
-	 * A lock has one note: if several of its readers wait, they take turns.
+	 * A lock has one note: if several of its readers wait, the first one has it until its wait ends.
 	 *
 	 * No false alarm. A note outlives its wait if its removal is late or lost, or if its instance
 	 * dies, so a cycle of notes proves nothing. Each caller therefore writes a confirmation of

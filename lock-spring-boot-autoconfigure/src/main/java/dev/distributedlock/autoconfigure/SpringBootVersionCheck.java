@@ -28,8 +28,8 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 	private static final Pattern MODULE = Pattern
 		.compile("dev\\.distributedlock\\.(?:backend\\.(\\w+)|idempotency)\\..*");
 
-	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-jdbc",
-			"lock-store-kubernetes");
+	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-redlock",
+			"lock-store-jdbc", "lock-store-kubernetes");
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {

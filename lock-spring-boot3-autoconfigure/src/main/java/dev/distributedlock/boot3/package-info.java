@@ -1,6 +1,7 @@
 /**
- * Adapters for the APIs that differ between Spring Boot 3.5 and 4: health, error pages
- * and the connection details of Redis. All other code is shared by both generations.
+ * Adapters for the APIs that differ between Spring Boot 3.5 and 4: health, Undertow,
+ * error pages and the connection details of Redis. All other code is shared by both
+ * generations.
  */
 @Internal
 @NullMarked

@@ -2,6 +2,7 @@ package dev.distributedlock.autoconfigure.web;
 
 import jakarta.servlet.ServletRequestListener;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -17,8 +18,8 @@ import org.springframework.context.annotation.Bean;
 public final class RequestThreadsAutoConfiguration {
 
 	@Bean("dev.distributedlock.requestThreads")
-	ServletRequestThreads distributedLockRequestThreads() {
-		return new ServletRequestThreads();
+	ServletRequestThreads distributedLockRequestThreads(ObjectProvider<ContainerPoolSize> otherSize) {
+		return new ServletRequestThreads(otherSize.getIfAvailable(() -> () -> 0));
 	}
 
 }

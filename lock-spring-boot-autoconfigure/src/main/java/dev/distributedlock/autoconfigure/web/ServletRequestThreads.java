@@ -44,7 +44,14 @@ final class ServletRequestThreads implements ServletRequestListener, RequestThre
 
 	private final Map<Executor, RequestThreads> byExecutor = new ConcurrentHashMap<>();
 
-	private final RequestThreads unknown = new RequestThreads(DEFAULT_SIZE);
+	/** The pools of other containers, by their size. */
+	private final Map<Integer, RequestThreads> others = new ConcurrentHashMap<>();
+
+	private final ContainerPoolSize otherSize;
+
+	ServletRequestThreads(ContainerPoolSize otherSize) {
+		this.otherSize = otherSize;
+	}
 
 	private static boolean isPresent(String type) {
 		return ClassUtils.isPresent(type, ServletRequestThreads.class.getClassLoader());
@@ -75,8 +82,11 @@ final class ServletRequestThreads implements ServletRequestListener, RequestThre
 			.getAttribute("org.eclipse.jetty.server.Executor") instanceof Executor own) {
 			executor = own;
 		}
-		return (executor != null) ? this.byExecutor.computeIfAbsent(executor, (key) -> new RequestThreads(size(key)))
-				: this.unknown;
+		if (executor != null) {
+			return this.byExecutor.computeIfAbsent(executor, (key) -> new RequestThreads(size(key)));
+		}
+		int size = this.otherSize.ofCurrentThread();
+		return this.others.computeIfAbsent((size > 0) ? size : DEFAULT_SIZE, RequestThreads::new);
 	}
 
 	private static int size(Executor executor) {

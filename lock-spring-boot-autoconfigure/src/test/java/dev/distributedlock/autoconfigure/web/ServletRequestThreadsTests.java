@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ServletRequestThreadsTests {
 
-	private final ServletRequestThreads threads = new ServletRequestThreads();
+	private final ServletRequestThreads threads = new ServletRequestThreads(() -> 0);
 
 	@Test
 	void poolOfJettyDoesNotIncludeItsAcceptorAndSelector() throws Exception {

@@ -64,6 +64,10 @@ final class StableMethods extends ReflectiveMethodResolver {
 				values.forEach((value) -> requireStableHash(value, MAX_DEPTH));
 			}
 			TypedValue result = executor.execute(evaluation, receiver, arguments);
+			if (result.getValue() instanceof String text && text.contains("Optional")) {
+				requireNoOptional(text, receiver);
+				Arrays.stream(given).forEach((argument) -> requireNoOptional(text, argument));
+			}
 			if (result.getValue() instanceof CharSequence text && text.toString().indexOf('@') >= 0) {
 				requireNoIdentity(text.toString(), receiver, MAX_DEPTH);
 				requireNoIdentity(text.toString(), given, MAX_DEPTH);
@@ -75,6 +79,7 @@ final class StableMethods extends ReflectiveMethodResolver {
 	/** Checks the result of {@code toString} or {@code hashCode}, read as a property. */
 	static void requireStable(Object receiver, @Nullable Object result) {
 		if (result instanceof String text) {
+			requireNoOptional(text, receiver);
 			requireNoIdentity(text, receiver, MAX_DEPTH);
 		}
 		else {
@@ -93,6 +98,17 @@ final class StableMethods extends ReflectiveMethodResolver {
 					+ "identifies it, such as its id or name, or combine several values with digest(...)");
 		}
 		parts(value).forEach((part) -> requireStableHash(part, depth - 1));
+	}
+
+	/**
+	 * Only Spring Framework 7 unwraps an {@link Optional} before {@code ?.} and
+	 * {@code ?:}, so instances on Spring Boot 3 and 4 would use different keys.
+	 */
+	private static void requireNoOptional(String text, @Nullable Object value) {
+		if (value instanceof Optional<?> optional && text.contains(optional.toString())) {
+			throw new InvalidLockKeyException("it contains the string form of an Optional instead of its value. "
+					+ "Unwrap the value with get() or orElse(...)");
+		}
 	}
 
 	/** Rejects what {@link Object#toString()} returns for a value or one of its parts. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
@@ -28,6 +29,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Rejects methods that a call of their bean reaches without the lock. Looks at the object
@@ -41,6 +43,8 @@ final class ReachCheck implements StartupCheck {
 	/** Exists if a test replaces beans, which then have the definitions of the beans. */
 	private static final String REPLACEMENTS = "org.springframework.test.context.bean.override."
 			+ "internalBeanOverrideRegistry";
+
+	private static final String MOCKS = "org.mockito.internal.util.MockUtil";
 
 	private static final String FILTER = "org.springframework.web.filter.GenericFilterBean";
 
@@ -120,7 +124,7 @@ final class ReachCheck implements StartupCheck {
 
 	private void check(String name, Object bean, Mistakes mistakes) {
 		if (!AopUtils.isAopProxy(bean)) {
-			checkWithoutProxy(name, ClassUtils.getUserClass(bean), mistakes);
+			checkWithoutProxy(name, bean, mistakes);
 			return;
 		}
 		// The behavior of an opaque proxy is unknown. The target of a scoped proxy is a
@@ -153,22 +157,41 @@ final class ReachCheck implements StartupCheck {
 		return AnnotatedElementUtils.hasAnnotation(type, Controller.class);
 	}
 
-	private void checkWithoutProxy(String name, Class<?> type, Mistakes mistakes) {
+	private void checkWithoutProxy(String name, Object bean, Mistakes mistakes) {
 		// A post-processor may wrap a proxy in an object of its own.
 		if (this.proxied.contains(name) || this.beans.containsBean(REPLACEMENTS)) {
 			return;
 		}
+		Class<?> type = ClassUtils.getUserClass(bean);
 		Set<Method> locked = this.operations.of(type).keySet();
+		if (locked.isEmpty() || isMock(bean)) {
+			return;
+		}
 		if (isCreated(name, type)) {
 			locked.forEach((method) -> mistakes.add(withoutProxy(method, type, name)));
 		}
-		else if (!locked.isEmpty()) {
+		else {
 			logger.warn(
 					"Bean '{}' of type {} has locked methods but no proxy that locks them, so they run WITHOUT the "
 							+ "lock: {}. It was registered as a finished object. Let the container create it, or use "
 							+ "LockOperations in these methods.",
 					name, type.getName(), locked.stream().map(Method::getName).sorted().toList());
 		}
+	}
+
+	/**
+	 * The {@code @MockBean} of Spring Boot 3 has the definition of an ordinary bean.
+	 * Unlike a spy, a mock does not run the locked code.
+	 */
+	private static boolean isMock(Object bean) {
+		ClassLoader classes = bean.getClass().getClassLoader();
+		if (!ClassUtils.isPresent(MOCKS, classes)) {
+			return false;
+		}
+		Class<?> mocks = ClassUtils.resolveClassName(MOCKS, classes);
+		Predicate<String> is = (kind) -> Boolean.TRUE
+			.equals(ReflectionUtils.invokeMethod(ClassUtils.getMethod(mocks, kind, Object.class), null, bean));
+		return is.test("isMock") && !is.test("isSpy");
 	}
 
 	/**

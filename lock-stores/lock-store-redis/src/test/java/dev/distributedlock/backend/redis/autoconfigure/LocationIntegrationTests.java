@@ -183,6 +183,7 @@ class LocationIntegrationTests {
 	}
 
 	@Test
+	@Tag("boot4")
 	void applicationThatReadsFromReplicasIsVerifiedInItsDatabase(CapturedOutput output) {
 		try (SentinelGroup group = new SentinelGroup()) {
 			this.contexts

@@ -74,6 +74,7 @@ class RedisTopologyIntegrationTests {
 	}
 
 	@Test
+	@Tag("boot4")
 	void masterIsFoundAmongReplicasInAnyOrder() {
 		RedisServer master = start();
 		RedisServer replica = start("--replicaof", "127.0.0.1", Integer.toString(master.port()));
