@@ -44,14 +44,14 @@ class GeneratedTypesTests {
 
 	private static final int INSTANCES = 5;
 
-	private static final List<JsonMapper> MAPPERS = List.of(JsonMapper.shared(),
-			JsonMapper.builder()
-				.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-				.enable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-				.changeDefaultPropertyInclusion((all) -> JsonInclude.Value.ALL_NON_EMPTY)
-				.addModule(new SimpleModule().addSerializer(Long.class, ToStringSerializer.instance)
-					.addSerializer(LocalDateTime.class, new Choices.Stars()))
-				.build());
+	private static final List<JsonMapper> MAPPERS = List.of(JsonMapper.shared(), JsonMapper.builder()
+		.propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
+		.enable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		.changeDefaultPropertyInclusion(
+				(all) -> JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.NON_EMPTY))
+		.addModule(new SimpleModule().addSerializer(Long.class, ToStringSerializer.instance)
+			.addSerializer(LocalDateTime.class, new Choices.Stars()))
+		.build());
 
 	private static URLClassLoader types;
 
