@@ -35,32 +35,40 @@ public final class Boot3RedisAutoConfiguration {
 	@Bean("dev.distributedlock.redisLocation")
 	@Lazy
 	RedisLocation distributedLockRedisLocation(RedisConnectionDetails details, Environment environment) {
+		RedisConnectionDetails.Standalone standalone = details.getStandalone();
+		Node server = (standalone != null) ? new Node(standalone.getHost(), standalone.getPort()) : null;
+		SslBundle bundle = bundle(details);
+		boolean tls = bundle != null
+				|| RedisLocation.isTlsUrl(server, environment.getProperty("spring.data.redis.url"));
+		return new RedisLocation(servers(details, tls),
+				RedisLogin.of(details.getUsername(), details.getPassword(), tls), bundle);
+	}
+
+	private static @Nullable SslBundle bundle(RedisConnectionDetails details) {
+		if (details.getSentinel() != null) {
+			return details.getSentinel().getSslBundle();
+		}
+		if (details.getCluster() != null) {
+			return details.getCluster().getSslBundle();
+		}
+		return (details.getStandalone() != null) ? details.getStandalone().getSslBundle() : null;
+	}
+
+	private static Servers servers(RedisConnectionDetails details, boolean tls) {
 		RedisConnectionDetails.Sentinel sentinel = details.getSentinel();
 		if (sentinel != null) {
-			boolean tls = sentinel.getSslBundle() != null;
-			RedisLogin login = RedisLogin.of(sentinel.getUsername(), sentinel.getPassword(), tls);
-			return location(details, new RedisLocation.Sentinel(sentinel.getMaster(), nodes(sentinel.getNodes()), login,
-					sentinel.getDatabase()), tls, sentinel.getSslBundle());
+			return new RedisLocation.Sentinel(sentinel.getMaster(), nodes(sentinel.getNodes()),
+					RedisLogin.of(sentinel.getUsername(), sentinel.getPassword(), tls), sentinel.getDatabase());
 		}
-		RedisConnectionDetails.Cluster cluster = details.getCluster();
-		if (cluster != null) {
-			return location(details, new RedisLocation.Cluster(nodes(cluster.getNodes())),
-					cluster.getSslBundle() != null, cluster.getSslBundle());
+		if (details.getCluster() != null) {
+			return new RedisLocation.Cluster(nodes(details.getCluster().getNodes()));
 		}
 		RedisConnectionDetails.Standalone standalone = details.getStandalone();
 		if (standalone == null) {
 			throw new IllegalStateException("The connection details of Redis do not name a server");
 		}
-		Node server = new Node(standalone.getHost(), standalone.getPort());
-		boolean tls = standalone.getSslBundle() != null
-				|| RedisLocation.isTlsUrl(server, environment.getProperty("spring.data.redis.url"));
-		return location(details, new RedisLocation.Standalone(server, standalone.getDatabase()), tls,
-				standalone.getSslBundle());
-	}
-
-	private static RedisLocation location(RedisConnectionDetails details, Servers servers, boolean tls,
-			@Nullable SslBundle bundle) {
-		return new RedisLocation(servers, RedisLogin.of(details.getUsername(), details.getPassword(), tls), bundle);
+		return new RedisLocation.Standalone(new Node(standalone.getHost(), standalone.getPort()),
+				standalone.getDatabase());
 	}
 
 	private static List<Node> nodes(List<RedisConnectionDetails.Node> nodes) {

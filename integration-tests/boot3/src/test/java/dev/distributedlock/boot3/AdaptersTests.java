@@ -81,6 +81,14 @@ class AdaptersTests {
 	}
 
 	@Test
+	void tlsUrlAlsoAppliesToSentinels() {
+		this.redis
+			.withPropertyValues("spring.data.redis.url=rediss://host:6380", "spring.data.redis.sentinel.master=main",
+					"spring.data.redis.sentinel.nodes=a:1")
+			.run((context) -> assertThat(context.getBean(RedisLocation.class).login().tls()).isTrue());
+	}
+
+	@Test
 	void otherStoreNeedsNoLocation() {
 		this.redis.withPropertyValues("distributed-lock.backend=jdbc")
 			.run((context) -> assertThat(context).doesNotHaveBean(RedisLocation.class));
