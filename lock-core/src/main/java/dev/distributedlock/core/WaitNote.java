@@ -21,7 +21,7 @@ record WaitNote(String id, boolean holdsAlone, boolean wantsAlone, String wanted
 	private static final Pattern FORMAT = Pattern.compile("(\\S+) ([xs])([xs]) (\\S+) (\\S+) (\\d{1,9}) (.*)",
 			Pattern.DOTALL);
 
-	/** Returns the note in a text, or {@code null} if its format is not known. */
+	/** Returns the note in a string, or {@code null} if its format is not known. */
 	static @Nullable WaitNote parse(String text) {
 		Matcher parts = FORMAT.matcher(text);
 		if (!parts.matches()) {

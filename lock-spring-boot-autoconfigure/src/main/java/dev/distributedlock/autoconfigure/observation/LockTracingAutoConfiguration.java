@@ -3,7 +3,10 @@ package dev.distributedlock.autoconfigure.observation;
 import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.observation.LockSpans;
 import io.micrometer.tracing.Tracer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -18,12 +21,26 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnClass(Tracer.class)
 public final class LockTracingAutoConfiguration {
 
+	private static final Logger logger = LoggerFactory.getLogger(LockTracingAutoConfiguration.class);
+
 	// The tracer is looked up at the first lock. Its exporter may need the meter
 	// registry, whose binders need the lock registry.
 	@Bean("dev.distributedlock.spans")
 	LockSpans distributedLockSpans(ObjectProvider<Tracer> tracer, ObjectProvider<LockBackend> backend) {
-		return new LockSpans(SingletonSupplier.of(() -> tracer.getIfUnique(() -> Tracer.NOOP)),
+		return new LockSpans(SingletonSupplier.of(() -> find(tracer)),
 				SingletonSupplier.of(() -> backend.getObject().name()));
+	}
+
+	/** Missing spans are no reason to fail the call that needs the lock. */
+	private static Tracer find(ObjectProvider<Tracer> tracers) {
+		try {
+			return tracers.getIfAvailable(() -> Tracer.NOOP);
+		}
+		catch (NoUniqueBeanDefinitionException ex) {
+			logger.warn("Locks have no spans, because there are several Tracer beans: {}. Mark one as @Primary.",
+					ex.getBeanNamesFound());
+			return Tracer.NOOP;
+		}
 	}
 
 }

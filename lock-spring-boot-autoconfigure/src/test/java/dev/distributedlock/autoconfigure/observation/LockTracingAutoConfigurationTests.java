@@ -46,6 +46,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -56,6 +57,8 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -315,6 +318,18 @@ class LockTracingAutoConfigurationTests {
 				this.withoutTracer.withBean(Tracer.class, () -> failing))) {
 			runner.run((context) -> assertThat(context.getBean(Orders.class).pay(KEY, () -> 1)).isOne());
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void severalTracersAreReportedOnceAndDoNotAffectTheLock(CapturedOutput output) {
+		this.withoutTracer.withBean("first", Tracer.class, () -> this.tracer)
+			.withBean("second", Tracer.class, () -> Tracer.NOOP)
+			.run((context) -> {
+				Orders orders = context.getBean(Orders.class);
+				assertThat(inRequest(() -> orders.pay(KEY, this::ended) + orders.pay(KEY, this::ended))).isZero();
+				assertThat(output.getAll()).containsOnlyOnce("several Tracer beans").contains("second", "@Primary");
+			});
 	}
 
 	@Test

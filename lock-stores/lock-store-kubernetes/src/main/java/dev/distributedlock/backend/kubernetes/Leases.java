@@ -72,7 +72,7 @@ record Leases(String namespace, String prefix) {
 		return (word.isEmpty() ? "" : word + '-') + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
 	}
 
-	/** Returns what is left of a text as a label value, which may be ambiguous. */
+	/** Returns a string as a valid label value, which may be ambiguous. */
 	private static String label(String text) {
 		String label = text.replaceAll("[^\\w.-]+", "-");
 		return label.substring(0, Math.min(label.length(), MAX_LABEL)).replaceAll("^[._-]+|[._-]+$", "");
