@@ -11,7 +11,7 @@
 	<description>The store on Kubernetes Leases, through the HTTP client of the JDK</description>
 
 	<properties>
-		<module.name>dev.distributedlock.backend.kubernetes</module.name>
+		<module.name>dev.distributedlock.store.kubernetes</module.name>
 		<maven.test.skip>${test.skipOtherStores}</maven.test.skip>
 	</properties>
 

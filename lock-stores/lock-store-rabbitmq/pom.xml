@@ -11,7 +11,7 @@
 	<description>The store on RabbitMQ: a stream in which all instances find the same decisions</description>
 
 	<properties>
-		<module.name>dev.distributedlock.backend.rabbitmq</module.name>
+		<module.name>dev.distributedlock.store.rabbitmq</module.name>
 		<maven.test.skip>${test.skipOtherStores}</maven.test.skip>
 	</properties>
 

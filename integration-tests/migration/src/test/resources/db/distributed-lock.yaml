@@ -5,13 +5,13 @@ databaseChangeLog:
       changes:
         - sqlFile:
             dbms: postgresql
-            path: dev/distributedlock/backend/jdbc/schema-postgresql.sql
+            path: dev/distributedlock/store/jdbc/schema-postgresql.sql
         - sqlFile:
             dbms: mysql
-            path: dev/distributedlock/backend/jdbc/schema-mysql.sql
+            path: dev/distributedlock/store/jdbc/schema-mysql.sql
         - sqlFile:
             dbms: mariadb
-            path: dev/distributedlock/backend/jdbc/schema-mariadb.sql
+            path: dev/distributedlock/store/jdbc/schema-mariadb.sql
         - sqlFile:
             dbms: h2
-            path: dev/distributedlock/backend/jdbc/schema-h2.sql
+            path: dev/distributedlock/store/jdbc/schema-h2.sql

@@ -3,8 +3,8 @@ package dev.distributedlock;
 import java.lang.reflect.Proxy;
 import java.util.List;
 
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 

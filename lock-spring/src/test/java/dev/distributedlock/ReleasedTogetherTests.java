@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.testsupport.HeldBackReleases;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.jdbc.JdbcLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.jdbc.JdbcLockBackend;
 import dev.distributedlock.testsupport.DatabaseServer;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 

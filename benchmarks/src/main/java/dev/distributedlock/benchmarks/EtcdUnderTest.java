@@ -7,9 +7,9 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.etcd.EtcdLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.etcd.EtcdLockBackend;
 import dev.distributedlock.testsupport.EtcdServer;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;

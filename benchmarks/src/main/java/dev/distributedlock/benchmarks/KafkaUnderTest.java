@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.kafka.KafkaLockBackend;
-import dev.distributedlock.backend.kafka.KafkaLockBackendOptions;
 import dev.distributedlock.benchmarks.Rival.Hold;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.kafka.KafkaLockBackend;
+import dev.distributedlock.store.kafka.KafkaLockBackendOptions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;

@@ -5,9 +5,9 @@ import java.util.List;
 
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.mongodb.MongoLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.mongodb.MongoLockBackend;
 import dev.distributedlock.testsupport.MongoServer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;

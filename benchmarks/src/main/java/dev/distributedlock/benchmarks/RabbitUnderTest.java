@@ -10,11 +10,11 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.stream.Environment;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.rabbitmq.RabbitLockBackend;
-import dev.distributedlock.backend.rabbitmq.RabbitLockBackendOptions;
 import dev.distributedlock.benchmarks.Rival.Hold;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.rabbitmq.RabbitLockBackend;
+import dev.distributedlock.store.rabbitmq.RabbitLockBackendOptions;
 import dev.distributedlock.testsupport.RabbitServer;
 
 /**

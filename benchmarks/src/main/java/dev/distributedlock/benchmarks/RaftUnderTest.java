@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.raft.RaftLockBackend;
-import dev.distributedlock.backend.raft.RaftLockBackendOptions;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.raft.RaftLockBackend;
+import dev.distributedlock.store.raft.RaftLockBackendOptions;
 import dev.distributedlock.testsupport.RedisServer;
 
 import org.springframework.util.FileSystemUtils;

@@ -3,9 +3,9 @@ package dev.distributedlock.benchmarks;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.redis.RedissonLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.redis.RedissonLockBackend;
 import dev.distributedlock.testsupport.RedisServer;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;

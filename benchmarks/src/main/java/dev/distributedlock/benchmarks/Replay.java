@@ -6,9 +6,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult.Acquired;
-import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
 
 /**
  * Measures how long a new instance of a store on a log takes until it answers, because it

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.distributedlock.LockOptions;
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
 
 /**
  * A store on one server, which instances can also reach through a {@link ProxyProcess}.

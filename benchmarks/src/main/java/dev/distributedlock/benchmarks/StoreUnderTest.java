@@ -13,9 +13,9 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
 import dev.distributedlock.testsupport.DatabaseServer;
 
 /**

@@ -2,9 +2,9 @@ package dev.distributedlock.benchmarks;
 
 import java.util.List;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.zookeeper.ZooKeeperLockBackend;
 import dev.distributedlock.benchmarks.Rival.Lock;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.zookeeper.ZooKeeperLockBackend;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;

@@ -7,8 +7,8 @@ import java.util.concurrent.locks.Lock;
 
 import dev.distributedlock.LeaseLock;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;

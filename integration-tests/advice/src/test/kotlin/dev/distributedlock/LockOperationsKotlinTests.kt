@@ -1,7 +1,7 @@
 package dev.distributedlock
 
-import dev.distributedlock.backend.memory.InMemoryLockBackend
-import dev.distributedlock.core.DefaultLockRegistry
+import dev.distributedlock.store.memory.InMemoryLockBackend
+import dev.distributedlock.engine.DefaultLockRegistry
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatExceptionOfType
 import org.junit.jupiter.api.AfterEach

@@ -18,7 +18,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.backend.DaemonThreads;
+import dev.distributedlock.store.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

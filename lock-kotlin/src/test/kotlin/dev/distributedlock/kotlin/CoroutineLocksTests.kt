@@ -8,10 +8,10 @@ import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
 import dev.distributedlock.LockBusyException
-import dev.distributedlock.backend.Timeline
-import dev.distributedlock.backend.TimerThread
-import dev.distributedlock.backend.memory.InMemoryLockBackend
-import dev.distributedlock.core.DefaultLockRegistry
+import dev.distributedlock.store.Timeline
+import dev.distributedlock.store.TimerThread
+import dev.distributedlock.store.memory.InMemoryLockBackend
+import dev.distributedlock.engine.DefaultLockRegistry
 import dev.distributedlock.test.TestLocks
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -26,7 +26,7 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 
 	/** The modules that may need Spring Boot 4, by the names of their packages. */
 	private static final Pattern MODULE = Pattern
-		.compile("dev\\.distributedlock\\.(?:backend\\.(\\w+)|idempotency)\\..*");
+		.compile("dev\\.distributedlock\\.(?:store\\.(\\w+)|idempotency)\\..*");
 
 	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-redlock",
 			"lock-store-jdbc", "lock-store-kubernetes");

@@ -9,9 +9,9 @@ import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
 import dev.distributedlock.interceptor.SimilarNames;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockMonitor;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
 import org.jspecify.annotations.Nullable;
 
 /**

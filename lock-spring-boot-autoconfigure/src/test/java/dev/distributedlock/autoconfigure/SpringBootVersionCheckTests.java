@@ -75,7 +75,7 @@ class SpringBootVersionCheckTests {
 	}
 
 	private static String store(String name) {
-		return "dev.distributedlock.backend." + name + ".autoconfigure.StoreAutoConfiguration";
+		return "dev.distributedlock.store." + name + ".autoconfigure.StoreAutoConfiguration";
 	}
 
 }

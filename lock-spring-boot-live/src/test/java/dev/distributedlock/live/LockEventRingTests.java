@@ -16,10 +16,10 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.live.LockEventsDescriptor.EventDescriptor;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

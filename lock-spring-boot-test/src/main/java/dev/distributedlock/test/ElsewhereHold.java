@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 
 /**
  * A lock held by another instance of the application. The other instance renews it until

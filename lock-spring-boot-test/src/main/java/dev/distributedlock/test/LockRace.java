@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

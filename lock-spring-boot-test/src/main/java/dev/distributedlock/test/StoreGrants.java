@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.backend.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Acquired;
 
 /**
  * Maps the grants of the application to the owner ids that the store knows.

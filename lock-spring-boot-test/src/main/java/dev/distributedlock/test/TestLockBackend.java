@@ -10,13 +10,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult;
-import dev.distributedlock.backend.DelegatingLockBackend;
-import dev.distributedlock.backend.RenewCommand;
-import dev.distributedlock.backend.StoreListener;
-import dev.distributedlock.backend.Ticker;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 
 /**
  * The store in memory as the application sees it, with the faults that a test requests.

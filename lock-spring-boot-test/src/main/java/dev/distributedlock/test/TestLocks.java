@@ -12,10 +12,10 @@ import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTemplate;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.Timeline;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.assertj.core.api.AssertProvider;
 
 /**

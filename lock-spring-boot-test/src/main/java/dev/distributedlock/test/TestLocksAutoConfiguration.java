@@ -1,8 +1,8 @@
 package dev.distributedlock.test;
 
 import dev.distributedlock.LockListener;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.Timeline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,7 @@ final class TestLocksAutoConfiguration {
 
 	private static final String LOCKS = "dev.distributedlock.testLocks";
 
-	private static final String BACKEND = "dev.distributedlock.backend";
+	private static final String BACKEND = "dev.distributedlock.store";
 
 	@Bean(LOCKS)
 	TestLocks testLocks() {

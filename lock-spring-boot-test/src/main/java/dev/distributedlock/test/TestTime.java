@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockContext;
-import dev.distributedlock.backend.Ticker;
-import dev.distributedlock.backend.Timeline;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

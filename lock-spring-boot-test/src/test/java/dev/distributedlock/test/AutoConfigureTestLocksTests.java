@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
-import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.store.LockBackend;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ class AutoConfigureTestLocksTests {
 	@Test
 	void storeOfTheApplicationIsLeftOut(@Autowired ApplicationContext context) {
 		LockBackend store = context.getBean(LockBackend.class);
-		assertThat(context.getBeansOfType(LockBackend.class)).containsOnly(entry("dev.distributedlock.backend", store),
+		assertThat(context.getBeansOfType(LockBackend.class)).containsOnly(entry("dev.distributedlock.store", store),
 				entry("productionStore", store), entry("secondStore", store));
 		assertThat(context.containsBean("dev.distributedlock.redisClient")).isFalse();
 	}

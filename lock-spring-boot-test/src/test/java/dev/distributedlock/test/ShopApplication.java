@@ -1,6 +1,6 @@
 package dev.distributedlock.test;
 
-import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.store.LockBackend;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -2,8 +2,8 @@ package dev.distributedlock.boot3;
 
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.health.LockHealthIndicatorProperties;
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.leader.LeaderElection;
+import dev.distributedlock.store.LockBackend;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;

@@ -3,10 +3,10 @@ package dev.distributedlock.boot3;
 import java.util.List;
 
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockBackend;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLocation;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Node;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLocation.Servers;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLogin;
+import dev.distributedlock.store.redis.autoconfigure.RedisLocation;
+import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Node;
+import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Servers;
+import dev.distributedlock.store.redis.autoconfigure.RedisLogin;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -26,7 +26,7 @@ import org.springframework.core.env.Environment;
  */
 // Before the store, because the condition for the store no longer matches after it.
 @AutoConfiguration(after = RedisAutoConfiguration.class,
-		beforeName = "dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration")
+		beforeName = "dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration")
 @ConditionalOnClass(RedisLocation.class)
 @ConditionalOnLockBackend("redis")
 @ConditionalOnBean(RedisConnectionDetails.class)

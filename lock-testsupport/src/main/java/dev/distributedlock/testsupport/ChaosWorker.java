@@ -19,9 +19,9 @@ import java.util.concurrent.locks.LockSupport;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.tck.Pauses;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.SectionHistory.Section;
 import org.awaitility.core.ConditionTimeoutException;
 

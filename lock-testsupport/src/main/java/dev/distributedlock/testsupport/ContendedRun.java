@@ -21,8 +21,8 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

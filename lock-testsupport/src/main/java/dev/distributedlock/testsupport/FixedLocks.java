@@ -18,11 +18,11 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
-import dev.distributedlock.backend.StoreTraits;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 
 /**
  * A store in memory that answers releases only when a test requests it.

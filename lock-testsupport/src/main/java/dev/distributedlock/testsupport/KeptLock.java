@@ -12,12 +12,12 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult.Acquired;
-import dev.distributedlock.backend.AcquireResult.Denied;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.tck.Pauses;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.tck.Pauses;
 import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;

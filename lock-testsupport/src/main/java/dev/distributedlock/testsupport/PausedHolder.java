@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.tck.Pauses;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.tck.Pauses;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

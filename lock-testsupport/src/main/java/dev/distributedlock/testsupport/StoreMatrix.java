@@ -7,8 +7,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ServerSocketFactory;
 
-import dev.distributedlock.backend.tck.LossyConnection;
+import dev.distributedlock.store.tck.LossyConnection;
 
 /**
  * A proxy between a client and a server. It can cut connections and hold back answers. In

@@ -3,7 +3,7 @@ package dev.distributedlock.testsupport;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

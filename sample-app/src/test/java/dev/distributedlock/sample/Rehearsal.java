@@ -15,8 +15,8 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;

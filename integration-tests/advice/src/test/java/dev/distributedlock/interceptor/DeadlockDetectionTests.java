@@ -15,7 +15,7 @@ import dev.distributedlock.LockListener;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.backend.Ticker;
+import dev.distributedlock.store.Ticker;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;

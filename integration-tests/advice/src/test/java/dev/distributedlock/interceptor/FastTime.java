@@ -2,8 +2,8 @@ package dev.distributedlock.interceptor;
 
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.backend.Timeline;
-import dev.distributedlock.backend.TimerThread;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.TimerThread;
 
 /**
  * A clock on which a second lasts 50 milliseconds.

@@ -14,11 +14,11 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.annotation.ScheduledLock;
-import dev.distributedlock.backend.DelegatingLockBackend;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreTraits;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
 import dev.distributedlock.job.JobSchedules;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

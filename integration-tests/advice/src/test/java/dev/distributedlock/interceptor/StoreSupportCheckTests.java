@@ -8,11 +8,11 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.backend.AcquireCommand;
-import dev.distributedlock.backend.AcquireResult;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreTraits;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;

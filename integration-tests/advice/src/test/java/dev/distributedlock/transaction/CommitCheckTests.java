@@ -14,7 +14,7 @@ import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

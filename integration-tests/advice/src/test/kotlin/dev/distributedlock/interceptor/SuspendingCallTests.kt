@@ -4,7 +4,7 @@ import dev.distributedlock.LockContext
 import dev.distributedlock.LockDeadlockException
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockBusyException
-import dev.distributedlock.backend.Ticker
+import dev.distributedlock.store.Ticker
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineName
 import kotlinx.coroutines.CoroutineScope

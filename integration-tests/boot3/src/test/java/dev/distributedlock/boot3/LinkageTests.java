@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.distributedlock.backend.redis.RedissonVersion;
+import dev.distributedlock.store.redis.RedissonVersion;
 import org.junit.jupiter.api.Test;
 import org.redisson.Redisson;
 

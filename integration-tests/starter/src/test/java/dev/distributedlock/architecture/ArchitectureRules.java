@@ -44,7 +44,7 @@ final class ArchitectureRules {
 			LocalTime.class, OffsetDateTime.class, ZonedDateTime.class);
 
 	/** The part of a module that configures it. */
-	private static final String CONFIGURATION = "..backend.*.autoconfigure..";
+	private static final String CONFIGURATION = "..store.*.autoconfigure..";
 
 	private final String root;
 
@@ -64,17 +64,17 @@ final class ArchitectureRules {
 	 */
 	ArchRule layersPointInward() {
 		return CompositeArchRule.of(never(this.root, this.root + ".*.."))
-			.and(never(below("core"), below("annotation"), below("interceptor"), below("autoconfigure")))
-			.and(never(below("interceptor"), below("core"), below("backend"), below("transaction"),
+			.and(never(below("engine"), below("annotation"), below("interceptor"), below("autoconfigure")))
+			.and(never(below("interceptor"), below("engine"), below("store"), below("transaction"),
 					below("autoconfigure")))
 			.and(never(this.root + ".interceptor", below("interceptor.*")))
 			.and(never(below("interceptor.expression"), below("interceptor.declaration"), below("interceptor.call"),
 					below("interceptor.validation")))
 			.and(never(below("interceptor.declaration"), below("interceptor.call"), below("interceptor.validation")))
 			.and(never(below("interceptor.call"), below("interceptor.expression"), below("interceptor.validation")))
-			.and(never(below("transaction"), below("core"), below("backend"), below("autoconfigure")))
-			.and(never(below("health"), below("core"), below("interceptor"), below("autoconfigure")))
-			.and(never(below("actuate"), below("core"), below("interceptor"), below("autoconfigure")));
+			.and(never(below("transaction"), below("engine"), below("store"), below("autoconfigure")))
+			.and(never(below("health"), below("engine"), below("interceptor"), below("autoconfigure")))
+			.and(never(below("actuate"), below("engine"), below("interceptor"), below("autoconfigure")));
 	}
 
 	/**
@@ -87,14 +87,14 @@ final class ArchitectureRules {
 				below("observation"), below("reactive"), below("transaction"), below("web"), this.root + ".fencing",
 				below("fencing.jdbc") };
 		CompositeArchRule rule = CompositeArchRule.of(never(this.root, "org.springframework.."))
-			.and(never(below("core"), "org.springframework.."))
-			.and(never(below("backend"), "org.springframework..", below("autoconfigure")))
+			.and(never(below("engine"), "org.springframework.."))
+			.and(never(below("store"), "org.springframework..", below("autoconfigure")))
 			.and(ArchRuleDefinition.noClasses()
 				.that()
 				.resideInAPackage(below("autoconfigure"))
 				.should()
-				.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(below("backend.*"))
-					.and(JavaClass.Predicates.resideOutsideOfPackage(below("backend.memory")))));
+				.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(below("store.*"))
+					.and(JavaClass.Predicates.resideOutsideOfPackage(below("store.memory")))));
 		for (String part : spring) {
 			rule = rule.and(never(part, "org.springframework.boot..", below("autoconfigure")));
 		}
@@ -104,7 +104,7 @@ final class ArchitectureRules {
 	/** The common parts of a store family may be used by all of its stores. */
 	ArchRule storesDoNotKnowEachOther() {
 		return SlicesRuleDefinition.slices()
-			.matching(this.root + ".backend.(*)..")
+			.matching(this.root + ".store.(*)..")
 			.should()
 			.notDependOnEachOther()
 			.ignoreDependency(DescribedPredicate.alwaysTrue(), JavaClass.Predicates.resideInAnyPackage(families()))
@@ -124,7 +124,7 @@ final class ArchitectureRules {
 			.or(JavaClass.Predicates.type(ConnectionListener.class));
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.doNotHaveFullyQualifiedName(this.root + ".backend.redis.DemotedMaster")
+			.doNotHaveFullyQualifiedName(this.root + ".store.redis.DemotedMaster")
 			.should()
 			.dependOnClassesThat(
 					JavaClass.Predicates.resideInAPackage("org.redisson..").and(DescribedPredicate.not(api)));
@@ -135,13 +135,13 @@ final class ArchitectureRules {
 	 * auto-configurations.
 	 */
 	ArchRule engineAndStoresShowOneType() {
-		return CompositeArchRule.of(publicTypes(this.root + ".core", "(DefaultLockRegistry|LockRegistryBuilder)"))
-			.and(publicTypes(this.root + ".backend.*..",
+		return CompositeArchRule.of(publicTypes(this.root + ".engine", "(DefaultLockRegistry|LockRegistryBuilder)"))
+			.and(publicTypes(this.root + ".store.*..",
 					"(\\w+LockBackend(Options)?|TransactionLocks|LocationProbe|FrozenNameMapper|ManagedStore|Redisson(Api|Version))"));
 	}
 
 	private String[] families() {
-		return new String[] { below("backend.record"), below("backend.log") };
+		return new String[] { below("store.record"), below("store.log") };
 	}
 
 	/**
@@ -187,7 +187,7 @@ final class ArchitectureRules {
 	ArchRule onlyTheTickerReadsAClock() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.doNotHaveFullyQualifiedName(this.root + ".backend.Ticker")
+			.doNotHaveFullyQualifiedName(this.root + ".store.Ticker")
 			.should()
 			.accessTargetWhere(target("reads a clock", ArchitectureRules::readsClock));
 	}

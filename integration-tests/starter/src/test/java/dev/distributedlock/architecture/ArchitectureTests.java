@@ -37,8 +37,8 @@ class ArchitectureTests {
 	@Test
 	void theLibraryIsWhatIsChecked() {
 		assertThat(LIBRARY.contain(ROOT + ".LockRegistry")).isTrue();
-		assertThat(LIBRARY.contain(ROOT + ".core.DefaultLockRegistry")).isTrue();
-		assertThat(LIBRARY.contain(ROOT + ".backend.redis.RedissonLockBackend")).isTrue();
+		assertThat(LIBRARY.contain(ROOT + ".engine.DefaultLockRegistry")).isTrue();
+		assertThat(LIBRARY.contain(ROOT + ".store.redis.RedissonLockBackend")).isTrue();
 		assertThat(LIBRARY.contain(ROOT + ".annotation.DistributedLock")).isTrue();
 		assertThat(LIBRARY).noneMatch((type) -> type.getPackageName().startsWith(ROOT + ".architecture"));
 	}
@@ -50,7 +50,7 @@ class ArchitectureTests {
 		assertThat(LIBRARY.stream()
 			.filter(ArchitectureRules::isApi)
 			.map((type) -> type.getPackageName().substring(ROOT.length()))
-			.map((name) -> name.replaceFirst("^\\.backend\\.\\w+$", ".backend.<store>"))
+			.map((name) -> name.replaceFirst("^\\.store\\.\\w+$", ".store.<store>"))
 			.filter((name) -> !name.isEmpty())).allSatisfy((name) -> assertThat(page).contains("`" + name + "`"));
 	}
 
@@ -71,20 +71,20 @@ class ArchitectureTests {
 	Stream<DynamicTest> plantedViolationBreaksEachRule() {
 		ArchitectureRules rules = new ArchitectureRules(PLANTED);
 		return Stream.of(bites(rules.packagesAreFreeOfCycles(), "Cycle detected", "planted.RestlessLock"),
-				bites(rules.layersPointInward(), "planted.RestlessLock", "planted.core.OpenEngine"),
-				bites(rules.layersPointInward(), "planted.core.OpenEngine", "planted.interceptor.NosyInterceptor"),
-				bites(rules.layersPointInward(), "planted.interceptor.NosyInterceptor", "planted.backend.two"),
+				bites(rules.layersPointInward(), "planted.RestlessLock", "planted.engine.OpenEngine"),
+				bites(rules.layersPointInward(), "planted.engine.OpenEngine", "planted.interceptor.NosyInterceptor"),
+				bites(rules.layersPointInward(), "planted.interceptor.NosyInterceptor", "planted.store.two"),
 				bites(rules.layersPointInward(), "interceptor.expression.FarSightedKey", "interceptor.call.NosyCall"),
-				bites(rules.floorsAreKept(), "planted.backend.two", "planted.autoconfigure"),
-				bites(rules.floorsAreKept(), "OpenAutoConfiguration", "planted.backend.one"),
+				bites(rules.floorsAreKept(), "planted.store.two", "planted.autoconfigure"),
+				bites(rules.floorsAreKept(), "OpenAutoConfiguration", "planted.store.one"),
 				bites(rules.floorsAreKept(), "NosyInterceptor", "org.springframework.boot"),
-				bites(rules.storesDoNotKnowEachOther(), "planted.backend.one.OneParts", "planted.backend.two"),
-				bites(rules.onlyOneClassUsesInternalsOfRedisson(), "planted.backend.one.OneParts",
+				bites(rules.storesDoNotKnowEachOther(), "planted.store.one.OneParts", "planted.store.two"),
+				bites(rules.onlyOneClassUsesInternalsOfRedisson(), "planted.store.one.OneParts",
 						"org.redisson.command"),
-				bites(rules.engineAndStoresShowOneType(), "planted.core.OpenEngine"),
-				bites(rules.engineAndStoresShowOneType(), "planted.backend.one.OneParts"),
+				bites(rules.engineAndStoresShowOneType(), "planted.engine.OpenEngine"),
+				bites(rules.engineAndStoresShowOneType(), "planted.store.one.OneParts"),
 				bites(rules.apiShowsNothingInternal(), "planted.RestlessLock.engine()"),
-				bites(rules.apiShowsNothingInternal(), "planted.core.OpenEngine.parts()"),
+				bites(rules.apiShowsNothingInternal(), "planted.engine.OpenEngine.parts()"),
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration", "FINAL"),
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration.bean()", "PUBLIC"),
 				bites(rules.classConditionsAreNotOnBeanMethods(), "OpenAutoConfiguration.bean()"),

@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.KnownStores;
-import dev.distributedlock.backend.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -101,7 +101,7 @@ class BeanNamesTests {
 			.withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class,
 					KafkaLockBackendAutoConfiguration.class))
 			.run((context) -> {
-				assertThat(context.containsBean("dev.distributedlock.backend")).isTrue();
+				assertThat(context.containsBean("dev.distributedlock.store")).isTrue();
 				assertThat(context.getBeanNamesForType(Supplier.class)).isEmpty();
 				assertThat(context.getBeanNamesForType(Function.class)).isEmpty();
 				assertThat(context.getBeanNamesForType(Consumer.class)).isEmpty();

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure;
 
-import dev.distributedlock.backend.jdbc.autoconfigure.JdbcLockBackendAutoConfiguration;
-import dev.distributedlock.backend.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendAutoConfiguration;
+import dev.distributedlock.store.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

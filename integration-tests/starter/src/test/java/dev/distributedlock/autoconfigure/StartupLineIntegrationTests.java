@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

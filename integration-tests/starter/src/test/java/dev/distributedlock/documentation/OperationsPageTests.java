@@ -19,7 +19,7 @@ class OperationsPageTests {
 	private static final Pattern MARKER = Pattern.compile("getMarker\\(\"(.+)\"\\)");
 
 	private static final Path LOG = Path.of("../..", "lock-core", "src", "main", "java", "dev", "distributedlock",
-			"core", "LockLog.java");
+			"engine", "LockLog.java");
 
 	@Test
 	void allMarkersAreOnThePage() throws IOException {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.junit.jupiter.api.Test;
 

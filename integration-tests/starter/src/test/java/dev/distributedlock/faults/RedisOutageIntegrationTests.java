@@ -24,7 +24,7 @@ import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.health.LockHealthContributorAutoConfiguration;
-import dev.distributedlock.backend.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
 import dev.distributedlock.testsupport.LibraryThreads;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;

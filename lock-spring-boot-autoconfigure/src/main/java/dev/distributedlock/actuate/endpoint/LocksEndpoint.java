@@ -23,8 +23,8 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;

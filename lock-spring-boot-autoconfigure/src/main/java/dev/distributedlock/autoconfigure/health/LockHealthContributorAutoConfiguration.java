@@ -1,9 +1,9 @@
 package dev.distributedlock.autoconfigure.health;
 
 import dev.distributedlock.LockMonitor;
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.health.LockHealthIndicator;
 import dev.distributedlock.leader.LeaderElection;
+import dev.distributedlock.store.LockBackend;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

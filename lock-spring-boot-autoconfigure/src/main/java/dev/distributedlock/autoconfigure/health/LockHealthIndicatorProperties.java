@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 
 import dev.distributedlock.LockMonitor;
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.health.LockHealth;
 import dev.distributedlock.leader.LeaderElection;
+import dev.distributedlock.store.LockBackend;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.ConfigurationProperties;

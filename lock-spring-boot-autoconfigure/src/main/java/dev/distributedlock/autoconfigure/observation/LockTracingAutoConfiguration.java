@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure.observation;
 
-import dev.distributedlock.backend.LockBackend;
 import dev.distributedlock.observation.LockSpans;
+import dev.distributedlock.store.LockBackend;
 import io.micrometer.tracing.Tracer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

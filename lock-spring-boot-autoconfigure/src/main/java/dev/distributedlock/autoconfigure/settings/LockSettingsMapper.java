@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
-import dev.distributedlock.core.LockRegistryBuilder;
+import dev.distributedlock.engine.LockRegistryBuilder;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;

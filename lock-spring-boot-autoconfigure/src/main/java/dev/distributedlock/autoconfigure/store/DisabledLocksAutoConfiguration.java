@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure.store;
 
 import dev.distributedlock.LockRegistry;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,9 +21,9 @@ public final class DisabledLocksAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(DisabledLocksAutoConfiguration.class);
 
-	@Bean("dev.distributedlock.backend")
+	@Bean("dev.distributedlock.store")
 	@Primary
-	@ConditionalOnMissingBean(value = LockRegistry.class, name = "dev.distributedlock.backend")
+	@ConditionalOnMissingBean(value = LockRegistry.class, name = "dev.distributedlock.store")
 	InMemoryLockBackend distributedLockBackend() {
 		logger
 			.warn("distributed-lock.enabled is false: instances of this application do not exclude each other, except "

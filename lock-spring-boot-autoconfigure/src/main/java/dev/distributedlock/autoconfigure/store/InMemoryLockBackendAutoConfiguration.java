@@ -1,6 +1,6 @@
 package dev.distributedlock.autoconfigure.store;
 
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnLockBackend(InMemoryLockBackend.NAME)
 public final class InMemoryLockBackendAutoConfiguration {
 
-	@Bean("dev.distributedlock.backend")
+	@Bean("dev.distributedlock.store")
 	InMemoryLockBackend distributedLockBackend() {
 		return new InMemoryLockBackend();
 	}

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
 import dev.distributedlock.LockBackendException;
-import dev.distributedlock.backend.LockBackend;
+import dev.distributedlock.store.LockBackend;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -7,11 +7,11 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.backend.DelegatingLockBackend;
-import dev.distributedlock.backend.LockBackend;
-import dev.distributedlock.backend.StoreFeature;
-import dev.distributedlock.backend.StoreTraits;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockBackendException;
-import dev.distributedlock.backend.DelegatingLockBackend;
-import dev.distributedlock.backend.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.tck.Pauses;
+import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;

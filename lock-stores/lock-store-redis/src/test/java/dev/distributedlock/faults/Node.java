@@ -3,8 +3,8 @@ package dev.distributedlock.faults;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.backend.redis.RedissonLockBackend;
-import dev.distributedlock.core.DefaultLockRegistry;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.redis.RedissonLockBackend;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisConnectionException;

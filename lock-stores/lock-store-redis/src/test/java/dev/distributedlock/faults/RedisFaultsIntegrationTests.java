@@ -21,7 +21,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.backend.tck.Pauses;
+import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;

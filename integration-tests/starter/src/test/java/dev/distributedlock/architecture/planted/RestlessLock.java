@@ -3,7 +3,7 @@ package dev.distributedlock.architecture.planted;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 
-import dev.distributedlock.architecture.planted.core.OpenEngine;
+import dev.distributedlock.architecture.planted.engine.OpenEngine;
 
 /**
  * Planted: an API type that shows the engine, reads clocks and sleeps.

@@ -1,6 +1,6 @@
 package dev.distributedlock.architecture.planted.autoconfigure;
 
-import dev.distributedlock.architecture.planted.backend.one.OneParts;
+import dev.distributedlock.architecture.planted.store.one.OneParts;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

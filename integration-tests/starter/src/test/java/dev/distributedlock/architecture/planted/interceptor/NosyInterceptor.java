@@ -1,6 +1,6 @@
 package dev.distributedlock.architecture.planted.interceptor;
 
-import dev.distributedlock.architecture.planted.backend.two.TwoLockBackend;
+import dev.distributedlock.architecture.planted.store.two.TwoLockBackend;
 
 import org.springframework.boot.SpringBootVersion;
 

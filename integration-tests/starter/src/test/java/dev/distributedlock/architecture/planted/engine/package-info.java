@@ -1,0 +1,7 @@
+/**
+ * Planted: an internal package.
+ */
+@Internal
+package dev.distributedlock.architecture.planted.engine;
+
+import dev.distributedlock.Internal;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.distributedlock.core;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,273 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.HeldLeases;
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockBatches;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSequence;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
+import dev.distributedlock.engine.Decision.Granted;
+import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that acquire locks. Each re-enters a lock that it holds, or sends a
+ * {@link Waiter} into the line of the lock and awaits its outcome.
+ */
+final class Acquirer implements LockBatches.Factory {
+
+	private final Engine engine;
+
+	private final Refusals refusals;
+
+	private final LockSettings settings;
+
+	private final Reentry reentry;
+
+	private final DeadlockWatch deadlocks;
+
+	private final Supplier<@Nullable HeldPool> pools;
+
+	private final BatchBudget budget = new BatchBudget();
+
+	Acquirer(Engine engine, LockSettings settings, DeadlockWatch deadlocks, Supplier<@Nullable HeldPool> pools) {
+		this.engine = engine;
+		this.refusals = engine.policy.refusals;
+		this.settings = settings;
+		this.reentry = new Reentry(engine);
+		this.deadlocks = deadlocks;
+		this.pools = pools;
+	}
+
+	/**
+	 * Acquires a lock for the current thread, which blocks until the outcome is known.
+	 */
+	HeldLease acquire(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
+		LockCall call = call(request, waitLimit, Thread.currentThread());
+		HeldLease lease = this.reentry.reenter(call);
+		if (lease != null) {
+			return lease;
+		}
+		return (tracer == LockTracer.NONE) ? acquire(call) : tracer.trace(List.of(request), () -> acquire(call));
+	}
+
+	private HeldLease acquire(LockCall call) {
+		HeldLease lease = null;
+		long start = this.engine.now();
+		while (lease == null) {
+			Waiter waiter = waiter(call, start);
+			try {
+				lease = report(waiter, await(waiter));
+				lease = (lease != null) ? lease.attached() : null;
+			}
+			catch (Throwable ex) {
+				// The next heartbeat releases whatever an Error has left behind.
+				waiter.abandoned = true;
+				throw ex;
+			}
+		}
+		return lease;
+	}
+
+	/** Acquires a lock without blocking. The lease is not bound to a thread. */
+	CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
+		LockCall call;
+		try {
+			call = call(request, waitLimit, /* thread= */ null);
+			CompletionStage<LockLease> nested = this.reentry.reenterAsync(call);
+			if (nested != null) {
+				return nested;
+			}
+		}
+		catch (DistributedLockException | UnsupportedOperationException | IllegalArgumentException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
+		acquire(waiter(call, this.engine.now()), LockContext.heldWhileWaiting(), result);
+		return result;
+	}
+
+	@Override
+	public LockBatches create(LockSequence sequence, Predicate<LockKey> held) {
+		return new BatchPlanner(this.engine, this, this.budget, sequence, held);
+	}
+
+	private void acquire(Waiter waiter, HeldLeases held, CompletableFuture<LockLease> result) {
+		try {
+			join(waiter);
+			// The caller may end the future by cancelling it, by a timeout or by
+			// completing it.
+			CompletionStage<LockLease> stage = result;
+			stage.whenComplete(
+					(lease, failure) -> this.engine.leave(waiter, this.refusals.interrupted(waiter.call.request())));
+			if (waiter.isInLine()) {
+				waiter.decided().thenRun(leaveInTime(waiter));
+			}
+			this.deadlocks.watch(waiter, held);
+			waiter.decided()
+				.thenApplyAsync((outcome) -> report(waiter, outcome), this.engine.callers)
+				.whenComplete((lease, failure) -> end(waiter, lease, failure, held, result));
+		}
+		catch (Throwable ex) {
+			waiter.abandoned = true;
+			result.completeExceptionally(ex);
+		}
+	}
+
+	/** A waiter is asked to leave twice, as it may stay for the first answer. */
+	private Runnable leaveInTime(Waiter waiter) {
+		return this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> {
+			this.engine.leave(waiter, null);
+			if (!waiter.outcome.isDone()) {
+				this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> this.engine.leave(waiter, null));
+			}
+		});
+	}
+
+	private void end(Waiter waiter, @Nullable HeldLease lease, @Nullable Throwable failure, HeldLeases held,
+			CompletableFuture<LockLease> result) {
+		if (failure != null) {
+			waiter.abandoned = true;
+			result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
+		}
+		else if (lease == null) {
+			acquire(waiter(waiter.call, waiter.startedAt), held, result);
+		}
+		else if (!result.complete(lease)) {
+			lease.giveBackAsync();
+		}
+	}
+
+	private Waiter waiter(LockCall call, long startedAt) {
+		return new Waiter(call, startedAt, startedAt + this.engine.policy.timeout);
+	}
+
+	private void join(Waiter waiter) {
+		this.engine.join(waiter);
+		if (waiter.waiting) {
+			this.engine.listeners.tellWait(waiter);
+		}
+	}
+
+	private Decision await(Waiter waiter) {
+
+		if (Thread.currentThread().isInterrupted()) {
+			return this.refusals.interrupted(waiter.call.request());
+		}
+		waiter.pool = heldPool();
+		join(waiter);
+		if (waiter.isInLine()) {
+			this.deadlocks.watch(waiter, LockContext.held());
+		}
+		Runnable resume = (waiter.waiting) ? ContinuationThreads.stepAside() : null;
+		try {
+			while (waiter.isInLine()
+					&& !this.engine.time.await(waiter.outcome, waiter.untilLeaving(this.engine.now()))) {
+				// The waiter may stay for the first answer of the store.
+				this.engine.leave(waiter, null);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			this.engine.leave(waiter, this.refusals.interrupted(waiter.call.request()));
+		}
+		finally {
+			if (resume != null) {
+				resume.run();
+			}
+		}
+		return Objects.requireNonNull(waiter.decision);
+	}
+
+	/**
+	 * Reports the end of a wait to listeners. Returns the lease or throws the refusal.
+	 * Returns {@code null} if the lease expired before the caller could run and there is
+	 * time to acquire the lock again.
+	 */
+	private @Nullable HeldLease report(Waiter waiter, Decision outcome) {
+		LockRequest request = waiter.call.request();
+		Listeners listeners = this.engine.listeners;
+		// If listeners have not heard of the wait yet, they never will.
+		if (waiter.waiting && !waiter.waitTold.compareAndSet(false, true)) {
+			listeners.reportHere(waiter, () -> listeners.tellHere((listener) -> listener.waitEnded(request)));
+		}
+		if (outcome instanceof Refused refused) {
+			throw notAcquired(waiter, refused.exception().get());
+		}
+		HeldLease lease = ((Granted) outcome).lease();
+		if (deliver(lease, waiter.waited(this.engine.now()))) {
+			return lease;
+		}
+		lease.drop();
+		if (waiter.isTimeUp(this.engine.now())) {
+			throw notAcquired(waiter, this.refusals.expired(request));
+		}
+		return null;
+	}
+
+	/** Reports to listeners that the caller gets a lease, unless that has expired. */
+	boolean deliver(HeldLease lease, Duration waited) {
+		if (!lease.isValid()) {
+			return false;
+		}
+		Section section = lease.section();
+		section.delivered = true;
+		this.engine.listeners.tellHere((listener) -> listener.acquired(lease, waited, section.origin));
+		// It may have been lost before it was delivered.
+		section.tellLoss(/* here= */ true);
+		return true;
+	}
+
+	/** Reports to listeners that a call fails, and returns its failure. */
+	DistributedLockException notAcquired(Waiter waiter, DistributedLockException failure) {
+		LockRequest request = waiter.call.request();
+		Duration waited = waiter.waited(this.engine.now());
+		// The wait time may be configured, and distinguishes a call that did not wait.
+		LockOptions options = this.settings.resolve(request.name(), request.options());
+		LockRequest complete = request.waitTime(Objects.requireNonNull(options.waitTime()));
+		this.engine.listeners.tellHere((listener) -> listener.notAcquired(complete, failure, waited));
+		return failure;
+	}
+
+	/** Returns the pool of which the current thread holds a connection. */
+	@Nullable HeldPool heldPool() {
+		return this.pools.get();
+	}
+
+	/** Completes the options of a request, which the store must support. */
+	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
+		LockOptions options = this.settings.resolve(request.name(), request.options());
+		LockCall call = LockCall.of(request, (waitLimit != null) ? options.waitingWithin(waitLimit) : options, thread);
+		StoreTraits traits = this.engine.gateway.traits;
+		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
+				: StoreFeature.PERMITS;
+		if (request.maxHolders() > 1 && !traits.has(sharing)) {
+			throw this.refusals.unsupported(request, "allows several holders");
+		}
+		if (request.fair() && !traits.has(StoreFeature.QUEUE)) {
+			throw this.refusals.unsupported(request, "is fair");
+		}
+		if (call.leaseTime().compareTo(traits.shortestLease()) < 0
+				|| call.firstLease().compareTo(traits.longestLease()) > 0) {
+			throw this.refusals.leaseOutOfRange(request, call.firstLease(), traits);
+		}
+		return call;
+	}
+
+}

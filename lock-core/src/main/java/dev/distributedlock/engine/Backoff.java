@@ -1,0 +1,68 @@
+package dev.distributedlock.engine;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
+
+import dev.distributedlock.LockHolder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the pauses of one waiter between its attempts. Pauses are jittered, so that
+ * instances that were denied at the same time do not retry at the same time.
+ */
+final class Backoff {
+
+	/** The shortest pause, in nanoseconds. */
+	static final long SHORTEST = TimeUnit.MILLISECONDS.toNanos(5);
+
+	/** Returns random numbers from zero (inclusive) to a bound (exclusive). */
+	static final LongUnaryOperator RANDOM = (bound) -> ThreadLocalRandom.current().nextLong(bound);
+
+	private static final long LONGEST = TimeUnit.SECONDS.toNanos(1);
+
+	private final boolean signals;
+
+	private final LongUnaryOperator random;
+
+	private long next = 2 * SHORTEST;
+
+	/**
+	 * Creates a backoff.
+	 * @param signals whether the store reports releases, so that polling is only needed
+	 * if a signal is lost
+	 * @param random returns a number from zero (inclusive) to a bound (exclusive)
+	 */
+	Backoff(boolean signals, LongUnaryOperator random) {
+		this.signals = signals;
+		this.random = random;
+	}
+
+	/** Returns the pause after a denial, in nanoseconds. */
+	long afterDenial(@Nullable LockHolder holder) {
+		long pause = jittered(this.signals ? LONGEST : doubled());
+		if (holder == null || holder.remaining() == null) {
+			return pause;
+		}
+		// The lease of a crashed holder ends without a signal, so ask again at that time.
+		// A lease without an end, or one that should have ended already, may last longer.
+		long remaining = Deadline.nanos(holder.remaining());
+		return Math.min(pause, (remaining > 0) ? remaining + jittered(2 * SHORTEST) : jittered(doubled()));
+	}
+
+	/** Returns the pause after a failure, in nanoseconds. */
+	long afterFailure() {
+		return jittered(doubled());
+	}
+
+	private long doubled() {
+		long current = this.next;
+		this.next = Math.min(2 * current, LONGEST);
+		return current;
+	}
+
+	private long jittered(long pause) {
+		return pause - this.random.applyAsLong(pause / 2);
+	}
+
+}

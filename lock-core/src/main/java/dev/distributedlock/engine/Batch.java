@@ -1,0 +1,205 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.CommandGroup;
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.engine.Decision.Granted;
+import dev.distributedlock.engine.Decision.Refused;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Attempts for consecutive locks of one call, which are all sent before the first
+ * response arrives. The call keeps the locks before the first one that is refused.
+ */
+final class Batch {
+
+	/*-
+	 * Each attempt has a tentative Waiter, which waits for no holder and takes no place in the
+	 * store's queue. Its grant is confirmed when all earlier ones are, and is given back
+	 * otherwise. The batch ends when the store has answered those releases, so the call holds
+	 * no later lock when it starts to wait. Listeners are notified only of the locks that the
+	 * call keeps.
+	 *
+	 * Attempts are given up after the command timeout, however long the caller may wait: the
+	 * store may delay one because of its holder, who may want a later lock of this batch.
+	 */
+
+	private static final CompletionStage<Object> DONE = CompletableFuture.completedFuture(true);
+
+	private final Engine engine;
+
+	private final Acquirer acquirer;
+
+	private final List<LockCall> calls;
+
+	private final List<Waiter> waiters;
+
+	private final long start;
+
+	/** The number of leases that the caller has received. */
+	private int delivered;
+
+	Batch(Engine engine, Acquirer acquirer, List<LockCall> calls) {
+		this.engine = engine;
+		this.acquirer = acquirer;
+		this.calls = calls;
+		this.waiters = new ArrayList<>(calls.size());
+		this.start = engine.now();
+	}
+
+	/** Acquires the locks for the current thread, and adds their leases to a list. */
+	void acquire(List<LockLease> leases) {
+		try {
+			CompletableFuture<?> ended = CommandGroup.send(() -> send(this.acquirer.heldPool()));
+			try {
+				if (!this.engine.time.await(ended, timeLeft())) {
+					giveUp();
+				}
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				cancel();
+			}
+			Deadline.await(ended, this.engine.policy.timeout, this.engine.time);
+			deliver(leases);
+		}
+		finally {
+			giveBackRest();
+		}
+	}
+
+	/**
+	 * Acquires the locks without blocking, and adds their leases to a list.
+	 * @param call ends the batch early when it completes
+	 * @param last runs after the leases were added
+	 * @param then receives the failure of the batch or of {@code last}, if there is one
+	 */
+	void acquireAsync(List<LockLease> leases, CompletionStage<?> call, Runnable last,
+			Consumer<@Nullable Throwable> then) {
+		try {
+			CompletableFuture<?> ended = CommandGroup.send(() -> send(/* pool= */ null));
+			Runnable timer = this.engine.time.after(timeLeft(), this::giveUp);
+			call.whenComplete((result, failure) -> cancel());
+			// Leases are delivered only once the action that passes them on is in place.
+			CompletableFuture<Object> ready = new CompletableFuture<>();
+			CompletionStage<Object> stage = ready;
+			stage.runAfterBothAsync(ended, () -> {
+				timer.run();
+				deliver(leases);
+				last.run();
+			}, this.engine.callers).whenComplete((done, failure) -> {
+				try {
+					giveBackRest();
+				}
+				finally {
+					then.accept(failure);
+				}
+			});
+			ready.complete(true);
+		}
+		catch (Throwable ex) {
+			giveBackRest();
+			throw ex;
+		}
+	}
+
+	/** Sends the attempts. The result completes when each is confirmed or given back. */
+	private CompletableFuture<?> send(@Nullable HeldPool pool) {
+		List<CompletableFuture<?>> ends = new ArrayList<>(this.calls.size());
+		CompletionStage<Boolean> kept = CompletableFuture.completedFuture(true);
+		for (LockCall call : this.calls) {
+			Waiter waiter = Waiter.tentative(call, this.start, this.start + this.engine.policy.timeout);
+			waiter.pool = pool;
+			this.waiters.add(waiter);
+			this.engine.join(waiter);
+			kept = kept.thenCombine(waiter.decided(), (earlier, decision) -> earlier && confirm(decision));
+			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : giveBack(waiter)).toCompletableFuture());
+			// The client of a store may block, or may respond immediately.
+			if (waiter.decision instanceof Refused || timeLeft() <= 0) {
+				break;
+			}
+		}
+		return CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new));
+	}
+
+	private long timeLeft() {
+		return this.start + this.engine.policy.timeout - this.engine.now();
+	}
+
+	private static boolean confirm(Decision decision) {
+		return decision instanceof Granted granted && granted.lease().section().lock.confirm(granted.lease().section());
+	}
+
+	/** Gives a lock back if it was granted, and returns the end of its release. */
+	private CompletionStage<Object> giveBack(Waiter waiter) {
+		if (!(waiter.decision instanceof Granted granted)) {
+			return DONE;
+		}
+		Section section = granted.lease().section();
+		this.engine.happen(section.lock, (now, then) -> section.lock.giveBack(section, now, then));
+		return section.released.thenApply(Objects::requireNonNull);
+	}
+
+	/** Stops waiting for the responses that have not arrived. */
+	private void giveUp() {
+		this.waiters.forEach((waiter) -> this.engine.leave(waiter, null));
+	}
+
+	/** Does the same for a caller that was interrupted or has cancelled its future. */
+	private void cancel() {
+		Refusals refusals = this.engine.policy.refusals;
+		this.waiters.forEach((waiter) -> this.engine.leave(waiter, refusals.interrupted(waiter.call.request())));
+	}
+
+	/** Passes the confirmed locks to the caller, up to the first one that has expired. */
+	private void deliver(List<LockLease> leases) {
+		for (Waiter waiter : this.waiters) {
+			if (waiter.tentative || !(waiter.decision instanceof Granted granted)
+					|| !this.acquirer.deliver(granted.lease(), waiter.waited(this.engine.now()))) {
+				return;
+			}
+			leases.add((waiter.call.thread() != null) ? granted.lease().attached() : granted.lease());
+			this.delivered++;
+		}
+	}
+
+	private void giveBackRest() {
+		// If an Error ends the second loop, the next heartbeat releases the locks.
+		for (int i = this.delivered; i < this.waiters.size(); i++) {
+			this.waiters.get(i).abandoned = true;
+		}
+		for (int i = this.delivered; i < this.waiters.size(); i++) {
+			this.engine.leave(this.waiters.get(i), null);
+			var ignored = giveBack(this.waiters.get(i));
+		}
+	}
+
+	/** Returns the number of attempts. */
+	int sent() {
+		return this.waiters.size();
+	}
+
+	/**
+	 * Ends the call if the store has failed, and another attempt is of no use. That is
+	 * the case if the failure is permanent, or if the store has granted nothing and the
+	 * wait time is over; the caller would only wait for a second command timeout.
+	 * @param timeIsUp whether the wait time of the refused lock is over
+	 */
+	void throwIfFailed(boolean timeIsUp) {
+		Waiter waiter = this.waiters.get(this.delivered);
+		if (waiter.decision instanceof Refused refused
+				&& refused.exception().get() instanceof LockBackendException failure
+				&& (!failure.isRetryable() || (timeIsUp && this.delivered == 0))) {
+			throw this.acquirer.notAcquired(waiter, failure);
+		}
+	}
+
+}

@@ -1,0 +1,43 @@
+package dev.distributedlock.engine;
+
+import java.util.concurrent.atomic.AtomicIntegerArray;
+
+/**
+ * Limits the size of batches, so that contended locks cause few wasted attempts.
+ * Thread-safe.
+ */
+final class BatchBudget {
+
+	/*-
+	 * An attempt of a batch is wasted if it is refused, or follows one that is. Each wasted
+	 * attempt makes later batches of that lock name smaller by one, and PRICE useful attempts
+	 * undo that. Under lasting contention, calls therefore acquire most locks one after
+	 * another, and send about one additional attempt for every PRICE locks.
+	 */
+
+	/** The size of a batch without contention. */
+	private static final int LARGEST = 128;
+
+	private static final int PRICE = 8;
+
+	/** Bounds the time to recover after many batches have failed at the same time. */
+	private static final int MAX_DEBT = 2 * LARGEST * PRICE;
+
+	/** Indexed by the hash of a name. A collision only makes batches smaller. */
+	private final AtomicIntegerArray debts = new AtomicIntegerArray(256);
+
+	/** Returns the maximum size of a batch that starts with a lock of this name. */
+	int size(String name) {
+		return Math.max(1, LARGEST - this.debts.get(index(name)) / PRICE);
+	}
+
+	/** Records the attempts of a call with several locks. */
+	void record(String name, int useful, int wasted) {
+		this.debts.updateAndGet(index(name), (debt) -> Math.max(0, Math.min(MAX_DEBT, debt + wasted * PRICE - useful)));
+	}
+
+	private int index(String name) {
+		return Math.floorMod(name.hashCode(), this.debts.length());
+	}
+
+}

@@ -1,0 +1,134 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockBatches;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSequence;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which locks of one call form the next {@link Batch}.
+ */
+final class BatchPlanner implements LockBatches {
+
+	/*-
+	 * A batch ends before a lock that the caller may re-enter, or that another caller of this
+	 * instance holds or wants. The sequence acquires that lock in the usual way, as it does the
+	 * lock at which a batch was refused. Each call thus advances or waits in order after every
+	 * batch, so calls cannot make each other start again forever.
+	 *
+	 * Callers that do not wait need more care. If each of two batches gets one of two common
+	 * locks, both calls would fail, although one of them succeeds if locks are acquired one
+	 * after another. So such a call acquires its first lock alone, which decides between calls
+	 * with the same keys. If a later lock is refused, it repeats the attempt, because the other
+	 * batch needs a round trip to give that lock back.
+	 */
+
+	private static final int REPETITIONS = 2;
+
+	private final Engine engine;
+
+	private final Acquirer acquirer;
+
+	private final BatchBudget budget;
+
+	private final LockSequence sequence;
+
+	private final Predicate<LockKey> held;
+
+	/** The position of the lock at which the last batch was refused, or -1. */
+	private int refusedAt = -1;
+
+	/** The number of times that the attempt for that lock was repeated. */
+	private int repeated;
+
+	BatchPlanner(Engine engine, Acquirer acquirer, BatchBudget budget, LockSequence sequence, Predicate<LockKey> held) {
+		this.engine = engine;
+		this.acquirer = acquirer;
+		this.budget = budget;
+		this.sequence = sequence;
+		this.held = held;
+	}
+
+	@Override
+	public boolean acquire(List<LockLease> leases) {
+		Thread thread = Thread.currentThread();
+		int from = leases.size();
+		Batch batch = thread.isInterrupted() ? null : plan(from, thread);
+		if (batch != null) {
+			batch.acquire(leases);
+			ended(batch, from, leases.size());
+		}
+		return batch != null;
+	}
+
+	@Override
+	public boolean acquireAsync(List<LockLease> leases, CompletionStage<?> call, Consumer<@Nullable Throwable> then) {
+		int from = leases.size();
+		Batch batch = plan(from, /* thread= */ null);
+		if (batch != null) {
+			batch.acquireAsync(leases, call, () -> ended(batch, from, leases.size()), then);
+		}
+		return batch != null;
+	}
+
+	/** Returns the next batch, or {@code null} if the next lock is acquired alone. */
+	private @Nullable Batch plan(int from, @Nullable Thread thread) {
+		LockRequest next = this.sequence.requests().get(from);
+		if (from != this.refusedAt) {
+			this.repeated = 0;
+			// Attempts that wait for admission would only delay those of other callers.
+			int size = Math.min(this.budget.size(next.name()), this.engine.admission.room());
+			List<LockCall> calls = calls(from, size, thread);
+			if (calls.size() > 1 && (from > 0 || calls.stream().noneMatch(LockCall::triesOnce))) {
+				return new Batch(this.engine, this.acquirer, calls);
+			}
+		}
+		else if (from > 0 && left(next).isZero() && this.repeated++ < REPETITIONS && isUnused(next.key())) {
+			return new Batch(this.engine, this.acquirer, List.of(this.acquirer.call(next, Duration.ZERO, thread)));
+		}
+		this.refusedAt = -1;
+		this.budget.record(next.name(), 1, 0);
+		return null;
+	}
+
+	private List<LockCall> calls(int from, int size, @Nullable Thread thread) {
+		List<LockRequest> requests = this.sequence.requests();
+		List<LockCall> calls = new ArrayList<>();
+		for (LockRequest request : requests.subList(from, Math.min(requests.size(), from + size))) {
+			if (!isUnused(request.key())) {
+				break;
+			}
+			calls.add(this.acquirer.call(request, left(request), thread));
+		}
+		return calls;
+	}
+
+	private boolean isUnused(LockKey key) {
+		LocalLock lock = this.engine.locks.get(key);
+		return (lock == null || !lock.isWanted()) && !this.held.test(key);
+	}
+
+	private Duration left(LockRequest request) {
+		return Objects.requireNonNull(this.sequence.left(request));
+	}
+
+	private void ended(Batch batch, int from, int to) {
+		int wasted = batch.sent() - (to - from);
+		this.budget.record(this.sequence.requests().get(from).name(), to - from, wasted);
+		this.refusedAt = (wasted > 0) ? to : -1;
+		if (wasted > 0) {
+			batch.throwIfFailed(left(this.sequence.requests().get(to)).isZero());
+		}
+	}
+
+}

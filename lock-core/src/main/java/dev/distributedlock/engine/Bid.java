@@ -1,0 +1,347 @@
+package dev.distributedlock.engine;
+
+import java.util.Queue;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockListener.Origin;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.engine.Admission.Kind;
+import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.StoreListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An owner id with which this JVM asks the store for a lock, until the store grants it or
+ * no caller wants it. Guarded by the monitor of the lock.
+ */
+final class Bid implements Admission.Turn {
+
+	/*-
+	 * All attempts of a bid are the same command, so the store treats them as one, and a lost
+	 * answer does no harm. If its caller gives up, the next caller takes the bid over with its
+	 * place in the store's queue, provided that it would send the same command.
+	 *
+	 * Only the answer to the latest attempt counts, because a lease is valid from the moment
+	 * at which its own attempt was sent.
+	 */
+
+	final LocalLock lock;
+
+	final AcquireCommand command;
+
+	final long startedAt;
+
+	private final Waiter creator;
+
+	private @Nullable Backoff backoff;
+
+	/** The attempt that is under way. */
+	private @Nullable Attempt attempt;
+
+	/** The ticket with which the next attempt waits for admission. */
+	private @Nullable Ticket queued;
+
+	/** The time of the next attempt. */
+	private long dueAt;
+
+	/** Whether the lock may have become free since the latest attempt was sent. */
+	private boolean signalled;
+
+	/** Whether the store has ended a grant since the latest attempt was sent. */
+	boolean ended;
+
+	/** Whether the store may have a grant or a place in its queue for the owner. */
+	private boolean stored;
+
+	/**
+	 * Whether an attempt had no answer, so that it may reach the store after a release.
+	 */
+	boolean unanswered;
+
+	/** Whether any attempt has had a result, even a late one. */
+	private boolean responded;
+
+	/** The longest lease that the store was asked for. */
+	long longestLease;
+
+	boolean denied;
+
+	/** The time at which the last denied attempt was sent. */
+	private long deniedAt;
+
+	/** The last token that the store had given at that denial. */
+	private long deniedToken;
+
+	@Nullable LockHolder holder;
+
+	/** The failure of the latest attempt. */
+	@Nullable LockBackendException trouble;
+
+	private @Nullable Grant grant;
+
+	Bid(LocalLock lock, String owner, Waiter creator, long now) {
+		this.lock = lock;
+		this.command = lock.policy.command(owner, creator);
+		this.startedAt = now;
+		this.creator = creator;
+		this.longestLease = this.command.lease().toNanos();
+	}
+
+	String owner() {
+		return this.command.owner();
+	}
+
+	/** Returns whether the first caller in line can use it, or an answer is expected. */
+	boolean isNeeded(@Nullable Waiter first, long now) {
+		Attempt current = this.attempt;
+		return (current != null) ? current.waiter == first || pause(now) > 0 : first != null && suits(first);
+	}
+
+	/**
+	 * A caller that tries once needs an attempt that was sent after its call began. A
+	 * tentative one must not inherit a place in the store's queue.
+	 */
+	boolean suits(Waiter waiter) {
+		return waiter == this.creator || (this.command.waiting() && !waiter.call.triesOnce() && !waiter.tentative
+				&& this.command.lease().equals(waiter.call.firstLease()));
+	}
+
+	boolean awaitsFirstAnswer() {
+		return (this.attempt != null || this.queued != null) && !this.denied;
+	}
+
+	/** Returns whether the store has responded with a grant or a place in its queue. */
+	boolean isKnownToBeStored() {
+		return this.grant != null || this.responded;
+	}
+
+	/** Returns the time until the next attempt, or until an answer is given up. */
+	long pause(long now) {
+		Attempt current = this.attempt;
+		if (current == null) {
+			return this.dueAt - now;
+		}
+		// A caller may wait for a slow answer, but must not block those that follow it.
+		return current.sentAt + (current.waiter.isInLine() ? Gateway.SILENCE : this.lock.policy.timeout) - now;
+	}
+
+	/** Sends the next attempt as soon as it is admitted. */
+	void ask(Waiter waiter, long now, Queue<Runnable> then) {
+		Engine engine = this.lock.engine;
+		Ticket ticket = new Ticket((this.trouble != null) ? Kind.RETRY : Kind.ATTEMPT, this);
+		if (engine.admit(ticket, now, then)) {
+			send(waiter, ticket, now, then);
+		}
+		else {
+			this.unanswered |= this.attempt != null;
+			this.attempt = null;
+			this.queued = ticket;
+			// Otherwise, a rejected attempt would be repeated without a pause.
+			this.signalled = false;
+			this.dueAt = now + Gateway.SILENCE;
+		}
+	}
+
+	private void send(Waiter waiter, Ticket ticket, long now, Queue<Runnable> then) {
+		Attempt next = attempt(waiter, now);
+		then.add(() -> this.lock.engine.ask(next, ticket));
+	}
+
+	@Override
+	public void takeTurn(Ticket ticket, boolean admitted) {
+		this.lock.engine.happen(this.lock, (now, then) -> sendQueued(ticket, admitted, now, then));
+	}
+
+	/** Sends a queued attempt, unless its response would come too late for the caller. */
+	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> then) {
+		Engine engine = this.lock.engine;
+		Waiter caller = (this.lock.asking == this && this.queued == ticket) ? caller() : null;
+		if (caller != null && admitted && caller.timeForResponse(now) > engine.admission.timeForResponse()) {
+			send(caller, ticket, now, then);
+			return;
+		}
+		engine.admission.leave(ticket, now, then);
+		if (caller == null) {
+			return;
+		}
+		this.queued = null;
+		if (admitted && this.denied) {
+			// The store works and has denied the lock, so the caller finds it busy.
+			this.dueAt = now + caller.patience(now) + Backoff.SHORTEST;
+			return;
+		}
+		Refusals refusals = this.lock.policy.refusals;
+		LockBackendException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
+		this.trouble = failure;
+		then.add(() -> engine.gateway.failed(Command.ACQUIRE, failure));
+		retry(backoff().afterFailure(), now, then);
+	}
+
+	/** Records that an attempt is about to be sent. */
+	Attempt attempt(Waiter waiter, long now) {
+		Attempt next = new Attempt(this, waiter, now);
+		this.unanswered |= this.attempt != null;
+		this.stored |= this.lock.policy.queues && this.command.waiting();
+		this.attempt = next;
+		this.queued = null;
+		this.signalled = false;
+		this.ended = false;
+		return next;
+	}
+
+	/** Asks the store again as soon as possible, because the lock may be free. */
+	void wake(long now) {
+		if (this.queued == null) {
+			this.signalled = true;
+			this.dueAt = now;
+		}
+	}
+
+	/** Processes the answer to an attempt: a result, or else a failure. */
+	@SuppressWarnings("ReferenceEquality")
+	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockBackendException failure, long now,
+			Queue<Runnable> then) {
+		this.responded |= result instanceof Acquired || (result != null && this.stored);
+		if (this.lock.asking != this) {
+			answeredLate(result, now, then);
+		}
+		else if (answered == this.attempt) {
+			this.attempt = null;
+			this.trouble = failure;
+			if (result instanceof Acquired acquired) {
+				acquired(new Grant(this, acquired, answered.sentAt, this.command.lease().toNanos(), now), now, then);
+			}
+			else if (result instanceof Denied denial) {
+				this.denied = true;
+				this.deniedAt = answered.sentAt;
+				this.deniedToken = denial.lastToken();
+				this.holder = denial.holder();
+				retry(backoff().afterDenial(denial.holder()), now, then);
+			}
+			else {
+				this.unanswered = true;
+				retry(backoff().afterFailure(), now, then);
+			}
+		}
+	}
+
+	private Backoff backoff() {
+		if (this.backoff == null) {
+			this.backoff = this.lock.policy.backoff();
+		}
+		return this.backoff;
+	}
+
+	/** Returns the caller for which an answer counts. */
+	private @Nullable Waiter caller() {
+		Waiter first = this.lock.line.peekFirst();
+		return (first != null && suits(first) && !this.lock.policy.closed) ? first : null;
+	}
+
+	private void acquired(Grant granted, long now, Queue<Runnable> then) {
+		Waiter caller = caller();
+		this.stored = true;
+		if (caller == null) {
+			this.grant = granted;
+			this.lock.release(granted, now, then);
+		}
+		else if (this.ended || granted.isExpired(now)) {
+			// The same owner gets a new lease, whether or not the store has ended this
+			// one.
+			this.dueAt = now;
+		}
+		else {
+			use(granted, caller, now, then);
+		}
+	}
+
+	private void use(Grant granted, Waiter caller, long now, Queue<Runnable> then) {
+		this.grant = granted;
+		this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, then);
+	}
+
+	/** Plans the next attempt, and lets the caller wait for it or refuses the caller. */
+	private void retry(long pause, long now, Queue<Runnable> then) {
+		Waiter caller = caller();
+		if (caller == null) {
+			return;
+		}
+		if (this.trouble != null && !this.trouble.isRetryable()) {
+			this.dueAt = now;
+			this.lock.decide(caller, this.lock.timeout(caller, now), then);
+			return;
+		}
+		// The next attempt comes after half of the remaining wait time at the latest.
+		this.dueAt = now + (this.signalled ? 0 : Math.min(pause, Math.max(caller.patience(now) / 2, Backoff.SHORTEST)));
+		boolean waited = caller.waiting;
+		this.lock.beginWaiting(caller, now, then);
+		if (caller.waiting && !waited) {
+			Listeners listeners = this.lock.engine.listeners;
+			then.add(() -> listeners.report(caller, () -> listeners.tellWait(caller)));
+		}
+	}
+
+	/** Processes an answer after a message was faster, or after the bid was given up. */
+	private void answeredLate(@Nullable AcquireResult result, long now, Queue<Runnable> then) {
+		Grant granted = this.grant;
+		if (granted == null) {
+			releaseLater(now, then);
+		}
+		else if (result instanceof Acquired acquired && acquired.token() != granted.firstToken()) {
+			// The store has lost the grant, and has made a new one that nobody needs.
+			this.lock.lose(granted, Reason.NOT_HELD, now, then);
+			releaseLater(now, then);
+		}
+	}
+
+	/**
+	 * Processes a message that the store has granted the lock. Its lease counts from the
+	 * time in the message, or else from the last denial. If the message may be older than
+	 * that denial, or too little of the lease is left, another attempt asks the store.
+	 */
+	void pushed(StoreListener.Grant message, long now, Queue<Runnable> then) {
+		Long since = message.since();
+		boolean later = this.denied && message.acquired().token() > this.deniedToken;
+		boolean proved = later || (since != null && (!this.denied || since - this.deniedAt > 0));
+		Grant granted = new Grant(this, message.acquired(), (since != null) ? since : this.deniedAt,
+				message.lease().toNanos(), now);
+		Waiter caller = caller();
+		if (proved && !this.ended && caller != null && this.lock.releasing == null
+				&& granted.isEnoughFor(caller.call, now)) {
+			this.unanswered |= this.attempt != null;
+			use(granted, caller, now, then);
+		}
+		else {
+			wake(now);
+		}
+	}
+
+	/** Ends a bid that the store has not granted, as far as this JVM knows. */
+	void giveUp(long now, Queue<Runnable> then) {
+		this.unanswered |= this.attempt != null;
+		if (this.stored || this.unanswered) {
+			releaseLater(now, then);
+		}
+	}
+
+	/** Releases whatever the store has of the owner, in the background. */
+	void releaseLater(long now, Queue<Runnable> then) {
+		this.lock.engine.pendingReleases.add(this, now, then);
+	}
+
+	/**
+	 * One command of a bid.
+	 *
+	 * @param waiter the caller that was first in line when it was sent
+	 * @param sentAt the clock reading before it was sent
+	 */
+	record Attempt(Bid bid, Waiter waiter, long sentAt) {
+	}
+
+}

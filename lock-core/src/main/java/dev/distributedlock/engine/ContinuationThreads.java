@@ -1,0 +1,203 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.TimerThread;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the code that continues after a non-blocking call, which may block. A limited
+ * number of tasks run at a time, and further ones are queued. Thread-safe.
+ */
+/*-
+ * A fixed limit could deadlock, because all running tasks may wait for queued ones: for the
+ * result of a nested call, or for a lock whose new holder is in the queue. So whenever the queue
+ * has not moved for STALL, one more thread is started, which ends when the queue is empty. It
+ * takes the newest tasks first. Those that running tasks wait for are usually among them, while
+ * the oldest ones would probably block in the same way.
+ */
+final class ContinuationThreads implements Executor {
+
+	/** The number of platform threads that are started without a delay. */
+	static final int LIMIT = 128;
+
+	private static final long STALL = TimeUnit.MILLISECONDS.toNanos(50);
+
+	/** The executor for whose limit the current thread counts. */
+	private static final ThreadLocal<@Nullable ContinuationThreads> CURRENT = new ThreadLocal<>();
+
+	private final Executor threads;
+
+	private final int limit;
+
+	private final Timeline time;
+
+	// The remaining fields are guarded by the monitor.
+	private final Deque<Runnable> queue = new ArrayDeque<>();
+
+	/** The number of threads that count towards the limit. */
+	private int running;
+
+	private boolean moved;
+
+	private boolean watched;
+
+	ContinuationThreads(Executor threads, int limit, Timeline time) {
+		this.threads = threads;
+		this.limit = limit;
+		this.time = time;
+	}
+
+	/**
+	 * Returns an executor that starts each task immediately, on a thread of its own. It
+	 * has threads only while there is work.
+	 * @param name the name of the threads, to which their number is added
+	 * @return the executor
+	 */
+	static Executor unlimited(String name) {
+		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(),
+				DaemonThreads.forBlockingCode(name));
+	}
+
+	/**
+	 * Limits the use of an executor, unless its threads are virtual.
+	 * @param threads the result of {@link #unlimited(String)}
+	 * @return an executor with a limit and a queue of its own
+	 */
+	static Executor limited(Executor threads) {
+		// The timer of a registry may be closed, or follow the clock of a test.
+		return DaemonThreads.areVirtualForBlockingCode() ? threads
+				: new ContinuationThreads(threads, LIMIT, new TimerThread("distributed-lock-queue"));
+	}
+
+	@Override
+	public void execute(Runnable task) {
+		synchronized (this) {
+			if (this.running >= this.limit) {
+				watch();
+				this.queue.addLast(task);
+				return;
+			}
+			this.running++;
+		}
+		try {
+			this.threads.execute(() -> work(task));
+		}
+		catch (RuntimeException | Error ex) {
+			leave();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Lets the current thread wait for a lock without counting towards the limit, because
+	 * the next holder of that lock may be in the queue.
+	 * @return the action to run when the wait has ended, {@code null} on other threads
+	 */
+	static @Nullable Runnable stepAside() {
+		ContinuationThreads executor = CURRENT.get();
+		if (executor == null) {
+			return null;
+		}
+		executor.replace();
+		return executor::enter;
+	}
+
+	private void replace() {
+		synchronized (this) {
+			if (this.queue.isEmpty()) {
+				leave();
+				return;
+			}
+		}
+		try {
+			this.threads.execute(() -> work(null));
+		}
+		// The queue is watched, and gets a thread later.
+		catch (RuntimeException | OutOfMemoryError ex) {
+			leave();
+		}
+	}
+
+	private void work(@Nullable Runnable first) {
+		CURRENT.set(this);
+		try {
+			for (Runnable task = (first != null) ? first
+					: takeOldestOrLeave(); task != null; task = takeOldestOrLeave()) {
+				run(task);
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			leave();
+			throw ex;
+		}
+		finally {
+			CURRENT.remove();
+		}
+	}
+
+	private void help() {
+		for (Runnable task = takeNewest(); task != null; task = takeNewest()) {
+			run(task);
+		}
+	}
+
+	private static void run(Runnable task) {
+		task.run();
+		// An interrupt that one task leaves behind must not end the wait of the next.
+		Thread.interrupted();
+	}
+
+	private synchronized @Nullable Runnable takeOldestOrLeave() {
+		this.moved = true;
+		Runnable task = (this.running <= this.limit) ? this.queue.pollFirst() : null;
+		if (task == null) {
+			leave();
+		}
+		return task;
+	}
+
+	private synchronized @Nullable Runnable takeNewest() {
+		this.moved = true;
+		return this.queue.pollLast();
+	}
+
+	private synchronized void enter() {
+		this.running++;
+	}
+
+	private synchronized void leave() {
+		this.running--;
+	}
+
+	private synchronized void watch() {
+		if (!this.watched) {
+			this.time.after(STALL, this::look);
+			this.watched = true;
+			this.moved = false;
+		}
+	}
+
+	private void look() {
+		boolean stalled;
+		synchronized (this) {
+			this.watched = false;
+			if (this.queue.isEmpty()) {
+				return;
+			}
+			stalled = !this.moved;
+			watch();
+		}
+		if (stalled) {
+			this.threads.execute(this::help);
+		}
+	}
+
+}

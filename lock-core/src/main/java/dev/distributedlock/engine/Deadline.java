@@ -1,0 +1,51 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.store.Ticker;
+
+/**
+ * Limits the time of waits.
+ */
+final class Deadline {
+
+	// Half the range of a long, so that the difference of two readings never overflows.
+	private static final long FOREVER = Long.MAX_VALUE / 2;
+
+	private Deadline() {
+	}
+
+	/**
+	 * Waits for a result for a limited time. An interrupt does not end the wait; the flag
+	 * is restored.
+	 * @return {@code false} if the time passed without a result
+	 */
+	static boolean await(CompletableFuture<?> result, long nanos, Ticker ticker) {
+		long end = ticker.nanos() + nanos;
+		boolean interrupted = false;
+		try {
+			while (true) {
+				try {
+					return LockContext.await(result, end - ticker.nanos());
+				}
+				catch (InterruptedException ex) {
+					interrupted = true;
+				}
+			}
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	/** Returns a duration in nanoseconds, capped at about 146 years. */
+	static long nanos(Duration duration) {
+		return Math.min(TimeUnit.NANOSECONDS.convert(duration), FOREVER);
+	}
+
+}

@@ -1,0 +1,164 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.Deadlock;
+import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.HeldLeases;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.StoreFeature;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects and reports callers that wait for each other's locks. It finds those of one
+ * registry without the store, and others by a {@link DeadlockSearch}. The engine does not
+ * know of it.
+ */
+final class DeadlockWatch {
+
+	/*-
+	 * Only a new wait can close a cycle. So each caller that holds locks and has waited for
+	 * PATIENCE looks once: for the holders of the lock that it wants, for those of the locks
+	 * that they want, and so on. The last caller of a cycle finds it, and no other does.
+	 *
+	 * A wait that has ended never continues, and a lost lock never returns. All waits that a
+	 * search finds have therefore existed together when it began.
+	 *
+	 * The search between instances sends commands for each long wait, so it runs only if the
+	 * application has asked for deadlocks to be resolved (decision 18).
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+
+	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
+
+	private static final int REMEMBERED = 20;
+
+	private final DeadlockDetection mode;
+
+	private final Engine engine;
+
+	/** The callers that hold locks and have waited for long. */
+	private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+
+	private final DeadlockSearch search;
+
+	/** The latest deadlocks, newest first. Guarded by its own monitor. */
+	private final Deque<Found> latest = new ArrayDeque<>();
+
+	DeadlockWatch(DeadlockDetection mode, Engine engine) {
+		this.mode = mode;
+		this.engine = engine;
+		this.search = new DeadlockSearch(engine,
+				(victim, cycle) -> report(victim, cycle, cycle.stream().map(Texts::describe)));
+	}
+
+	/** Watches a caller that holds the given leases, until its wait has ended. */
+	void watch(Waiter waiter, HeldLeases held) {
+		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
+			waiter.decided().thenRun(this.engine.time.after(PATIENCE, () -> look(new Wait(waiter, sections(held)))));
+			if (this.mode == DeadlockDetection.FAIL && this.engine.gateway.traits.has(StoreFeature.HOLDER)) {
+				waiter.decided()
+					.thenRun(this.engine.time.after(DeadlockSearch.PATIENCE,
+							() -> this.search.add(waiter, sections(held))));
+			}
+		}
+	}
+
+	List<Deadlock> latest() {
+		synchronized (this.latest) {
+			long now = this.engine.now();
+			return this.latest.stream()
+				.map((found) -> new Deadlock(Duration.ofNanos(now - found.at), found.cycle))
+				.toList();
+		}
+	}
+
+	/** Removes the notes of waits that a shutdown has ended. */
+	void close() {
+		this.search.removeEnded();
+	}
+
+	private List<Section> sections(HeldLeases held) {
+		List<Section> sections = new ArrayList<>();
+		for (LockLease lease : held.list()) {
+			if (lease instanceof HeldLease own && own.belongsTo(this.engine)) {
+				sections.add(own.section());
+			}
+		}
+		return sections;
+	}
+
+	private void look(Wait wait) {
+		this.waits.add(wait);
+		wait.waiter.decided().thenRun(() -> this.waits.remove(wait));
+		List<Section> cycle = new ArrayList<>();
+		// Parallel calls under one lock may wait for that lock without a deadlock between
+		// holders, so a cycle needs two different ones.
+		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
+			report(wait.waiter, cycle.stream().map(Texts::member).toList(),
+					cycle.stream()
+						.map((section) -> Texts.describe(section) + ", acquired " + Texts.acquiredBy(section) + " in "
+								+ this.engine.policy.instance));
+		}
+	}
+
+	/**
+	 * Returns whether one caller waits for another, and collects the locks on the way.
+	 */
+	private boolean leadsTo(Wait from, Wait goal, Set<Wait> seen, List<Section> way) {
+		for (Wait next : this.waits) {
+			for (Section section : next.held) {
+				if (next.waiter != from.waiter && next.waiter.isInLine() && section.excludes(from.waiter.call.request())
+						&& (next.waiter == goal.waiter || (seen.add(next) && leadsTo(next, goal, seen, way)))) {
+					way.add(0, section);
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	private void report(Waiter last, List<Deadlock.Member> cycle, Stream<String> descriptions) {
+		Deadlock deadlock = new Deadlock(Duration.ZERO, cycle);
+		synchronized (this.latest) {
+			this.latest.addFirst(new Found(this.engine.now(), cycle));
+			if (this.latest.size() > REMEMBERED) {
+				this.latest.removeLast();
+			}
+		}
+		String callers = descriptions
+			.collect(Collectors.joining("; ", "the holder of each of these locks waits for the next one: ", ""));
+		boolean fails = this.mode == DeadlockDetection.FAIL;
+		Listeners listeners = this.engine.listeners;
+		listeners.later(() -> logger.warn(LockLog.DEADLOCK,
+				"Deadlock: {}. {}. Next step: acquire these locks in the same order everywhere, or together", callers,
+				fails ? "The call of the last holder fails" : "They wait until a wait time has passed"));
+		LockRequest request = last.call.request();
+		listeners.tell((listener) -> listener.deadlocked(request, deadlock));
+		if (fails) {
+			this.engine.leave(last, this.engine.policy.refusals.deadlock(request, callers));
+		}
+	}
+
+	private record Found(long at, List<Deadlock.Member> cycle) {
+
+	}
+
+	/** A caller that waits for a lock while it holds others. */
+	private record Wait(Waiter waiter, List<Section> held) {
+	}
+
+}

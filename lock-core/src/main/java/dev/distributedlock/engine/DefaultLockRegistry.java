@@ -1,0 +1,264 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+
+import dev.distributedlock.Deadlock;
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSequence;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.EventQueue;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.TimerThread;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link LockRegistry} implementation for all stores.
+ */
+public final class DefaultLockRegistry implements LockRegistry, LockMonitor, AutoCloseable {
+
+	/*-
+	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry). If
+	 * there is none, a Waiter joins the line of its LocalLock, which makes one Bid at the store
+	 * (Engine, Gateway). The Grant comes from the store or from the previous holder, and starts
+	 * a Section, whose first lease (HeldLease) the caller gets. Heartbeat sends the renewals
+	 * that its Renewer asks for. Closing the last lease ends the section. A call with several
+	 * locks first tries them together (BatchPlanner, Batch).
+	 *
+	 * Everything that happens to a lock is an event under its monitor; the resulting
+	 * effects are performed afterwards. A blocking caller only waits for the outcome.
+	 * Completing that future wakes its thread and also publishes the section to it.
+	 */
+
+	private final LockSettings settings;
+
+	private final TimerThread timer;
+
+	/** Runs listeners and log appenders, for which no other thread waits. */
+	private final TimerThread eventThread = new TimerThread("distributed-lock-events");
+
+	private final Engine engine;
+
+	private final Acquirer acquirer;
+
+	private final DeadlockWatch deadlocks;
+
+	private final LockTracer tracer;
+
+	private final Duration shutdownTimeout;
+
+	private final AtomicBoolean closing = new AtomicBoolean();
+
+	DefaultLockRegistry(LockRegistryBuilder builder) {
+		this.settings = builder.settings.withDefaultLease(builder.backend.traits().defaultLease());
+		this.tracer = builder.tracer;
+		this.shutdownTimeout = builder.shutdownTimeout;
+		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
+		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
+		Duration timeout = builder.commandTimeout();
+		Refusals refusals = new Refusals(builder.keys, builder.storeName, timeout);
+		// They run code of callers, which may block or wait for another lock. The common
+		// pool has too few threads for that.
+		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");
+		Stream<LockListener> all = Stream.concat(Stream.of(new LockLog(builder.keys)), builder.listeners.stream());
+		Listeners listeners = new Listeners(all.toList(),
+				new EventQueue((time == this.timer) ? this.eventThread : time), threads);
+		Gateway gateway = new Gateway(builder.backend, builder.storeName, time, timeout, refusals, listeners);
+		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
+		Policy policy = new Policy(builder.instance, handOver, refusals, Deadline.nanos(timeout), gateway.traits,
+				Backoff.RANDOM, builder.mdc ? builder.keys : null,
+				new WaitLimits(this.settings, builder.requestThreads));
+		// Two queues, so that a release never waits behind the work of new holders.
+		this.engine = new Engine(policy, time, gateway, listeners, ContinuationThreads.limited(threads),
+				ContinuationThreads.limited(threads), () -> UUID.randomUUID().toString().replace("-", ""));
+		this.deadlocks = new DeadlockWatch(builder.deadlockDetection, this.engine);
+		this.acquirer = new Acquirer(this.engine, this.settings, this.deadlocks, builder.heldPools);
+	}
+
+	/**
+	 * Returns a builder for a registry.
+	 * @param backend the store, which outlives the registry
+	 * @return a builder with defaults
+	 */
+	public static LockRegistryBuilder builder(LockBackend backend) {
+		return new LockRegistryBuilder(backend);
+	}
+
+	@Override
+	public LockLease acquire(LockRequest request) {
+		return this.acquirer.acquire(request, null, this.tracer);
+	}
+
+	@Override
+	public LockLease acquire(LockRequest request, Duration waitLimit) {
+		return this.acquirer.acquire(request, waitLimit, this.tracer);
+	}
+
+	@Override
+	public Optional<LockLease> tryAcquire(LockRequest request) {
+		try {
+			return Optional.of(acquire(request));
+		}
+		catch (LockBusyException ex) {
+			return Optional.empty();
+		}
+	}
+
+	@Override
+	public CompletionStage<LockLease> acquireAsync(LockRequest request) {
+		return this.acquirer.acquireAsync(request, null, this.tracer);
+	}
+
+	@Override
+	public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
+		return this.acquirer.acquireAsync(request, waitLimit, this.tracer);
+	}
+
+	@Override
+	@Internal
+	public LockSequence sequence(List<LockRequest> requests) {
+		if (this.tracer == LockTracer.NONE || requests.size() == 1) {
+			return new LockSequence(this, requests, this.settings, this.engine::now, this.acquirer);
+		}
+		return new LockSequence(new Untraced(this.acquirer), requests, this.settings, this.engine::now, this.acquirer)
+			.tracedBy(this.tracer);
+	}
+
+	@Override
+	public void requireSupport(LockRequest request) {
+		this.acquirer.call(request, /* waitLimit= */ null, /* thread= */ null);
+	}
+
+	@Override
+	public List<Held> held() {
+		long now = this.engine.now();
+		return this.engine.sections().stream().filter((section) -> !section.waiter.tentative).map((section) -> {
+			Duration remaining = section.validFor(now);
+			State state = (section.loss != null || remaining.isZero()) ? State.LOST
+					: section.grant.suspect ? State.SUSPECT : State.HELD;
+			return new Held(section.request().name(), section.key(), section.token, state, name(section.thread()),
+					section.heldFor(now), remaining, section.request().maxHolders());
+		}).sorted(Comparator.comparing(Held::heldFor).reversed()).toList();
+	}
+
+	@Override
+	public List<Waiting> waiting() {
+		long now = this.engine.now();
+		return this.engine.waiters()
+			.stream()
+			.filter((waiter) -> waiter.waiting)
+			.map((waiter) -> new Waiting(waiter.call.request().name(), waiter.call.key(), name(waiter.call.thread()),
+					waiter.waited(now)))
+			.sorted(Comparator.comparing(Waiting::waitingFor).reversed())
+			.toList();
+	}
+
+	@Override
+	public List<Deadlock> deadlocks() {
+		return this.deadlocks.latest();
+	}
+
+	private static String name(@Nullable Thread thread) {
+		return (thread != null) ? thread.getName() : "";
+	}
+
+	@Override
+	public Optional<LockHolder> findHolder(LockKey key) {
+		return (this.engine.gateway.traits.has(StoreFeature.HOLDER) && !StoredNotes.isNote(key))
+				? this.engine.gateway.ask(null, (store) -> store.holder(key)) : Optional.empty();
+	}
+
+	@Override
+	public Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
+		return Map.of(this.engine.gateway.name, this.engine.gateway.ask(StoreFeature.ADMINISTRATION,
+				(store) -> StoredNotes.locksOf(store, within, limit)));
+	}
+
+	@Override
+	public boolean revokeGrant(LockKey key, long token) {
+		return this.engine.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> store.revoke(key, token));
+	}
+
+	/**
+	 * Shuts down the registry. It grants no more locks, and waiters receive a
+	 * {@link dev.distributedlock.LockShutdownException}. Holders can finish within the
+	 * shutdown timeout; after that, their locks are revoked and released. Blocks until
+	 * then. Further calls have no effect. Does not close the store.
+	 * <p>
+	 * A holder may call this method itself, or {@link System#exit}. The shutdown does not
+	 * wait for it, and its lock is not lost. After {@code System.exit}, which never
+	 * returns, the lock is released. After this method, the holder continues: its lock
+	 * stays taken until it closes the lease, but is no longer renewed. If the store can
+	 * no longer be reached by then, the lock is free when its lease ends. Listeners are
+	 * not told of that end, so longer work must check {@link LockLease#isValid()}.
+	 */
+	@Override
+	public void close() {
+		if (this.closing.compareAndSet(false, true)) {
+			try {
+				new Shutdown(this.engine, this.shutdownTimeout).run();
+				this.deadlocks.close();
+			}
+			finally {
+				this.timer.close();
+				// Holders that outlive the registry still have something to report.
+				this.eventThread.retire();
+			}
+		}
+	}
+
+	Engine engine() {
+		return this.engine;
+	}
+
+	/** Acquires the single locks of a sequence, which has one span for all of them. */
+	private record Untraced(Acquirer acquirer) implements LockRegistry {
+
+		@Override
+		public LockLease acquire(LockRequest request) {
+			return this.acquirer.acquire(request, null, LockTracer.NONE);
+		}
+
+		@Override
+		public LockLease acquire(LockRequest request, Duration waitLimit) {
+			return this.acquirer.acquire(request, waitLimit, LockTracer.NONE);
+		}
+
+		@Override
+		public Optional<LockLease> tryAcquire(LockRequest request) {
+			throw new UnsupportedOperationException("A sequence needs the reason of a refusal");
+		}
+
+		@Override
+		public CompletionStage<LockLease> acquireAsync(LockRequest request) {
+			return this.acquirer.acquireAsync(request, null, LockTracer.NONE);
+		}
+
+		@Override
+		public CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
+			return this.acquirer.acquireAsync(request, waitLimit, LockTracer.NONE);
+		}
+
+	}
+
+}

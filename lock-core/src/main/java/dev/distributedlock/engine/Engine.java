@@ -1,0 +1,295 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.Bid.Attempt;
+import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.Timeline;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The locks that this JVM waits for or holds. Runs their events, and then sends what they
+ * ask for to the store.
+ */
+final class Engine {
+
+	private static final Logger logger = LoggerFactory.getLogger(Engine.class);
+
+	final ConcurrentHashMap<Object, LocalLock> locks = new ConcurrentHashMap<>();
+
+	final Policy policy;
+
+	final Gateway gateway;
+
+	final Listeners listeners;
+
+	/** Continues non-blocking callers that have acquired a lock, or failed to. */
+	final Executor callers;
+
+	/** Continues non-blocking callers that have released a lock. */
+	final Executor releasers;
+
+	final PendingReleases pendingReleases = new PendingReleases(this);
+
+	final StoreMessages messages = new StoreMessages(this);
+
+	final Admission admission;
+
+	final Heartbeat heartbeat;
+
+	final Timeline time;
+
+	private final Supplier<String> instanceIds;
+
+	private final ConcurrentHashMap<HeldPool, PoolWatch> pools = new ConcurrentHashMap<>();
+
+	/** Is created late, because several instances may start from one image of a JVM. */
+	private final AtomicReference<@Nullable String> ownerPrefix = new AtomicReference<>();
+
+	private final AtomicLong ownerNumbers = new AtomicLong();
+
+	/**
+	 * The effects that the current thread has yet to run. One loop keeps its stack flat.
+	 */
+	@SuppressWarnings("ThreadLocalUsage")
+	private final ThreadLocal<@Nullable Queue<Runnable>> running = new ThreadLocal<>();
+
+	Engine(Policy policy, Timeline time, Gateway gateway, Listeners listeners, Executor callers,
+			Supplier<String> instanceIds) {
+		this(policy, time, gateway, listeners, callers, callers, instanceIds);
+	}
+
+	Engine(Policy policy, Timeline time, Gateway gateway, Listeners listeners, Executor callers, Executor releasers,
+			Supplier<String> instanceIds) {
+		this.policy = policy;
+		this.time = time;
+		this.gateway = gateway;
+		this.listeners = listeners;
+		this.callers = callers;
+		this.releasers = releasers;
+		this.instanceIds = instanceIds;
+		this.admission = new Admission(policy.timeout, time.nanos());
+		this.heartbeat = new Heartbeat(this, time);
+	}
+
+	long now() {
+		return this.time.nanos();
+	}
+
+	String nextOwner() {
+		String prefix = this.ownerPrefix.get();
+		if (prefix == null) {
+			prefix = this.ownerPrefix.updateAndGet((known) -> (known != null) ? known : this.instanceIds.get() + '-');
+		}
+		return Objects.requireNonNull(prefix) + Long.toString(this.ownerNumbers.incrementAndGet(), 36);
+	}
+
+	PoolWatch watchOf(HeldPool pool) {
+		return this.pools.computeIfAbsent(pool, (key) -> new PoolWatch(this, key));
+	}
+
+	boolean isOwn(String owner) {
+		String prefix = this.ownerPrefix.get();
+		return prefix != null && owner.startsWith(prefix);
+	}
+
+	/** Runs an event of a lock under its monitor, and then its effects. */
+	void happen(LocalLock lock, Event event) {
+		Queue<Runnable> then = new ArrayDeque<>(3);
+		long now;
+		long pause;
+		synchronized (lock) {
+			now = now();
+			event.happen(now, then);
+			lock.proceed(now, then);
+			pause = lock.pause(now);
+		}
+		try {
+			this.heartbeat.lookWithin(pause, now);
+		}
+		finally {
+			perform(then);
+		}
+	}
+
+	/** Runs effects in order, after those that the current thread is running. */
+	void perform(Queue<Runnable> steps) {
+		Queue<Runnable> outer = this.running.get();
+		if (outer != null) {
+			outer.addAll(steps);
+			return;
+		}
+		this.running.set(steps);
+		Throwable failure = null;
+		try {
+			for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
+				try {
+					step.run();
+				}
+				// The other steps may belong to other callers.
+				catch (Throwable ex) {
+					failure = ex;
+				}
+			}
+		}
+		finally {
+			this.running.set(null);
+		}
+		if (failure instanceof Error error) {
+			throw error;
+		}
+		if (failure != null) {
+			Throwable thrown = failure;
+			this.listeners.later(() -> logger.warn("A step of the lock engine failed", thrown));
+		}
+	}
+
+	void join(Waiter waiter) {
+		LockKey key = waiter.call.key();
+		Object id = waiter.call.alone() ? nextOwner() : key;
+		while (waiter.lock == null) {
+			LocalLock lock = this.locks.computeIfAbsent(id, (missing) -> new LocalLock(this, key, id));
+			this.heartbeat.start();
+			happen(lock, (now, then) -> {
+				if (!lock.removed) {
+					lock.join(waiter, now, then);
+				}
+			});
+		}
+	}
+
+	/**
+	 * Ends the wait of a caller.
+	 * @param reason why, {@code null} if its time is up
+	 */
+	void leave(Waiter waiter, @Nullable Refused reason) {
+		LocalLock lock = waiter.lock;
+		if (lock != null && !waiter.outcome.isDone()) {
+			happen(lock, (now, then) -> lock.leave(waiter, reason, now, then));
+		}
+	}
+
+	/** Asks the store again for a lock, because it may be free. */
+	void wake(LockKey key) {
+		LocalLock lock = this.locks.get(key);
+		if (lock != null) {
+			happen(lock, lock::wake);
+		}
+	}
+
+	/**
+	 * Admits a command, or queues it until its turn.
+	 * @return whether it may be sent now
+	 */
+	boolean admit(Ticket ticket, long now, Queue<Runnable> then) {
+		if (this.admission.enter(ticket, now)) {
+			return true;
+		}
+		then.add(() -> this.heartbeat.lookWithin(this.admission.pause(now), now));
+		return false;
+	}
+
+	void ask(Attempt attempt, Ticket ticket) {
+		Bid bid = attempt.bid();
+		subscribeToLosses();
+		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
+				(store) -> store.acquire(bid.command), (result, failure) -> {
+					subscribeIfDenied(bid.command, result);
+					happen(bid.lock, (now, then) -> {
+						this.admission.completed(ticket, failure == null, now, then);
+						bid.answered(attempt, result, failure, now, then);
+					});
+				});
+	}
+
+	void release(Grant grant, Ticket ticket, long sentAt) {
+		Bid bid = grant.bid;
+		this.gateway.send(Command.RELEASE, this.gateway.deadline(sentAt, /* waiter= */ null),
+				(store) -> store.release(bid.lock.key, bid.owner(), grant.firstToken()),
+				(held, failure) -> happen(bid.lock, (now, then) -> {
+					this.admission.completed(ticket, failure == null, now, then);
+					grant.released(held, failure, now, then);
+				}));
+	}
+
+	/** Releases a grant and sends the attempt of the next bid, in one step. */
+	void exchange(Grant grant, Attempt attempt, Ticket ticket) {
+		Bid next = attempt.bid();
+		subscribeToLosses();
+		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
+				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (answer, failure) -> {
+					AcquireResult result = (answer != null) ? answer.next() : null;
+					subscribeIfDenied(next.command, result);
+					happen(next.lock, (now, then) -> {
+						this.admission.completed(ticket, failure == null, now, then);
+						grant.released((answer != null) ? answer.released() : null, failure, now, then);
+						next.answered(attempt, result, failure, now, then);
+					});
+				});
+	}
+
+	private void subscribeToLosses() {
+		if (this.gateway.traits.has(StoreFeature.LOSSES)) {
+			this.gateway.subscribe(this.messages);
+		}
+	}
+
+	/** Subscribes before the denial is recorded, so that no later message is missed. */
+	private void subscribeIfDenied(AcquireCommand command, @Nullable AcquireResult result) {
+		if (command.waiting() && result instanceof AcquireResult.Denied) {
+			this.gateway.subscribe(this.messages);
+		}
+	}
+
+	void forEach(Consumer<LocalLock> action) {
+		this.locks.values().forEach(action);
+	}
+
+	List<Section> sections() {
+		List<Section> sections = new ArrayList<>();
+		forEach((lock) -> {
+			synchronized (lock) {
+				sections.addAll(lock.sections());
+			}
+		});
+		return sections;
+	}
+
+	List<Waiter> waiters() {
+		List<Waiter> waiters = new ArrayList<>();
+		forEach((lock) -> {
+			synchronized (lock) {
+				waiters.addAll(lock.line);
+			}
+		});
+		return waiters;
+	}
+
+	/** An event of a lock, which adds what is to be done after it. */
+	@FunctionalInterface
+	interface Event {
+
+		void happen(long now, Queue<Runnable> then);
+
+	}
+
+}

@@ -1,0 +1,232 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.Timeline;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The engine's access to the store: commands whose failures are
+ * {@link LockBackendException}s, and the subscription to messages.
+ */
+final class Gateway {
+
+	/** The time after which a command is repeated although it has no answer yet. */
+	static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
+
+	private static final Logger logger = LoggerFactory.getLogger(Gateway.class);
+
+	private static final Set<StoreFeature> MESSAGES = EnumSet.of(StoreFeature.QUEUE, StoreFeature.SIGNALS,
+			StoreFeature.REVOCATION, StoreFeature.LOSSES);
+
+	final LockBackend backend;
+
+	final StoreTraits traits;
+
+	final String name;
+
+	private final Timeline time;
+
+	private final Duration timeout;
+
+	private final Refusals refusals;
+
+	private final Listeners listeners;
+
+	private final StoreState state;
+
+	private LockBackend.@Nullable Subscription subscription;
+
+	private volatile boolean subscribed;
+
+	private volatile boolean closed;
+
+	Gateway(LockBackend backend, String name, Timeline time, Duration timeout, Refusals refusals, Listeners listeners) {
+		this.backend = backend;
+		this.traits = backend.traits();
+		this.name = name;
+		this.time = time;
+		this.timeout = timeout;
+		this.refusals = refusals;
+		this.listeners = listeners;
+		this.state = new StoreState(name, backend, time, timeout, listeners);
+	}
+
+	/**
+	 * Returns the deadline of a command: the end of the command timeout.
+	 * @param waiter a caller that keeps the command useful for as long as it waits
+	 */
+	CommandDeadline deadline(long sentAt, @Nullable Waiter waiter) {
+		return new CommandDeadline() {
+
+			@Override
+			public boolean hasPassed() {
+				return (waiter == null || !waiter.isInLine())
+						&& Gateway.this.time.nanos() - sentAt >= Deadline.nanos(Gateway.this.timeout);
+			}
+
+		};
+	}
+
+	/** Sends a command. Its answer is a result or a failure, and never both. */
+	<T> void send(Command kind, CommandDeadline deadline, Function<LockBackend, CompletionStage<T>> command,
+			BiConsumer<@Nullable T, @Nullable LockBackendException> answer) {
+		CompletionStage<T> stage;
+		try {
+			stage = Objects.requireNonNull(deadline.applyTo(() -> command.apply(this.backend)), "it returned no stage");
+		}
+		// A store in Kotlin may also throw an undeclared checked exception.
+		catch (Throwable ex) {
+			answer.accept(null, failed(kind, ex));
+			return;
+		}
+		stage.whenComplete((result, failure) -> {
+			if (result == null) {
+				answer.accept(null,
+						failed(kind, (failure != null) ? failure : new IllegalStateException("it returned no result")));
+				return;
+			}
+			if (!isDenial(result)) {
+				this.state.succeeded(kind);
+			}
+			answer.accept(result, null);
+		});
+	}
+
+	/** A store may still deny locks although it can no longer grant any. */
+	private static boolean isDenial(Object result) {
+		return result instanceof Denied
+				|| (result instanceof LockBackend.Exchange exchange && exchange.next() instanceof Denied);
+	}
+
+	/** Sends renewals together, and returns a stage for each of them. */
+	List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		try {
+			if (commands.size() == 1) {
+				RenewCommand one = commands.get(0);
+				return List.of(this.backend.renew(one.key(), one.owner(), one.token(), one.lease()));
+			}
+			List<CompletionStage<Boolean>> stages = this.backend.renewAll(commands);
+			if (stages.size() == commands.size()) {
+				return stages;
+			}
+			throw new IllegalStateException(
+					"it returned " + stages.size() + " answers to " + commands.size() + " renewals");
+		}
+		catch (Throwable ex) {
+			return Collections.nCopies(commands.size(), CompletableFuture.failedStage(ex));
+		}
+	}
+
+	/**
+	 * Asks the store on behalf of an operator, and waits for the answer. A failure is no
+	 * outage: with much other data, the store may be too slow for this although locks
+	 * work.
+	 */
+	<T> T ask(@Nullable StoreFeature needed, Function<LockBackend, CompletionStage<T>> question) {
+		if (needed != null && !this.traits.has(needed)) {
+			throw new UnsupportedOperationException(
+					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
+		}
+		CompletableFuture<T> answer = CompletableFuture.completedFuture(this.backend).thenCompose(question);
+		if (!Deadline.await(answer, Deadline.nanos(this.timeout), this.time)) {
+			throw this.refusals.noAnswer();
+		}
+		try {
+			return answer.join();
+		}
+		catch (CompletionException | CancellationException ex) {
+			throw failure(ex);
+		}
+	}
+
+	/** Records that the store has not answered in time, and returns the failure. */
+	LockBackendException timedOut(Command kind) {
+		return failed(kind, this.refusals.noAnswer());
+	}
+
+	/** Records that a command has failed, and returns the failure. */
+	LockBackendException failed(Command kind, Throwable thrown) {
+		LockBackendException failure = failure(thrown);
+		this.state.failed(kind, failure);
+		return failure;
+	}
+
+	private LockBackendException failure(Throwable thrown) {
+		Throwable cause = thrown;
+		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+				&& cause.getCause() != null) {
+			cause = cause.getCause();
+		}
+		return (cause instanceof LockBackendException known) ? known : new LockBackendException(
+				"The store '" + this.name + "' failed: " + cause, cause, /* retryable= */ true);
+	}
+
+	boolean isSubscribed() {
+		return this.subscribed;
+	}
+
+	/** Subscribes to the messages of the store, once. Without them, the engine polls. */
+	void subscribe(StoreListener listener) {
+		if (this.subscribed || this.traits.features().stream().noneMatch(MESSAGES::contains)) {
+			return;
+		}
+		synchronized (this) {
+			if (this.subscribed || this.closed) {
+				return;
+			}
+			// The store may call the listener, and so get here again, before it returns.
+			this.subscribed = true;
+		}
+		try {
+			LockBackend.Subscription made = this.backend.subscribe(listener, this.time);
+			synchronized (this) {
+				this.subscription = made;
+			}
+			if (this.closed) {
+				made.close();
+			}
+		}
+		catch (Throwable ex) {
+			this.subscribed = false;
+			this.listeners.later(() -> logger.debug("Subscribing to the messages of the store failed", ex));
+		}
+	}
+
+	void close() {
+		this.state.close();
+		LockBackend.Subscription open;
+		synchronized (this) {
+			this.closed = true;
+			open = this.subscription;
+		}
+		if (open != null) {
+			open.close();
+		}
+	}
+
+}

@@ -1,0 +1,164 @@
+package dev.distributedlock.engine;
+
+import java.util.Queue;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockListener.Outcome;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the store has given to a bid: tokens and validity. Sections use it one after
+ * another. Guarded by the monitor of the lock; any thread may read the volatile fields.
+ */
+final class Grant implements Admission.Turn {
+
+	/*-
+	 * A lease is valid from before the command was sent that confirmed it, minus a margin for
+	 * clocks of different speed. It therefore ends here before it ends in the store.
+	 */
+
+	final Bid bid;
+
+	final Acquired acquired;
+
+	final long grantedAt;
+
+	volatile long validUntil;
+
+	/** Whether the last renewal has failed. */
+	volatile boolean suspect;
+
+	/** The longest lease that the store has confirmed. */
+	long lease;
+
+	/** The number of hand-overs. */
+	int passes;
+
+	/**
+	 * The time of its next renewal, of its expiry, or by which its release is answered.
+	 */
+	long dueAt;
+
+	/** The section that has used it last. */
+	@Nullable Section last;
+
+	private long nextToken;
+
+	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long now) {
+		this.bid = bid;
+		this.acquired = acquired;
+		this.grantedAt = now;
+		this.validUntil = end(sentAt, lease);
+		this.lease = lease;
+		this.nextToken = acquired.token();
+	}
+
+	/** Returns the time at which a lease ends for its holder. */
+	static long end(long sentAt, long lease) {
+		return sentAt + lease - lease / 100 - 2_000_000;
+	}
+
+	/** Returns the token that identifies it in the store. */
+	long firstToken() {
+		return this.acquired.token();
+	}
+
+	boolean hasToken() {
+		return this.nextToken <= this.acquired.lastToken();
+	}
+
+	long takeToken() {
+		return this.nextToken++;
+	}
+
+	boolean isExpired(long now) {
+		return this.validUntil - now <= 0;
+	}
+
+	/** Returns whether enough is left of a grant from the store's queue to begin with. */
+	boolean isEnoughFor(LockCall call, long now) {
+		// Nothing extends a whole lease that is not renewed.
+		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
+		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
+				call.holdAtLeast().toNanos());
+	}
+
+	/** Records the lease of a renewal that is about to be sent. */
+	void requested(long lease) {
+		this.bid.longestLease = Math.max(this.bid.longestLease, lease);
+	}
+
+	/**
+	 * Records a renewal. An expired grant stays expired, as its holder may know of that.
+	 */
+	void confirmed(long sentAt, long lease, long now) {
+		if (!isExpired(now)) {
+			long until = end(sentAt, lease);
+			this.validUntil = (until - this.validUntil > 0) ? until : this.validUntil;
+			this.lease = Math.max(this.lease, lease);
+			this.suspect = false;
+		}
+	}
+
+	/** Sends its release after it has waited for admission, unless it has timed out. */
+	@Override
+	public void takeTurn(Ticket ticket, boolean admitted) {
+		LocalLock lock = this.bid.lock;
+		Engine engine = lock.engine;
+		engine.happen(lock, (now, then) -> {
+			if (admitted && lock.releasing == this) {
+				then.add(() -> engine.release(this, ticket, now));
+			}
+			else {
+				engine.admission.leave(ticket, now, then);
+			}
+		});
+	}
+
+	/**
+	 * Processes the answer to its release: whether it was still held, or else a failure.
+	 */
+	void released(@Nullable Boolean held, @Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+		LocalLock lock = this.bid.lock;
+		if (lock.releasing != this) {
+			return;
+		}
+		lock.releasing = null;
+		if (held == null || this.bid.unanswered) {
+			this.bid.releaseLater(now, then);
+		}
+		Section section = this.last;
+		if (section != null && failure != null) {
+			then.add(() -> lock.engine.listeners.later(() -> Texts.unconfirmed(section, failure)));
+			section.conclude(Outcome.UNCONFIRMED, then);
+		}
+		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {
+			section.lose(Reason.NOT_HELD, now, then);
+			section.conclude(Outcome.LOST, then);
+		}
+		else {
+			// A holder that closes in time has not lost the lock, however late the
+			// release arrives. During a shutdown, a second release may have been faster.
+			concludeLast(Outcome.RELEASED, then);
+		}
+	}
+
+	/** Stops waiting for the answer to its release. */
+	void releaseTimedOut(long now, Queue<Runnable> then) {
+		LocalLock lock = this.bid.lock;
+		if (lock.releasing == this) {
+			then.add(() -> lock.engine.gateway.timedOut(StoreState.Command.RELEASE));
+			released(/* held= */ null, lock.policy.refusals.noAnswer(), now, then);
+		}
+	}
+
+	void concludeLast(Outcome outcome, Queue<Runnable> then) {
+		if (this.last != null) {
+			this.last.conclude(outcome, then);
+		}
+	}
+
+}

@@ -1,0 +1,45 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+
+/**
+ * The rules for handing a grant over from one section to the next. They limit how long
+ * threads of this JVM may do so before other JVMs get their turn.
+ *
+ * @param maxPasses the maximum number of hand-overs, reduced by a quarter if other JVMs
+ * are known to wait; 0 for none, which gives strict order across JVMs
+ * @param maxTime the maximum time since the store's grant
+ * @param asynchronous whether closing returns before the store has answered the release
+ */
+record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
+
+	/** Returns the number of tokens that a grant needs. */
+	int tokens() {
+		return this.maxPasses + 1;
+	}
+
+	/** Returns whether a grant may be handed over to a call. */
+	boolean allows(Grant grant, LockCall next, long now) {
+		// With a longer lease, others would wait too long if the next holder dies.
+		return goesOn(grant, now) && grant.bid.longestLease <= next.firstLease().toNanos()
+				&& grant.validUntil - now >= Math.max(enough(grant, next), next.holdAtLeast().toNanos());
+	}
+
+	private boolean goesOn(Grant grant, long now) {
+		int passes = grant.acquired.contested() ? this.maxPasses - this.maxPasses / 4 : this.maxPasses;
+		return grant.passes < passes && grant.hasToken() && !grant.suspect
+				&& now - grant.grantedAt < Deadline.nanos(this.maxTime);
+	}
+
+	private static long enough(Grant grant, LockCall next) {
+		if (grant.lease < grant.bid.longestLease) {
+			// The grant comes from the store's queue, and is not claimed yet.
+			return grant.lease / 2;
+		}
+		// A renewed lease soon reaches its full length, but one without renewal must have
+		// (almost) all of it from the start.
+		long lease = next.leaseTime().toNanos();
+		return next.renewed() ? lease / 2 : lease / 10 * 9;
+	}
+
+}

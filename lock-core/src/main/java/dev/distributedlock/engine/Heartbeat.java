@@ -1,0 +1,178 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.distributedlock.engine.Renewer.Renewal;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.Timeline;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets each lock do what is due, once a second and whenever one of them has asked for it,
+ * and sends the renewals together. Runs while there is anything to look after.
+ */
+final class Heartbeat {
+
+	private static final Logger logger = LoggerFactory.getLogger(Heartbeat.class);
+
+	static final long PERIOD = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long LONGEST_REST = TimeUnit.MILLISECONDS.toNanos(20);
+
+	private static final long NONE = Long.MAX_VALUE;
+
+	private final Engine engine;
+
+	private final Timeline time;
+
+	/** The time of the next look. A timer that finds another time here does nothing. */
+	private final AtomicLong alarm = new AtomicLong(NONE);
+
+	/** A look enters the monitor of every lock, so the pauses grow with its duration. */
+	private volatile long rest;
+
+	private Runnable periodic = Timeline.NO_TASK;
+
+	private volatile boolean beating;
+
+	private volatile boolean ended;
+
+	Heartbeat(Engine engine, Timeline time) {
+		this.engine = engine;
+		this.time = time;
+	}
+
+	/** Starts to beat, unless it does. Must be called after a lock was added. */
+	void start() {
+		if (!this.beating) {
+			schedule();
+		}
+	}
+
+	private synchronized void schedule() {
+		if (!this.beating && !this.ended) {
+			this.periodic = this.time.every(PERIOD, this::beat);
+			this.beating = true;
+		}
+	}
+
+	private void beat() {
+		this.alarm.set(NONE);
+		look();
+		if (isIdle()) {
+			stop();
+		}
+	}
+
+	private boolean isIdle() {
+		return this.engine.locks.isEmpty() && this.engine.pendingReleases.all().isEmpty();
+	}
+
+	private void stop() {
+		synchronized (this) {
+			this.periodic.run();
+			this.beating = false;
+		}
+		if (!isIdle()) {
+			start();
+		}
+	}
+
+	/** Stops for good. Nothing is renewed afterwards. */
+	void end() {
+		this.ended = true;
+		stop();
+	}
+
+	/** Ensures that all locks are looked at within the given time. */
+	void lookWithin(long pause, long now) {
+		if (pause >= PERIOD || this.ended) {
+			return;
+		}
+		long wait = Math.max(pause, this.rest);
+		long at = now + wait;
+		long current = this.alarm.get();
+		while (current == NONE || at - current < 0) {
+			if (this.alarm.compareAndSet(current, at)) {
+				this.time.after(wait, () -> {
+					if (this.alarm.compareAndSet(at, NONE)) {
+						look();
+					}
+				});
+				return;
+			}
+			current = this.alarm.get();
+		}
+	}
+
+	private void look() {
+		if (this.ended) {
+			return;
+		}
+		long start = this.engine.now();
+		List<Renewal> renewals = new ArrayList<>();
+		Gateway gateway = this.engine.gateway;
+		boolean listens = gateway.isSubscribed() || !gateway.traits.has(StoreFeature.REVOCATION);
+		List<LocalLock> locks = this.engine.locks.values()
+			.stream()
+			.filter((lock) -> !listens || !lock.isQuiet(start))
+			.toList();
+		// Renewals that are nearly due travel with those that are.
+		boolean early = locks.stream().anyMatch((lock) -> lock.isSectionDue(start));
+		locks.forEach((lock) -> look(lock, renewals, early));
+		if (!renewals.isEmpty()) {
+			send(renewals);
+		}
+		Queue<Runnable> then = new ArrayDeque<>();
+		this.engine.admission.due(start, then);
+		this.engine.perform(then);
+		lookWithin(this.engine.admission.pause(start), start);
+		this.engine.pendingReleases.sendDue();
+		this.rest = Math.min(LONGEST_REST, 4 * (this.engine.now() - start));
+	}
+
+	private void look(LocalLock lock, List<Renewal> renewals, boolean early) {
+		try {
+			this.engine.happen(lock, (now, then) -> {
+				lock.due(now, then);
+				Section section = lock.section;
+				if (section != null) {
+					section.renewer.collect(renewals, early, now, then);
+				}
+				if (section != null && now - section.grant.grantedAt >= PERIOD && !this.engine.gateway.isSubscribed()
+						&& this.engine.gateway.traits.has(StoreFeature.REVOCATION)) {
+					// An operator may take away a lock that is held for long.
+					then.add(() -> this.engine.gateway.subscribe(this.engine.messages));
+				}
+			});
+		}
+		// The other locks must be renewed nevertheless.
+		catch (RuntimeException | Error ex) {
+			this.engine.listeners.later(() -> logger.warn("A check of a lock failed", ex));
+		}
+	}
+
+	private void send(List<Renewal> renewals) {
+		renewals.sort(Comparator.comparingLong(Renewal::validUntil));
+		Gateway gateway = this.engine.gateway;
+		List<CompletionStage<Boolean>> answers = gateway.renewAll(renewals.stream().map(Renewal::command).toList());
+		for (int i = 0; i < renewals.size(); i++) {
+			Renewal renewal = renewals.get(i);
+			CompletionStage<Boolean> answer = answers.get(i);
+			LocalLock lock = renewal.grant().bid.lock;
+			gateway.send(Command.RENEW, CommandDeadline.NONE, (store) -> answer, (held, failure) -> this.engine
+				.happen(lock, (now, then) -> renewal.answered(held, failure, now, then)));
+		}
+	}
+
+}

@@ -1,0 +1,370 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.StaleTokenException;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.Timeline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lease of one acquisition, which is part of a {@link Section}.
+ */
+final class HeldLease implements LockLease {
+
+	private static final LockContext.Scope NONE = () -> {
+	};
+
+	private final Engine engine;
+
+	private final Section section;
+
+	private final String name;
+
+	private volatile boolean closed;
+
+	private volatile boolean unbound;
+
+	private volatile LockContext.Scope scope = NONE;
+
+	/** The thread that holds it re-entrantly. */
+	private volatile @Nullable Thread acquirer;
+
+	/** The end of the minimum hold time before this lease raised it. */
+	long keptBefore;
+
+	HeldLease(Section section, String name) {
+		this.engine = section.lock.engine;
+		this.section = section;
+		this.name = name;
+	}
+
+	Section section() {
+		return this.section;
+	}
+
+	boolean belongsTo(Engine owner) {
+		return this.engine == owner;
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	boolean isUnbound() {
+		return this.unbound;
+	}
+
+	@Nullable Thread acquirer() {
+		return this.acquirer;
+	}
+
+	/** Makes this the innermost lease of the current thread until it is closed. */
+	HeldLease attached() {
+		this.acquirer = Thread.currentThread();
+		this.scope = LockContext.acquired(this);
+		if (isClosed()) {
+			// A listener closed it as soon as it was acquired.
+			endScope();
+		}
+		return this;
+	}
+
+	/** Ends the re-entrancy of a thread that has acquired it by hand. */
+	void forgetThread() {
+		if (this.acquirer != null && !this.scope.isSection()) {
+			endScope();
+		}
+	}
+
+	private void endScope() {
+		this.acquirer = null;
+		this.scope.close();
+	}
+
+	@Override
+	public LockLease detach() {
+		if (!isClosed()) {
+			endScope();
+			this.unbound = true;
+		}
+		return this;
+	}
+
+	@Override
+	public Runnable hold() {
+		HeldLease nested = new HeldLease(this.section, this.name);
+		nested.unbound = true;
+		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
+	}
+
+	/** Adds this to the leases of its section, unless that has just ended. */
+	boolean nest(Duration holdAtLeast) {
+		boolean nested = false;
+		try {
+			synchronized (this.section.lock) {
+				nested = this.section.nest(this, this.engine.now() + holdAtLeast.toNanos());
+			}
+			return nested;
+		}
+		finally {
+			if (!nested) {
+				this.closed = true;
+				endScope();
+			}
+		}
+	}
+
+	@Override
+	public LockKey key() {
+		return this.section.key();
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public long token() {
+		return this.section.token;
+	}
+
+	@Override
+	public Map<String, String> mdc() {
+		LockKeyDisplay keys = this.engine.policy.mdc;
+		return (keys != null)
+				? Map.of("lock.name", this.name, "lock.key", keys.text(key()), "lock.token", Long.toString(token()))
+				: Map.of();
+	}
+
+	@Override
+	public boolean isValid() {
+		return !isClosed() && this.section.isValid(this.engine.now());
+	}
+
+	@Override
+	public void ensureValid() {
+		ensureOpen();
+		requireKept();
+	}
+
+	private void ensureOpen() {
+		if (isClosed()) {
+			throw new IllegalStateException("The lease of lock " + described() + " is closed");
+		}
+	}
+
+	private void requireKept() {
+		if (!this.section.isValid(this.engine.now())) {
+			expire();
+			throw Texts.lostException(this.section, this.engine.now());
+		}
+	}
+
+	void expire() {
+		this.engine.happen(this.section.lock, (now, then) -> this.section.lock.expire(this.section, now, then));
+	}
+
+	@Override
+	public Duration remaining() {
+		return isValid() ? this.section.validFor(this.engine.now()) : Duration.ZERO;
+	}
+
+	@Override
+	public void extend(Duration leaseTime) {
+		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
+		// LockOptions checks the bounds.
+		LockOptions.builder().leaseTime(leaseTime).build();
+		Duration longest = this.engine.gateway.traits.longestLease();
+		if (leaseTime.compareTo(longest) > 0) {
+			throw this.engine.policy.refusals.leaseTooLong(leaseTime, longest);
+		}
+		ensureValid();
+		extendNow(leaseTime);
+	}
+
+	/** Extends the lock to at least the given time from now, and waits for the answer. */
+	void extendNow(Duration lease) {
+		CompletableFuture<Void> extended = this.section.extend(lease);
+		if (!Deadline.await(extended, this.engine.policy.timeout, this.engine.time)) {
+			throw Texts.notExtended(this.section, this.engine.gateway.timedOut(Command.RENEW));
+		}
+		try {
+			extended.join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof LockBackendException failure) ? Texts.notExtended(this.section, failure)
+					: ex;
+		}
+		requireKept();
+	}
+
+	/** Does the same as {@link #extendNow} without blocking. */
+	CompletionStage<Void> extendAsync(Duration lease) {
+		CompletableFuture<Void> extended = this.section.extend(lease);
+		Runnable timer = this.engine.time.after(this.engine.policy.timeout,
+				() -> extended.completeExceptionally(this.engine.gateway.timedOut(Command.RENEW)));
+		return extended.handleAsync((done, failure) -> {
+			timer.run();
+			if (failure instanceof LockBackendException known) {
+				throw Texts.notExtended(this.section, known);
+			}
+			requireKept();
+			return null;
+		}, this.engine.callers);
+	}
+
+	@Override
+	public void holdAtLeast(Duration time) {
+		boolean longer = remaining().compareTo(time) < 0;
+		synchronized (this.section.lock) {
+			this.section.keptUntil = Math.max(this.section.keptUntil, this.engine.now() + time.toNanos());
+		}
+		if (longer) {
+			extend(time);
+		}
+	}
+
+	@Override
+	public void onLost(Consumer<LockLostEvent> listener) {
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		ensureOpen();
+		this.section.onLost(this, listener);
+	}
+
+	@Override
+	public void staleWrite(StaleTokenException refusal) {
+		this.engine.listeners.tellHere((listener) -> listener.staleWrite(this, refusal));
+	}
+
+	@Override
+	public void close() {
+		close(/* used= */ true);
+	}
+
+	@Override
+	public void giveBack() {
+		close(/* used= */ false);
+	}
+
+	// An AtomicBoolean links its call site at the first use. After a stack overflow there
+	// is no room for that, and a nested lease that stays open keeps the lock for good.
+	private synchronized boolean markClosed() {
+		boolean open = !this.closed;
+		this.closed = true;
+		return open;
+	}
+
+	private void close(boolean used) {
+		if (markClosed()) {
+			if (end(used)) {
+				if (!Deadline.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
+					this.engine.happen(this.section.lock, this.section.grant::releaseTimedOut);
+				}
+				this.section.tellEnd(/* here= */ true);
+			}
+			if (this.section.loss != null) {
+				throw Texts.lostException(this.section, this.engine.now());
+			}
+		}
+	}
+
+	@Override
+	public CompletionStage<Void> closeAsync() {
+		return closeAsync(/* used= */ true);
+	}
+
+	@Override
+	public CompletionStage<Void> giveBackAsync() {
+		return closeAsync(/* used= */ false);
+	}
+
+	private CompletionStage<Void> closeAsync(boolean used) {
+		if (!markClosed()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		// What follows on this thread is no longer part of the work under the lock.
+		LockContext.detach(this);
+		boolean last = end(used);
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		if (last && !this.section.released.isDone()) {
+			// Listeners may block, so the thread that delivers the answer must not call
+			// them.
+			this.section.released.thenRunAsync(() -> complete(result, last), this.engine.releasers)
+				.exceptionally((failure) -> {
+					result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
+					return null;
+				});
+		}
+		else {
+			complete(result, last);
+		}
+		return result;
+	}
+
+	private void complete(CompletableFuture<Void> result, boolean last) {
+		if (last) {
+			this.section.tellEnd(/* here= */ true);
+		}
+		if (this.section.loss != null) {
+			result.completeExceptionally(Texts.lostException(this.section, this.engine.now()));
+		}
+		result.complete(null);
+	}
+
+	/** Closes it for a caller that does not wait for the outcome. */
+	void drop() {
+		var ignored = closeAsync();
+	}
+
+	/** Returns whether this was the last lease of its section, which then ends. */
+	private boolean end(boolean used) {
+		Thread holder = this.acquirer;
+		endScope();
+		if (holder != null && holder != Thread.currentThread()) {
+			this.engine.listeners.tellHere(
+					(listener) -> listener.closedElsewhere(this, holder.getName(), Thread.currentThread().getName()));
+		}
+		LocalLock lock = this.section.lock;
+		boolean[] last = new boolean[1];
+		this.engine.happen(lock, (now, then) -> {
+			if (!used) {
+				this.section.unused(this, now);
+			}
+			last[0] = this.section.allClosed();
+			if (last[0]) {
+				this.section.closing = true;
+				lock.closed(this.section, now, then);
+			}
+			else {
+				lock.expire(this.section, now, then);
+			}
+		});
+		return last[0];
+	}
+
+	private String described() {
+		return this.engine.policy.refusals.describe(this.name, key());
+	}
+
+	@Override
+	public String toString() {
+		return "LockLease[" + described() + ", token " + token() + ", "
+				+ (isClosed() ? "closed" : isValid() ? "held" : "lost") + "]";
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call that wants a lock: its request, its complete options, and its thread.
+ *
+ * @param request what to lock
+ * @param waitTime how long to wait for it, zero to try once
+ * @param leaseTime how long the store keeps it without a renewal
+ * @param renewed whether its lease is renewed
+ * @param maxHold the maximum time for which renewal keeps it, zero for no limit
+ * @param holdAtLeast the minimum time for which it stays held, zero for none
+ * @param maxWaiting how many callers may wait for locks of its name, zero for no limit,
+ * {@code null} for the default limits
+ * @param thread the thread that will hold it, {@code null} for none
+ */
+record LockCall(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
+		Duration holdAtLeast, @Nullable Integer maxWaiting, @Nullable Thread thread) {
+
+	/** Returns the call for a request whose options are complete. */
+	static LockCall of(LockRequest request, LockOptions options, @Nullable Thread thread) {
+		return new LockCall(request, Objects.requireNonNull(options.waitTime()),
+				Objects.requireNonNull(options.leaseTime()), Objects.requireNonNull(options.renew()),
+				Objects.requireNonNull(options.maxHold()),
+				Objects.requireNonNullElse(options.holdAtLeast(), Duration.ZERO), options.maxWaiting(), thread);
+	}
+
+	/**
+	 * Returns the first lease to request. It covers the minimum hold time, because the
+	 * holder may die before the first renewal.
+	 */
+	Duration firstLease() {
+		return (this.holdAtLeast.compareTo(this.leaseTime) > 0) ? this.holdAtLeast : this.leaseTime;
+	}
+
+	LockKey key() {
+		return this.request.key();
+	}
+
+	/**
+	 * Returns whether the caller asks the store independently, and not through the line
+	 * of its key.
+	 */
+	boolean alone() {
+		return this.request.fair() || this.request.maxHolders() > 1;
+	}
+
+	boolean triesOnce() {
+		return this.waitTime.isZero();
+	}
+
+}

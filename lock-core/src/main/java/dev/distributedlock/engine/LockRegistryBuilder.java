@@ -1,0 +1,269 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+
+import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockTracer;
+import dev.distributedlock.RequestThreads;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/** Builds a {@link DefaultLockRegistry}. */
+public final class LockRegistryBuilder {
+
+	/** The maximum number of consecutive hand-overs of a lock within a JVM. */
+	public static final int MAX_PASSES = 1_000;
+
+	private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
+
+	final LockBackend backend;
+
+	final List<LockListener> listeners = new ArrayList<>();
+
+	LockSettings settings = new LockSettings(LockOptions.NONE, Map.of());
+
+	String storeName;
+
+	String instance = "unnamed";
+
+	LockKeyDisplay keys = LockKeyDisplay.FINGERPRINT;
+
+	boolean mdc;
+
+	private @Nullable Duration commandTimeout;
+
+	Duration shutdownTimeout = Duration.ofSeconds(10);
+
+	int maxPasses = 32;
+
+	Duration maxPassTime = Duration.ofMillis(10);
+
+	boolean asynchronousRelease;
+
+	DeadlockDetection deadlockDetection = DeadlockDetection.OFF;
+
+	Supplier<@Nullable HeldPool> heldPools = () -> null;
+
+	RequestThreads.Lookup requestThreads = RequestThreads.Lookup.NONE;
+
+	LockTracer tracer = LockTracer.NONE;
+
+	Ticker ticker = Ticker.system();
+
+	LockRegistryBuilder(LockBackend backend) {
+		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
+		this.storeName = backend.name();
+	}
+
+	/**
+	 * Sets the name of the store in messages. The default is its kind.
+	 * @param storeName the name
+	 * @return this
+	 */
+	public LockRegistryBuilder storeName(String storeName) {
+		this.storeName = Objects.requireNonNull(storeName, "'storeName' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets the options of locks by name. The default is the built-in options for all
+	 * locks.
+	 * @param settings the settings
+	 * @return this
+	 */
+	public LockRegistryBuilder settings(LockSettings settings) {
+		this.settings = Objects.requireNonNull(settings, "'settings' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets the name of this instance, as shown to operators. The default is
+	 * {@code unnamed}.
+	 * @param instance the name
+	 * @return this
+	 */
+	public LockRegistryBuilder instance(String instance) {
+		this.instance = Objects.requireNonNull(instance, "'instance' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets how keys are shown in logs and exception messages. The default is
+	 * {@link LockKeyDisplay#FINGERPRINT}.
+	 * @param keys how they are shown
+	 * @return this
+	 */
+	public LockRegistryBuilder keys(LockKeyDisplay keys) {
+		this.keys = Objects.requireNonNull(keys, "'keys' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets whether the log's context (MDC) contains {@code lock.name}, {@code lock.key}
+	 * and {@code lock.token} of the innermost lock of a thread. The default is
+	 * {@code false}.
+	 * @param mdc whether it contains them
+	 * @return this
+	 */
+	public LockRegistryBuilder mdc(boolean mdc) {
+		this.mdc = mdc;
+		return this;
+	}
+
+	/**
+	 * Sets how long to wait for an answer from the store. The default is the value
+	 * specified by the store, or 2 s.
+	 * @param commandTimeout the time
+	 * @return this
+	 */
+	public LockRegistryBuilder commandTimeout(Duration commandTimeout) {
+		this.commandTimeout = positive(commandTimeout, "commandTimeout");
+		return this;
+	}
+
+	/**
+	 * Sets how long a shutdown waits for holders. The default is 10 s.
+	 * @param shutdownTimeout the time
+	 * @return this
+	 */
+	public LockRegistryBuilder shutdownTimeout(Duration shutdownTimeout) {
+		this.shutdownTimeout = Objects.requireNonNull(shutdownTimeout, "'shutdownTimeout' must not be null");
+		return this;
+	}
+
+	/**
+	 * Limits how long a lock is handed over between threads of this JVM, which saves
+	 * round trips, before other JVMs get their turn. The default is 32 times or 10 ms,
+	 * whichever comes first.
+	 * @param maxPasses the maximum number of hand-overs; 0 for none
+	 * @param maxTime the maximum time since the store granted the lock
+	 * @return this
+	 */
+	public LockRegistryBuilder handOver(int maxPasses, Duration maxTime) {
+		if (maxPasses < 0 || maxPasses > MAX_PASSES) {
+			throw new IllegalArgumentException(
+					"'maxPasses' must be between 0 and " + MAX_PASSES + " but was " + maxPasses);
+		}
+		this.maxPasses = maxPasses;
+		this.maxPassTime = positive(maxTime, "maxTime");
+		return this;
+	}
+
+	/**
+	 * Sets whether {@link LockLease#close()} returns before the store has confirmed the
+	 * release. The default is {@code false}. This saves a round trip. The cost: the lock
+	 * may still be held when other code learns that the work is done, and a loss just
+	 * before the release is reported to listeners only.
+	 * @param asynchronousRelease whether to return early
+	 * @return this
+	 */
+	public LockRegistryBuilder asynchronousRelease(boolean asynchronousRelease) {
+		this.asynchronousRelease = asynchronousRelease;
+		return this;
+	}
+
+	/**
+	 * Sets what records waits in the traces of callers. The default records nothing.
+	 * @param tracer the tracer
+	 * @return this
+	 */
+	@Internal
+	public LockRegistryBuilder tracer(LockTracer tracer) {
+		this.tracer = Objects.requireNonNull(tracer, "'tracer' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets what happens to callers that wait for each other's locks. The default is
+	 * {@link DeadlockDetection#OFF}.
+	 * @param mode what happens
+	 * @return this
+	 */
+	public LockRegistryBuilder deadlockDetection(DeadlockDetection mode) {
+		this.deadlockDetection = Objects.requireNonNull(mode, "'mode' must not be null");
+		return this;
+	}
+
+	/**
+	 * Limits how many callers wait at a time while their threads hold a connection of a
+	 * pool, to half of the pool, whatever they wait for. Otherwise, callers that wait for
+	 * a busy lock could take all connections from calls that need no lock. Callers with
+	 * an explicit wait time or {@code maxWaiting} cause a warning instead.
+	 * @param heldPools returns the pool from which the current thread holds a connection,
+	 * {@code null} for none; called for each blocking acquisition
+	 * @return this
+	 */
+	@Internal
+	public LockRegistryBuilder heldPools(Supplier<@Nullable HeldPool> heldPools) {
+		this.heldPools = Objects.requireNonNull(heldPools, "'heldPools' must not be null");
+		return this;
+	}
+
+	/**
+	 * Limits how many threads of a web server wait for locks that have no explicit
+	 * {@code maxWaiting}. By default, no thread belongs to a web server.
+	 * @param requestThreads finds the pool of a thread; called only if it has to wait
+	 * @return this
+	 */
+	@Internal
+	public LockRegistryBuilder requestThreads(RequestThreads.Lookup requestThreads) {
+		this.requestThreads = Objects.requireNonNull(requestThreads, "'requestThreads' must not be null");
+		return this;
+	}
+
+	/**
+	 * Sets the clock. The default is the system clock. A timeline also provides the
+	 * timers.
+	 * @param ticker the clock
+	 * @return this
+	 */
+	public LockRegistryBuilder ticker(Ticker ticker) {
+		this.ticker = Objects.requireNonNull(ticker, "'ticker' must not be null");
+		return this;
+	}
+
+	/**
+	 * Adds a listener.
+	 * @param listener the listener
+	 * @return this
+	 */
+	public LockRegistryBuilder listener(LockListener listener) {
+		this.listeners.add(Objects.requireNonNull(listener, "'listener' must not be null"));
+		return this;
+	}
+
+	Duration commandTimeout() {
+		Duration wanted = this.commandTimeout;
+		return (wanted != null) ? wanted
+				: Objects.requireNonNullElse(this.backend.traits().commandTimeout(), COMMAND_TIMEOUT);
+	}
+
+	private static Duration positive(Duration duration, String name) {
+		if (duration.isZero() || duration.isNegative()) {
+			throw new IllegalArgumentException("'" + name + "' must be positive but was " + duration);
+		}
+		return duration;
+	}
+
+	/**
+	 * Builds the registry.
+	 * @return the registry, to be closed
+	 */
+	public DefaultLockRegistry build() {
+		return new DefaultLockRegistry(this);
+	}
+
+}

@@ -1,0 +1,389 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.engine.Admission.Kind;
+import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The owners that no caller uses any more, although the store may still have a grant or a
+ * place in its queue for them. Releases each of them until the store confirms it.
+ * Thread-safe.
+ */
+final class PendingReleases {
+
+	/*-
+	 * No bid uses such an owner again, so its release is always safe. If one of its attempts
+	 * had no answer, that attempt may still overtake the release on another connection. A
+	 * second release follows for this reason, one command timeout after the first.
+	 *
+	 * A lock with a minimum hold time is released when that time is over. Until then, the
+	 * store alone keeps it, under the same owner and token. Its lease is shortened to the rest
+	 * of the time, so that the lock is also free then if this instance dies.
+	 *
+	 * The first command for a known grant or place is ordinary traffic, and passes the
+	 * admission control. Everything else is cleanup: it piles up during an outage, and would
+	 * keep a slow store overloaded after it. Few of these commands are in flight. Most of them
+	 * find nothing to release, so they also pause, or a store that prefers releases would
+	 * starve the attempts, whose timeouts would cause more cleanup.
+	 */
+
+	private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
+
+	/** How long an attempt without a response may still reach the store. */
+	private static final long LONGEST_OUTAGE = TimeUnit.MINUTES.toNanos(10);
+
+	private static final int MAX_IN_FLIGHT = 4;
+
+	private static final int MAX_DOUBTFUL_IN_FLIGHT = 2;
+
+	/** The pause after a doubtful release, as a multiple of its duration. */
+	private static final int REST = 3;
+
+	/** Beyond it, doubtful releases are dropped. Their locks end with their leases. */
+	private static final int MAX_BACKLOG = 10_000;
+
+	private final Map<String, Release> releases = new ConcurrentHashMap<>();
+
+	/** All releases that are not in the backlog. */
+	private final NavigableSet<Release> schedule = new TreeSet<>((one, other) -> (one.dueAt != other.dueAt)
+			? Long.signum(one.dueAt - other.dueAt) : one.owner.compareTo(other.owner));
+
+	/**
+	 * The cleanup that is due. The oldest comes first, because the attempts at the
+	 * beginning of an outage are the most likely to have been executed.
+	 */
+	private final NavigableSet<Release> backlog = new TreeSet<>((one, other) -> (one.need != other.need)
+			? one.need.compareTo(other.need) : Long.compare(one.number, other.number));
+
+	/** The cleanup in flight, each with the time until which it counts. */
+	private final Map<Release, Long> inFlight = new HashMap<>();
+
+	private long added;
+
+	private final Engine engine;
+
+	PendingReleases(Engine engine) {
+		this.engine = engine;
+	}
+
+	Collection<Release> all() {
+		return this.releases.values();
+	}
+
+	/** Releases a bid. */
+	void add(Bid bid, long now, Queue<Runnable> then) {
+		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.longestLease, bid.unanswered);
+		if (!bid.isKnownToBeStored()) {
+			release.need = Need.POSSIBLE;
+			release.cleanup = true;
+		}
+		add(release, now, then);
+	}
+
+	/** Releases a grant, but not before the given time. */
+	void add(Grant grant, long notBefore, long now, Queue<Runnable> then) {
+		Bid bid = grant.bid;
+		long from = later(notBefore, now);
+		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.longestLease, bid.unanswered);
+		release.toShorten = notBefore - now > 0;
+		add(release, now, then);
+	}
+
+	/** Releases a grant from the store's queue whose bid has ended. */
+	void add(StoreListener.Grant message, long now, Queue<Runnable> then) {
+		add(new Release(message.key(), message.owner(), now, now + message.lease().toNanos(),
+				/* twice= */ true), now, then);
+	}
+
+	private synchronized void add(Release release, long now, Queue<Runnable> then) {
+		// A release that is in flight may have been sent too early, so it is replaced.
+		Release known = this.releases.put(release.owner, release);
+		release.number = this.added++;
+		if (known != null) {
+			known.unlist();
+			release.replace(known);
+		}
+		release.start(now, then);
+		then.add(this.engine.heartbeat::start);
+		sendCleanup(now, then);
+		long pause = pause(now);
+		then.add(() -> this.engine.heartbeat.lookWithin(pause, now));
+	}
+
+	/** Sends what is due. */
+	void sendDue() {
+		dispatch((now, then) -> {
+			while (!this.schedule.isEmpty() && this.schedule.first().dueAt - now <= 0) {
+				Release release = this.schedule.first();
+				if (release.isObsolete(now)) {
+					release.forget();
+				}
+				else {
+					release.start(now, then);
+				}
+			}
+		});
+	}
+
+	/** Sends everything once more, without the limit for cleanup. */
+	void sendAll() {
+		dispatch((now, then) -> {
+			for (Release release : all()) {
+				release.cleanup = false;
+				release.start(now, then);
+			}
+		});
+	}
+
+	/** Runs an event under the monitor, and then its effects. */
+	private void dispatch(Engine.Event event) {
+		Queue<Runnable> then = new ArrayDeque<>();
+		long now;
+		long pause;
+		synchronized (this) {
+			now = this.engine.now();
+			event.happen(now, then);
+			sendCleanup(now, then);
+			pause = pause(now);
+		}
+		try {
+			this.engine.heartbeat.lookWithin(pause, now);
+		}
+		finally {
+			this.engine.perform(then);
+		}
+	}
+
+	private void sendCleanup(long now, Queue<Runnable> then) {
+		this.inFlight.values().removeIf((until) -> until - now <= 0);
+		while (!this.backlog.isEmpty() && this.inFlight
+			.size() < ((this.backlog.first().need == Need.CERTAIN) ? MAX_IN_FLIGHT : MAX_DOUBTFUL_IN_FLIGHT)) {
+			Release release = this.backlog.first();
+			if (release.isObsolete(now)) {
+				release.forget();
+			}
+			else {
+				this.inFlight.put(release, now + this.engine.policy.timeout);
+				release.send(/* ticket= */ null, now, then);
+			}
+		}
+	}
+
+	/** Returns the time until something is due. */
+	private long pause(long now) {
+		long pause = this.schedule.isEmpty() ? Long.MAX_VALUE : this.schedule.first().dueAt - now;
+		if (!this.backlog.isEmpty()) {
+			for (long until : this.inFlight.values()) {
+				pause = Math.min(pause, until - now);
+			}
+		}
+		return pause;
+	}
+
+	private static long later(long one, long other) {
+		return (one - other > 0) ? one : other;
+	}
+
+	/** How likely the store has something of an owner. */
+	private enum Need {
+
+		CERTAIN, POSSIBLE, UNLIKELY
+
+	}
+
+	/** The release of one owner. Changed under the monitor of all releases. */
+	final class Release {
+
+		final String owner;
+
+		private final LockKey key;
+
+		private volatile long notBefore;
+
+		/** The time by which the store has freed the lock by itself. */
+		private volatile long leaseEnd;
+
+		/** Whether another release must follow the next confirmed one. */
+		private boolean twice;
+
+		/** Whether the store has yet to learn that only the minimum hold time is left. */
+		private volatile boolean toShorten;
+
+		private Need need = Need.CERTAIN;
+
+		/** Whether the next command waits in the backlog. */
+		private boolean cleanup;
+
+		private long number;
+
+		private long dueAt;
+
+		private long pause = FIRST_PAUSE;
+
+		volatile @Nullable LockBackendException failure;
+
+		private Release(LockKey key, String owner, long notBefore, long leaseEnd, boolean twice) {
+			this.key = key;
+			this.owner = owner;
+			this.notBefore = notBefore;
+			this.leaseEnd = leaseEnd;
+			this.twice = twice;
+		}
+
+		private void replace(Release known) {
+			this.notBefore = later(this.notBefore, known.notBefore);
+			this.leaseEnd = later(this.leaseEnd, known.leaseEnd);
+			this.twice |= known.twice;
+			this.toShorten |= known.toShorten;
+			this.need = (known.need == Need.CERTAIN) ? known.need : this.need;
+			this.number = known.number;
+		}
+
+		private boolean isCurrent() {
+			return PendingReleases.this.releases.get(this.owner) == this;
+		}
+
+		/** An attempt may still be executed when a silent store continues. */
+		private boolean isObsolete(long now) {
+			return this.leaseEnd + (this.twice ? LONGEST_OUTAGE : 0) - now <= 0;
+		}
+
+		/** Returns whether a shutdown has no reason to wait for it. */
+		boolean isSettled(long now) {
+			return (this.notBefore - now > 0) ? !this.toShorten || this.failure != null : this.leaseEnd - now <= 0;
+		}
+
+		private void start(long now, Queue<Runnable> then) {
+			awaitResponse(now);
+			if (this.notBefore - now > 0 && !this.toShorten) {
+				return;
+			}
+			if (this.cleanup) {
+				NavigableSet<Release> backlog = PendingReleases.this.backlog;
+				unlist();
+				backlog.add(this);
+				if (backlog.size() > MAX_BACKLOG && backlog.last().need != Need.CERTAIN) {
+					backlog.last().forget();
+				}
+				return;
+			}
+			this.failure = null;
+			Ticket ticket = new Ticket(Kind.RELEASE, this::takeTurn);
+			if (PendingReleases.this.engine.admit(ticket, now, then)) {
+				send(ticket, now, then);
+			}
+		}
+
+		private void takeTurn(Ticket ticket, boolean admitted) {
+			Engine engine = PendingReleases.this.engine;
+			dispatch((now, then) -> {
+				if (admitted && isCurrent()) {
+					send(ticket, now, then);
+				}
+				else {
+					engine.admission.leave(ticket, now, then);
+					failed(engine.policy.refusals.noAnswer(), now);
+				}
+			});
+		}
+
+		private void send(@Nullable Ticket ticket, long sentAt, Queue<Runnable> then) {
+			Engine engine = PendingReleases.this.engine;
+			long rest = this.notBefore - sentAt;
+			awaitResponse(sentAt);
+			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
+					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
+							: store.release(this.key, this.owner, LockBackend.ANY_GRANT),
+					(done, ex) -> dispatch((now, effects) -> answered(ticket, sentAt, rest > 0, ex, now, effects))));
+		}
+
+		private void answered(@Nullable Ticket ticket, long sentAt, boolean shortening,
+				@Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+			if (ticket != null) {
+				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, then);
+			}
+			long rest = (this.need != Need.CERTAIN) ? Math.min(REST * (now - sentAt), Heartbeat.PERIOD) : 0;
+			// A store that fails immediately must not be flooded either.
+			PendingReleases.this.inFlight.replace(this, now + ((failure != null) ? FIRST_PAUSE : rest));
+			this.failure = failure;
+			if (failure != null) {
+				failed(failure, now);
+			}
+			else if (shortening) {
+				this.toShorten = false;
+				this.cleanup = false;
+			}
+			else {
+				released(now, then);
+			}
+		}
+
+		private void failed(LockBackendException failure, long now) {
+			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
+			this.failure = failure;
+			this.cleanup = true;
+			this.pause = 2 * current;
+			dueAt(now + ((this.notBefore - now > 0) ? Math.min(current, this.notBefore - now) : current));
+		}
+
+		private void released(long now, Queue<Runnable> then) {
+			Engine engine = PendingReleases.this.engine;
+			if (this.twice) {
+				// After a long outage, the second release would be obsolete before it is
+				// due.
+				this.leaseEnd = later(this.leaseEnd, now + 2 * engine.policy.timeout + Heartbeat.PERIOD);
+				this.twice = false;
+				this.cleanup = true;
+				dueAt(now + engine.policy.timeout);
+				this.need = Need.UNLIKELY;
+			}
+			else {
+				forget();
+			}
+			then.add(() -> engine.wake(this.key));
+		}
+
+		/** Plans the release after the minimum hold time, or else a repetition. */
+		private void awaitResponse(long now) {
+			dueAt((this.notBefore - now > 0) ? this.notBefore : now + Gateway.SILENCE);
+		}
+
+		private void dueAt(long time) {
+			if (isCurrent()) {
+				unlist();
+				this.dueAt = time;
+				PendingReleases.this.schedule.add(this);
+			}
+		}
+
+		private void forget() {
+			if (PendingReleases.this.releases.remove(this.owner, this)) {
+				unlist();
+			}
+		}
+
+		/** Must precede a change of what the two sets are sorted by. */
+		private void unlist() {
+			PendingReleases.this.schedule.remove(this);
+			PendingReleases.this.backlog.remove(this);
+		}
+
+	}
+
+}

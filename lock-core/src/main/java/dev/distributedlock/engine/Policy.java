@@ -1,0 +1,68 @@
+package dev.distributedlock.engine;
+
+import java.util.function.LongUnaryOperator;
+
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules shared by all locks of a registry. They are constant, except for the flag
+ * that the registry is closed.
+ */
+final class Policy {
+
+	final String instance;
+
+	final HandOver handOver;
+
+	final Refusals refusals;
+
+	/** Counts the callers that wait. */
+	final WaitLimits waitLimits;
+
+	/** How long to wait for an answer from the store, in nanoseconds. */
+	final long timeout;
+
+	/** Whether the store queues waiters and sends them their grants. */
+	final boolean queues;
+
+	/** How the log's context shows keys; {@code null} if it does not show locks. */
+	final @Nullable LockKeyDisplay mdc;
+
+	private final boolean signals;
+
+	private final LongUnaryOperator random;
+
+	/** Whether the registry is closed and grants no more locks. */
+	volatile boolean closed;
+
+	Policy(String instance, HandOver handOver, Refusals refusals, long timeout, StoreTraits traits,
+			LongUnaryOperator random, @Nullable LockKeyDisplay mdc, WaitLimits waitLimits) {
+		this.instance = instance;
+		this.handOver = handOver;
+		this.refusals = refusals;
+		this.timeout = timeout;
+		this.queues = traits.has(StoreFeature.QUEUE);
+		this.signals = this.queues || traits.has(StoreFeature.SIGNALS);
+		this.random = random;
+		this.mdc = mdc;
+		this.waitLimits = waitLimits;
+	}
+
+	Backoff backoff() {
+		return new Backoff(this.signals, this.random);
+	}
+
+	/** Returns the command for all attempts of a bid. */
+	AcquireCommand command(String owner, Waiter waiter) {
+		LockCall call = waiter.call;
+		boolean waits = !call.triesOnce() && !waiter.tentative;
+		return new AcquireCommand(call.key(), owner, this.instance, call.firstLease(), waits,
+				(call.triesOnce() || call.alone()) ? 1 : this.handOver.tokens(), call.request().maxHolders(),
+				/* tokenFloor= */ 0, call.request().name());
+	}
+
+}

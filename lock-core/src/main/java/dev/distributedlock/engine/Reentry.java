@@ -1,0 +1,129 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates further leases of a lock that the call already holds. The store is asked only
+ * if the lock must be extended.
+ */
+final class Reentry {
+
+	/*-
+	 * A blocking call holds the leases that its thread has acquired, and those that were
+	 * attached to it. An asynchronous call holds only the latter: it may run in parallel with
+	 * whatever its thread does.
+	 */
+
+	private final Engine engine;
+
+	Reentry(Engine engine) {
+		this.engine = engine;
+	}
+
+	@Nullable HeldLease reenter(LockCall call) {
+		Section section = held(call.request(), /* blocking= */ true);
+		if (section == null) {
+			return null;
+		}
+		HeldLease nested = new HeldLease(section, call.request().name());
+		long longer = raise(section, call);
+		if (longer != 0) {
+			try {
+				nested.extendNow(Duration.ofNanos(longer));
+			}
+			catch (LockLostException ex) {
+				throw Texts.notReentered(section, this.engine.now());
+			}
+		}
+		return nested.attached().nest(call.holdAtLeast()) ? nested : null;
+	}
+
+	@Nullable CompletionStage<LockLease> reenterAsync(LockCall call) {
+		Section section = held(call.request(), /* blocking= */ false);
+		if (section == null) {
+			return null;
+		}
+		HeldLease nested = new HeldLease(section, call.request().name());
+		nested.detach();
+		long longer = raise(section, call);
+		if (!nested.nest(call.holdAtLeast())) {
+			return null;
+		}
+		if (longer == 0) {
+			return CompletableFuture.completedFuture(nested);
+		}
+		try {
+			return extended(nested, Duration.ofNanos(longer));
+		}
+		catch (Throwable ex) {
+			// The caller never receives this lease, which would keep the section open.
+			var ignored = nested.giveBackAsync();
+			throw ex;
+		}
+	}
+
+	private CompletionStage<LockLease> extended(HeldLease nested, Duration lease) {
+		Section section = nested.section();
+		CompletableFuture<LockLease> result = new CompletableFuture<>();
+		nested.extendAsync(lease).whenComplete((done, failure) -> {
+			if (failure != null || !result.complete(nested)) {
+				var ignored = nested.giveBackAsync();
+			}
+			if (failure != null) {
+				Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+				result.completeExceptionally(
+						(cause instanceof LockLostException) ? Texts.notReentered(section, this.engine.now()) : cause);
+			}
+		});
+		return result;
+	}
+
+	private long raise(Section section, LockCall call) {
+		long[] longer = new long[1];
+		this.engine.happen(section.lock, (now, then) -> longer[0] = section.renewer.raise(call, now));
+		return longer[0];
+	}
+
+	private @Nullable Section held(LockRequest request, boolean blocking) {
+		List<LockLease> leases = LockContext.leasesOf(request.key());
+		HeldLease held = leases.isEmpty() ? null : innermostOwn(leases, blocking);
+		if (held == null) {
+			return null;
+		}
+		Section section = held.section();
+		if (!section.isValid(this.engine.now())) {
+			held.expire();
+			if (section.loss != null && section.leases().stream().anyMatch(LockContext::inSection)) {
+				throw Texts.notReentered(section, this.engine.now());
+			}
+			// The lock was released, or it was acquired by hand, lost and perhaps
+			// forgotten.
+			return null;
+		}
+		if (section.request().maxHolders() > request.maxHolders()) {
+			throw this.engine.policy.refusals.upgrade(request);
+		}
+		return section;
+	}
+
+	private @Nullable HeldLease innermostOwn(List<LockLease> leases, boolean blocking) {
+		for (LockLease lease : leases) {
+			if (lease instanceof HeldLease held && held.belongsTo(this.engine)
+					&& (blocking || LockContext.isAttached(lease))) {
+				return held;
+			}
+		}
+		return null;
+	}
+
+}

@@ -1,0 +1,318 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockListener.Origin;
+import dev.distributedlock.LockListener.Outcome;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.store.CommandDeadline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One holder's use of a lock, with its own token and the leases of nested calls. Ends
+ * when all of them are closed.
+ */
+final class Section {
+
+	final LocalLock lock;
+
+	final Grant grant;
+
+	final Waiter waiter;
+
+	final long token;
+
+	final long since;
+
+	final Origin origin;
+
+	final HeldLease first;
+
+	final Renewer renewer;
+
+	/** Completes when the store has answered the release, or need not be asked. */
+	final CompletableFuture<Outcome> released = new CompletableFuture<>();
+
+	// These three are guarded by the monitor of this object.
+	private List<LossListener> lossListeners = List.of();
+
+	private boolean lossTold;
+
+	private boolean endTold;
+
+	private volatile List<HeldLease> leases;
+
+	/** Whether its caller has received it. */
+	volatile boolean delivered;
+
+	volatile boolean over;
+
+	/** Whether a caller is closing it, and will tell listeners of its end. */
+	volatile boolean closing;
+
+	volatile @Nullable Reason loss;
+
+	private volatile long lostAt;
+
+	private volatile @Nullable Outcome outcome;
+
+	/** The end of its minimum hold time. */
+	volatile long keptUntil;
+
+	Section(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now) {
+		this.lock = lock;
+		this.grant = grant;
+		this.waiter = waiter;
+		this.token = grant.takeToken();
+		this.since = now;
+		this.origin = origin;
+		this.keptUntil = now + waiter.call.holdAtLeast().toNanos();
+		this.first = new HeldLease(this, waiter.call.request().name());
+		this.leases = List.of(this.first);
+		this.renewer = new Renewer(this, grant, waiter.call, now);
+	}
+
+	LockKey key() {
+		return this.lock.key;
+	}
+
+	LockRequest request() {
+		return this.waiter.call.request();
+	}
+
+	@Nullable Thread thread() {
+		return this.waiter.call.thread();
+	}
+
+	/** Returns whether a request cannot be granted before this section has ended. */
+	boolean excludes(LockRequest wanted) {
+		return key().equals(wanted.key()) && (request().maxHolders() == 1 || wanted.maxHolders() == 1)
+				&& isValid(this.lock.engine.now());
+	}
+
+	List<HeldLease> leases() {
+		return this.leases;
+	}
+
+	boolean allClosed() {
+		// Most sections have one lease, and each release and each heartbeat asks this.
+		return this.first.isClosed() && (this.leases.size() == 1 || this.leases.stream().allMatch(HeldLease::isClosed));
+	}
+
+	boolean isAbandoned() {
+		return this.waiter.abandoned || allClosed();
+	}
+
+	/** Returns whether all threads that should close it have ended. */
+	boolean ownerIsGone() {
+		return isLeft((thread) -> !thread.isAlive());
+	}
+
+	/** Returns whether all threads that should close it are gone. */
+	boolean isLeft(Predicate<Thread> gone) {
+		return thread() != null && this.leases.stream().allMatch((lease) -> {
+			Thread holder = (lease == this.first) ? thread() : lease.acquirer();
+			return lease.isClosed() || (!lease.isUnbound() && holder != null && gone.test(holder));
+		});
+	}
+
+	/**
+	 * Returns whether it cannot end before a thread continues that runs under these
+	 * leases.
+	 */
+	boolean outlives(List<LockLease> outer) {
+		return this.leases.stream().anyMatch(outer::contains) && this.leases.stream()
+			.allMatch((lease) -> lease.isClosed() || !lease.isUnbound() || outer.contains(lease));
+	}
+
+	boolean isValid(long now) {
+		return this.loss == null && !this.over && !this.grant.isExpired(now);
+	}
+
+	long remaining(long now) {
+		return this.grant.validUntil - now;
+	}
+
+	Duration validFor(long now) {
+		return Duration.ofNanos(Math.max(0, remaining(now)));
+	}
+
+	Duration heldFor(long now) {
+		return Duration.ofNanos(now - this.since);
+	}
+
+	/** Returns for how long it was held until it was lost, or until now. */
+	Duration heldUntilLost(long now) {
+		return heldFor((this.loss != null) ? this.lostAt : now);
+	}
+
+	/** Adds the lease of a nested call, unless all others are closed. */
+	boolean nest(HeldLease lease, long until) {
+		if (this.over || allClosed()) {
+			return false;
+		}
+		List<HeldLease> all = new ArrayList<>(this.leases);
+		all.removeIf((known) -> known != this.first && known.isClosed());
+		all.add(lease);
+		this.leases = List.copyOf(all);
+		lease.keptBefore = this.keptUntil;
+		this.keptUntil = Math.max(this.keptUntil, until);
+		return true;
+	}
+
+	/**
+	 * Cancels the minimum hold time of a lease without work, unless a later one needs it.
+	 */
+	void unused(HeldLease lease, long now) {
+		if (this.leases.get(this.leases.size() - 1) == lease) {
+			this.keptUntil = (lease == this.first) ? now : lease.keptBefore;
+		}
+	}
+
+	/** Asks the store to keep the lock for at least the given time from now. */
+	CompletableFuture<Void> extend(Duration time) {
+		Engine engine = this.lock.engine;
+		long lease = time.toNanos();
+		long sentAt = engine.now();
+		synchronized (this.lock) {
+			this.grant.requested(lease);
+		}
+		CompletableFuture<Void> answered = new CompletableFuture<>();
+		engine.gateway.send(Command.RENEW, CommandDeadline.NONE,
+				(store) -> store.renew(key(), this.grant.bid.owner(), this.grant.firstToken(), time),
+				(held, failure) -> {
+					engine.happen(this.lock, (now, then) -> {
+						if (Boolean.FALSE.equals(held)) {
+							this.lock.lose(this.grant, Reason.NOT_HELD, now, then);
+						}
+						else if (held != null && this.lock.section == this) {
+							this.grant.confirmed(sentAt, lease, now);
+						}
+					});
+					var ignored = (failure != null) ? answered.completeExceptionally(failure) : answered.complete(null);
+				});
+		return answered;
+	}
+
+	/** Records its loss, and reports it unless a caller is about to do so. */
+	void lose(Reason reason, long now, Queue<Runnable> then) {
+		this.lostAt = now;
+		this.loss = reason;
+		then.add(() -> {
+			if (!this.closing) {
+				tellLoss(/* here= */ false);
+			}
+		});
+	}
+
+	/** Records how it has ended. Only the first call has an effect. */
+	void conclude(Outcome outcome, Queue<Runnable> then) {
+		if (this.outcome == null) {
+			this.outcome = outcome;
+			then.add(() -> {
+				// The caller that is closing it continues as soon as the future
+				// completes.
+				boolean told = this.closing;
+				this.released.complete(outcome);
+				if (!told) {
+					tellEnd(/* here= */ false);
+				}
+			});
+		}
+	}
+
+	/** Tells all listeners of an event, if its caller has received it. */
+	void tell(Consumer<LockListener> event, Queue<Runnable> then) {
+		if (this.delivered) {
+			then.add(() -> report(/* here= */ false, () -> this.lock.engine.listeners.tellHere(event)));
+		}
+	}
+
+	private void report(boolean here, Runnable report) {
+		if (here) {
+			this.lock.engine.listeners.reportHere(this.waiter, report);
+		}
+		else {
+			this.lock.engine.listeners.report(this.waiter, report);
+		}
+	}
+
+	private @Nullable LockLostEvent lossEvent() {
+		Reason reason = this.loss;
+		return (reason != null) ? new LockLostEvent(request().name(), key(), this.token, reason) : null;
+	}
+
+	void onLost(HeldLease lease, Consumer<LockLostEvent> listener) {
+		synchronized (this) {
+			if (this.lossListeners.isEmpty()) {
+				this.lossListeners = new ArrayList<>(1);
+			}
+			this.lossListeners.add(new LossListener(lease, listener));
+		}
+		tellLoss(/* here= */ true);
+	}
+
+	/**
+	 * Tells its holder and, if it was delivered, all listeners of its loss, once.
+	 * @param here whether the current thread is a caller's, which may wait for them
+	 */
+	void tellLoss(boolean here) {
+		LockLostEvent event = lossEvent();
+		if (event == null) {
+			return;
+		}
+		Listeners listeners = this.lock.engine.listeners;
+		List<LossListener> untold;
+		boolean tellsAll;
+		synchronized (this) {
+			untold = this.lossListeners;
+			this.lossListeners = List.of();
+			tellsAll = this.delivered && !this.lossTold;
+			this.lossTold |= tellsAll;
+		}
+		untold.forEach((listener) -> listeners.tellLoss(listener, event));
+		if (tellsAll) {
+			long now = this.lock.engine.now();
+			report(here, () -> {
+				Texts.logLoss(this, now);
+				listeners.tellHere((listener) -> listener.lost(event));
+			});
+		}
+	}
+
+	/** Tells all listeners of its end, after its loss if there is one. */
+	void tellEnd(boolean here) {
+		// From now on, the engine reports a loss that a later answer reveals.
+		this.closing = false;
+		tellLoss(here);
+		Outcome outcome = this.outcome;
+		if (outcome != null && this.delivered && markEndTold()) {
+			Duration held = heldFor(this.lock.engine.now());
+			Listeners listeners = this.lock.engine.listeners;
+			report(here, () -> listeners.tellHere((listener) -> listener.ended(this.first, held, outcome)));
+		}
+	}
+
+	private synchronized boolean markEndTold() {
+		boolean first = !this.endTold;
+		this.endTold = true;
+		return first;
+	}
+
+	/** A loss listener of one of the leases. */
+	record LossListener(HeldLease lease, Consumer<LockLostEvent> listener) {
+	}
+
+}

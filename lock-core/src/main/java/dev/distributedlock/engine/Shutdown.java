@@ -1,0 +1,165 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener.Outcome;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.engine.PendingReleases.Release;
+import dev.distributedlock.store.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Shuts down a registry: refuses all waiters, gives holders some time to finish, and then
+ * takes the remaining locks away from them.
+ */
+final class Shutdown {
+
+	/*-
+	 * A section cannot end before the shutdown does if its own thread runs the shutdown, or has
+	 * called System.exit(), which runs it on another thread. The shutdown waits for neither,
+	 * and neither has lost its lock. It does wait for asynchronous work under the same lock.
+	 *
+	 * System.exit() never returns, so that lock is released. The code that closes the registry
+	 * continues afterwards. Its lock stays valid until it is closed or its lease ends.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+
+	private static final long LOOK_AGAIN = Duration.ofMillis(20).toNanos();
+
+	private static final int MOST_NAMED = 5;
+
+	private final Engine engine;
+
+	private final Duration grace;
+
+	private final List<LockLease> outer = LockContext.leases();
+
+	Shutdown(Engine engine, Duration grace) {
+		this.engine = engine;
+		this.grace = grace;
+	}
+
+	void run() {
+		try {
+			this.engine.policy.closed = true;
+			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.policy.refusals.closed()));
+			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
+			List<Section> used = this.engine.sections().stream().filter(this::isUsed).toList();
+			if (!used.isEmpty()) {
+				warn(used);
+			}
+			List<Section> left = this.engine.sections();
+			repeatReleases();
+			left.forEach(this::takeAway);
+			waitUntil(this::isSettled, this.engine.policy.timeout);
+			warnOfUnreleased(left);
+			this.engine.gateway.close();
+			this.engine.pendingReleases.all().removeIf((release) -> release.isSettled(this.engine.now()));
+		}
+		finally {
+			this.engine.sections().forEach((section) -> section.leases().forEach(HeldLease::forgetThread));
+			this.engine.heartbeat.end();
+			this.engine.listeners.await(Duration.ofNanos(this.engine.policy.timeout));
+		}
+	}
+
+	private boolean isUsed(Section section) {
+		synchronized (section.lock) {
+			return section.isValid(this.engine.now()) && !section.isAbandoned() && !section.ownerIsGone()
+					&& !section.outlives(this.outer) && !section.isLeft(DaemonThreads::isExiting);
+		}
+	}
+
+	/** Gives a last chance to the releases that the store has not confirmed. */
+	private void repeatReleases() {
+		this.engine.pendingReleases.sendAll();
+		this.engine.forEach((lock) -> this.engine.happen(lock, (now, then) -> {
+			if (lock.releasing != null) {
+				lock.releasing.bid.releaseLater(now, then);
+			}
+		}));
+	}
+
+	private void takeAway(Section section) {
+		LocalLock lock = section.lock;
+		this.engine.happen(lock, (now, then) -> {
+			if (section.outlives(this.outer)) {
+				section.conclude(Outcome.RELEASED, then);
+			}
+			else if (section.isAbandoned() || section.isLeft(DaemonThreads::isExiting)) {
+				lock.closed(section, now, then);
+			}
+			else {
+				lock.lose(section.grant, Reason.SHUTDOWN, now, then);
+				if (section.loss != null && !section.over) {
+					lock.releaseLost(section, now, then);
+				}
+			}
+		});
+	}
+
+	private boolean isSettled() {
+		return unsettled().findAny().isEmpty() && this.engine.locks.values().stream().allMatch((lock) -> {
+			synchronized (lock) {
+				return lock.asking == null && lock.releasing == null;
+			}
+		});
+	}
+
+	private Stream<Release> unsettled() {
+		long now = this.engine.now();
+		return this.engine.pendingReleases.all().stream().filter((release) -> !release.isSettled(now));
+	}
+
+	/** Other owners may never have held their locks, and their failures are known. */
+	private void warnOfUnreleased(List<Section> sections) {
+		Set<String> owners = sections.stream().map((section) -> section.grant.bid.owner()).collect(Collectors.toSet());
+		unsettled().filter((release) -> owners.contains(release.owner)).findAny().ifPresent((release) -> {
+			LockBackendException failure = release.failure;
+			logger.warn(LockLog.RELEASE_FAILED,
+					"Not all locks could be released; the others expire with their leases: {}",
+					(failure != null) ? failure.getMessage() : "no answer");
+		});
+	}
+
+	private void warn(List<Section> used) {
+		String named = used.stream().limit(MOST_NAMED).map(this::name).collect(Collectors.joining(", "));
+		String more = (used.size() > MOST_NAMED) ? " and " + (used.size() - MOST_NAMED) + " more" : "";
+		logger.warn(LockLog.SHUTDOWN,
+				"{} lock(s) are still held {} after the shutdown began and are taken away now: {}{}. "
+						+ "Next step: end this work earlier, or raise the time-out of the shutdown",
+				used.size(), Texts.duration(this.grace), named, more);
+	}
+
+	private String name(Section section) {
+		Thread thread = section.thread();
+		String by = (thread != null) ? " by thread '" + thread.getName() + "'" : "";
+		return Texts.describe(section) + by + " for " + Texts.duration(section.heldFor(this.engine.now()));
+	}
+
+	/** Polls, because the timer's thread may be the one that closes the registry. */
+	private void waitUntil(BooleanSupplier condition, long nanos) {
+		long end = this.engine.now() + nanos;
+		while (!condition.getAsBoolean() && end - this.engine.now() > 0) {
+			try {
+				this.engine.time.await(new CompletableFuture<>(), Math.min(LOOK_AGAIN, end - this.engine.now()));
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				return;
+			}
+		}
+	}
+
+}

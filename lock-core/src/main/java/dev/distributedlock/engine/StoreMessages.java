@@ -1,0 +1,75 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.store.StoreListener;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns the messages of the store into events of the locks that they concern.
+ */
+final class StoreMessages implements StoreListener {
+
+	private final Engine engine;
+
+	StoreMessages(Engine engine) {
+		this.engine = engine;
+	}
+
+	@Override
+	public void granted(StoreListener.Grant message) {
+		// Several registries may use one store object.
+		if (!this.engine.isOwn(message.owner())) {
+			return;
+		}
+		LocalLock lock = find(message.key(), message.owner());
+		if (lock != null) {
+			this.engine.happen(lock, (now, then) -> lock.pushed(message, now, then));
+		}
+		else {
+			Queue<Runnable> then = new ArrayDeque<>(1);
+			this.engine.pendingReleases.add(message, this.engine.now(), then);
+			this.engine.perform(then);
+		}
+	}
+
+	@Override
+	public void mayBeFree(LockKey key) {
+		this.engine.forEach((lock) -> {
+			if (lock.key.equals(key)) {
+				this.engine.happen(lock, lock::wake);
+			}
+		});
+	}
+
+	@Override
+	public void resumed() {
+		this.engine.forEach((lock) -> this.engine.happen(lock, lock::wake));
+	}
+
+	@Override
+	public void lost(LockKey key, String owner) {
+		ended(key, owner, Reason.NOT_HELD);
+	}
+
+	@Override
+	public void revoked(LockKey key, String owner) {
+		ended(key, owner, Reason.REVOKED);
+	}
+
+	private void ended(LockKey key, String owner, Reason reason) {
+		LocalLock lock = find(key, owner);
+		if (lock != null) {
+			this.engine.happen(lock, (now, then) -> lock.ended(owner, reason, now, then));
+		}
+	}
+
+	private @Nullable LocalLock find(LockKey key, String owner) {
+		LocalLock alone = this.engine.locks.get(owner);
+		return (alone != null) ? alone : this.engine.locks.get(key);
+	}
+
+}

@@ -1,0 +1,169 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.Timeline;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tracks whether the store works and logs changes: the first failure, and the end of the
+ * outage. A partly unavailable store therefore does not flood the log.
+ */
+final class StoreState {
+
+	/*-
+	 * A store may refuse only some commands: a full Redis releases and renews locks but
+	 * grants none. An outage therefore ends when each kind of command that has failed
+	 * succeeds again. A kind that is no longer used gives no such sign, for example if the
+	 * only job of the night has failed. After a minute without failures, the probe
+	 * decides, which is that of the health indicator.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+
+	private static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
+
+	private final String store;
+
+	private final LockBackend backend;
+
+	private final Timeline time;
+
+	private final long quiet;
+
+	private final Listeners listeners;
+
+	private final AtomicReference<@Nullable Outage> outage = new AtomicReference<>();
+
+	private volatile boolean closed;
+
+	/**
+	 * Creates a state.
+	 * @param quiet the minimum time without failures after which an outage can end
+	 */
+	StoreState(String store, LockBackend backend, Timeline time, Duration quiet, Listeners listeners) {
+		this.store = store;
+		this.backend = backend;
+		this.time = time;
+		this.quiet = Deadline.nanos(quiet);
+		this.listeners = listeners;
+	}
+
+	void failed(Command command, LockBackendException failure) {
+		// The store's client may be closed after the registry, which is no trouble.
+		if (this.closed) {
+			return;
+		}
+		long now = this.time.nanos();
+		Outage before = this.outage
+			.getAndUpdate((current) -> ((current != null) ? current : new Outage(now)).failed(command, now));
+		if (before == null) {
+			this.listeners.later(() -> logger.warn(LockLog.STORE_FAILED,
+					"The store '{}' is in trouble: {}. Held locks remain valid until their leases end; recovery "
+							+ "will be logged",
+					this.store, failure.getMessage()));
+			if (this.backend.traits().has(StoreFeature.PROBE)) {
+				probeAfterSilence(now);
+			}
+		}
+	}
+
+	void succeeded(Command command) {
+		if (this.outage.get() == null) {
+			return;
+		}
+		Outage current = this.outage.updateAndGet((latest) -> (latest != null) ? latest.succeeded(command) : null);
+		if (current != null && current.failing.isEmpty() && this.time.nanos() - current.last >= this.quiet) {
+			end(current);
+		}
+	}
+
+	/** Probes the store once a minute until the outage that began at a time is over. */
+	private void probeAfterSilence(long since) {
+		this.time.after(SILENCE, () -> {
+			Outage current = this.outage.get();
+			if (current == null || current.since != since || this.closed) {
+				return;
+			}
+			if (this.time.nanos() - current.last < SILENCE) {
+				probeAfterSilence(since);
+				return;
+			}
+			CompletionStage<?> ignored = CompletableFuture.completedFuture(this.backend)
+				.thenCompose(LockBackend::probe)
+				.whenComplete((details, failure) -> {
+					if (failure == null) {
+						end(current);
+					}
+					probeAfterSilence(since);
+				});
+		});
+	}
+
+	/** Ends an outage unless a command has failed since. */
+	private void end(Outage current) {
+		if (this.outage.compareAndSet(current, null)) {
+			this.listeners.later(() -> logger.info(LockLog.STORE_WORKS, "The store '{}' works again after {}",
+					this.store, current.describe()));
+		}
+	}
+
+	void close() {
+		this.closed = true;
+	}
+
+	/** The kinds of commands that can fail while others succeed. */
+	enum Command {
+
+		ACQUIRE, RENEW, RELEASE
+
+	}
+
+	/**
+	 * A period of failures.
+	 *
+	 * @param since the time of the first failure
+	 * @param last the time of the latest failure
+	 * @param failures the number of failures
+	 * @param failing the commands that have not succeeded since they failed
+	 */
+	private record Outage(long since, long last, long failures, Set<Command> failing) {
+
+		Outage(long now) {
+			this(now, now, 0, Set.of());
+		}
+
+		Outage failed(Command command, long now) {
+			Set<Command> commands = EnumSet.of(command);
+			commands.addAll(this.failing);
+			return new Outage(this.since, now, this.failures + 1, commands);
+		}
+
+		Outage succeeded(Command command) {
+			if (!this.failing.contains(command)) {
+				return this;
+			}
+			Set<Command> commands = EnumSet.copyOf(this.failing);
+			commands.remove(command);
+			return new Outage(this.since, this.last, this.failures, commands);
+		}
+
+		String describe() {
+			return (this.failures == 1) ? "1 failed command" : this.failures + " failed commands within "
+					+ Texts.duration(Duration.ofNanos(this.last - this.since));
+		}
+
+	}
+
+}

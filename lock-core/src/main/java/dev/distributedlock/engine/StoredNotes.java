@@ -1,0 +1,217 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreTraits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Short texts that instances leave for each other in the store. Each is an ordinary lock
+ * that has the text in place of the name of its holder. Not thread-safe.
+ * <p>
+ * Commands do not go through the {@link Gateway}: a failure only delays the search for
+ * deadlocks, and does not count as an outage of the store.
+ */
+final class StoredNotes {
+
+	/** Ends with an empty part, which no key of an application has. */
+	private static final String PREFIX = "distributed-lock-wait::";
+
+	private static final Duration LEASE = Duration.ofSeconds(10);
+
+	private final Engine engine;
+
+	private final Duration lease;
+
+	private final Set<Entry> entries = new LinkedHashSet<>();
+
+	/** The texts of the notes that the store has accepted from this instance. */
+	private final Map<LockKey, String> own = new ConcurrentHashMap<>();
+
+	/** On some stores, a read takes as long as a write. */
+	private final Map<LockKey, Reading> readings = new ConcurrentHashMap<>();
+
+	StoredNotes(Engine engine) {
+		StoreTraits traits = engine.gateway.traits;
+		this.engine = engine;
+		this.lease = Collections
+			.min(List.of(Collections.max(List.of(LEASE, traits.shortestLease())), traits.longestLease()));
+	}
+
+	/** Returns whether a key is that of a note, also of an application with a prefix. */
+	static boolean isNote(LockKey key) {
+		return key.value().contains(PREFIX);
+	}
+
+	/** Lists the locks of a store. Notes are omitted, and do not count as locks. */
+	static CompletionStage<List<StoredLock>> locksOf(LockBackend store, @Nullable LockKey within, int limit) {
+		return locksOf(store, within, limit, limit);
+	}
+
+	private static CompletionStage<List<StoredLock>> locksOf(LockBackend store, @Nullable LockKey within, int limit,
+			int asked) {
+		return store.list(within, asked).thenCompose((all) -> {
+			List<StoredLock> locks = all.stream().filter((lock) -> !isNote(lock.key())).limit(limit).toList();
+			return (locks.size() == limit || all.size() < asked) ? CompletableFuture.completedStage(locks)
+					: locksOf(store, within, limit, (int) Math.min(4L * asked + 100, Integer.MAX_VALUE));
+		});
+	}
+
+	/** Creates a note, which is not written yet. */
+	Entry create(String digest, String text) {
+		Entry entry = new Entry(new AcquireCommand(LockKey.parse(PREFIX + digest), this.engine.nextOwner(), text,
+				this.lease, /* waiting= */ false));
+		this.entries.add(entry);
+		return entry;
+	}
+
+	/**
+	 * Reads a note of any instance. Callers share the result until it is forgotten, so it
+	 * may be out of date. May be called by any thread.
+	 */
+	CompletableFuture<Optional<String>> read(String digest) {
+		LockKey key = LockKey.parse(PREFIX + digest);
+		String known = this.own.get(key);
+		if (known != null) {
+			return CompletableFuture.completedFuture(Optional.of(known));
+		}
+		return this.readings.computeIfAbsent(key, (missing) -> new Reading(send((store) -> store.holder(key))
+			.handle((holder, failure) -> (holder != null) ? holder.map(LockHolder::instance) : Optional.empty()))).text;
+	}
+
+	/** Forgets that notes were missing, and the notes that were read some time ago. */
+	void forgetReadings(long now, long keptFor) {
+		this.readings.values().removeIf((reading) -> {
+			if (!reading.text.isDone()) {
+				reading.at = now;
+				return false;
+			}
+			return reading.text.join().isEmpty() || now - reading.at >= keptFor;
+		});
+	}
+
+	void forgetAllReadings() {
+		this.readings.clear();
+	}
+
+	/** Renews all notes in one batch, as soon as one of them has used half its lease. */
+	void renew(long now) {
+		long half = this.lease.toNanos() / 2;
+		List<Entry> stored = this.entries.stream().filter(Entry::isStored).toList();
+		if (stored.stream().allMatch((entry) -> now - entry.sentAt < half)) {
+			return;
+		}
+		List<CompletionStage<Boolean>> answers = this.engine.gateway
+			.deadline(now, /* waiter= */ null)
+			.applyTo(() -> this.engine.gateway.renewAll(stored.stream().map(Entry::renewal).toList()));
+		for (int i = 0; i < stored.size(); i++) {
+			CompletionStage<Boolean> answer = answers.get(i);
+			stored.get(i).sent(send((store) -> answer), now);
+		}
+	}
+
+	/** Sends a command whose result completes within the command timeout. */
+	private <T> CompletableFuture<T> send(Function<LockBackend, CompletionStage<T>> command) {
+		Gateway gateway = this.engine.gateway;
+		CompletableFuture<T> answer = gateway.deadline(this.engine.now(), /* waiter= */ null)
+			.applyTo(() -> CompletableFuture.completedFuture(gateway.backend).thenCompose(command));
+		if (!answer.isDone()) {
+			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> answer.cancel(false));
+			var ignored = answer.whenComplete((result, failure) -> cancelTimeout.run());
+		}
+		return answer;
+	}
+
+	private final class Reading {
+
+		private final CompletableFuture<Optional<String>> text;
+
+		/** The last time at which it was known to be in flight. */
+		private long at = StoredNotes.this.engine.now();
+
+		private Reading(CompletableFuture<Optional<String>> text) {
+			this.text = text;
+		}
+
+	}
+
+	/** A note of this instance. */
+	final class Entry {
+
+		private final AcquireCommand command;
+
+		/** Whether the store has the note, according to the latest command. */
+		private CompletableFuture<Boolean> stored = CompletableFuture.completedFuture(false);
+
+		private long sentAt;
+
+		private Entry(AcquireCommand command) {
+			this.command = command;
+		}
+
+		boolean isStored() {
+			return this.stored.getNow(false);
+		}
+
+		/**
+		 * Writes the note, unless the store has it or a command is in flight. The store
+		 * denies it while another note has the same digest.
+		 * @return a future that completes with the response, and never fails
+		 */
+		CompletableFuture<?> write(long now) {
+			if (!this.stored.getNow(true)) {
+				sent(send((store) -> store.acquire(this.command)).thenApply(AcquireResult.Acquired.class::isInstance),
+						now);
+			}
+			return this.stored;
+		}
+
+		/** Removes the note after the latest command. If that fails, it expires. */
+		void remove() {
+			StoredNotes.this.entries.remove(this);
+			var ignored = this.stored.thenCompose((had) -> {
+				remember(false);
+				return send((store) -> store.release(this.command.key(), this.command.owner()));
+			});
+		}
+
+		private void sent(CompletableFuture<Boolean> answer, long now) {
+			this.stored = answer.handle((stored, failure) -> remember(Boolean.TRUE.equals(stored)));
+			this.sentAt = now;
+		}
+
+		private boolean remember(boolean stored) {
+			if (stored) {
+				StoredNotes.this.own.put(this.command.key(), this.command.instance());
+			}
+			else {
+				StoredNotes.this.own.remove(this.command.key(), this.command.instance());
+			}
+			return stored;
+		}
+
+		private RenewCommand renewal() {
+			return new RenewCommand(this.command.key(), this.command.owner(), LockBackend.ANY_GRANT,
+					this.command.lease());
+		}
+
+	}
+
+}

@@ -1,0 +1,132 @@
+package dev.distributedlock.engine;
+
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.RequestThreads;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the callers of this JVM that wait, and rejects those beyond a limit.
+ */
+final class WaitLimits {
+
+	/*-
+	 * An explicit max-waiting limits all callers of a lock name, and replaces the default
+	 * limits. These reject a caller only if its wait takes something from other requests:
+	 *
+	 * - a thread of the web server (RequestThreads);
+	 * - a database connection beyond half of the pool, unless the application has chosen a wait
+	 *   time. PoolWatch then warns, and resolves a deadlock of the pool;
+	 * - memory, which is all that limits asynchronous callers and virtual threads.
+	 *
+	 * Callers that are granted their lock without a wait never get here.
+	 */
+
+	/** The default limit for each lock name, which only bounds memory. */
+	private static final int MAX_WAITING = 100_000;
+
+	/** The number of waiting callers by the name of a lock, or by the id of a pool. */
+	private final ConcurrentHashMap<Object, Integer> waiting = new ConcurrentHashMap<>();
+
+	private final LockSettings settings;
+
+	private final RequestThreads.Lookup servers;
+
+	WaitLimits(LockSettings settings, RequestThreads.Lookup servers) {
+		this.settings = settings;
+		this.servers = servers;
+	}
+
+	/**
+	 * Counts a caller that has to wait.
+	 * @param holder the section that holds the lock in this JVM, if it is known
+	 * @param forStore whether it waits for a store that has failed, and not for a holder.
+	 * Only the connection pool limits such callers, or a short outage would reject those
+	 * of uncontended locks
+	 * @return {@code null}, or why it must not wait; then it is not counted
+	 */
+	@Nullable String enter(Waiter waiter, @Nullable Section holder, boolean forStore) {
+		LockRequest request = waiter.call.request();
+		String name = request.name();
+		Integer explicit = waiter.call.maxWaiting();
+		int most = (explicit != null) ? explicit : MAX_WAITING;
+		HeldPool pool = waiter.pool;
+		int ofName = this.waiting.merge(name, 1, Integer::sum);
+		int ofPool = (pool != null) ? this.waiting.merge(pool.id(), 1, Integer::sum) : 0;
+		String reason;
+		if (!forStore && most != 0 && ofName > most) {
+			reason = most + " callers of this instance already wait for locks of this name. Next step: do less under "
+					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
+		}
+		else if (pool != null && ofPool > half(pool) && explicit == null
+				&& !this.settings.hasExplicitWaitTime(name, request.options())) {
+			reason = "it is busy, and the callers that wait for locks already hold half of the " + pool.size()
+					+ " connections of a database pool, as this one does. " + PoolWatch.REMEDY
+					+ ". To wait with a connection anyway, set a wait time for the lock";
+		}
+		else {
+			reason = enterServer(waiter, holder, explicit == null && !forStore);
+		}
+		if (reason != null) {
+			leave(waiter);
+		}
+		return reason;
+	}
+
+	private @Nullable String enterServer(Waiter waiter, @Nullable Section holder, boolean limited) {
+		LockCall call = waiter.call;
+		RequestThreads server = serverOf(call.thread());
+		if (server == null) {
+			return null;
+		}
+		boolean heldHere = holder != null && serverOf(holder.thread()) != null;
+		waiter.leaveServer = server.enter(call.request().name(), heldHere ? call.key() : null, limited);
+		return (waiter.leaveServer != null) ? null : server.rejection(call.request().name());
+	}
+
+	/** Counts a holder that has no line, through which waiters would count it. */
+	void beginHolding(Waiter holder) {
+		RequestThreads server = holder.call.alone() ? serverOf(holder.call.thread()) : null;
+		if (server != null) {
+			holder.leaveServer = server.hold();
+		}
+	}
+
+	/** Ends the count of a thread of the web server, as a waiter or as a holder. */
+	void leaveServer(Waiter waiter) {
+		if (waiter.leaveServer != null) {
+			waiter.leaveServer.run();
+			waiter.leaveServer = null;
+		}
+	}
+
+	private @Nullable RequestThreads serverOf(@Nullable Thread thread) {
+		return (thread != null) ? this.servers.of(thread) : null;
+	}
+
+	/** Returns whether waiting callers hold more than half of a pool's connections. */
+	boolean holdMostOf(HeldPool pool) {
+		return this.waiting.getOrDefault(pool.id(), 0) > half(pool);
+	}
+
+	private static int half(HeldPool pool) {
+		return Math.max(1, pool.size() / 2);
+	}
+
+	/** Removes a caller that was counted. */
+	void leave(Waiter waiter) {
+		leave(waiter.call.request().name());
+		if (waiter.pool != null) {
+			leave(waiter.pool.id());
+		}
+		leaveServer(waiter);
+	}
+
+	private void leave(Object what) {
+		this.waiting.computeIfPresent(what, (key, number) -> (number == 1) ? null : number - 1);
+	}
+
+}

@@ -1,0 +1,10 @@
+/**
+ * The engine: waiting, local lines, re-entry, renewal, loss and shutdown, in the same way
+ * for every store. Independent of Spring. Start reading at
+ * {@link dev.distributedlock.engine.DefaultLockRegistry}, which describes the path of a
+ * call, and at {@code LocalLock}, the state machine of one key.
+ */
+@NullMarked
+package dev.distributedlock.engine;
+
+import org.jspecify.annotations.NullMarked;

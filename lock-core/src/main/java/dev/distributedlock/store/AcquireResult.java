@@ -1,0 +1,59 @@
+package dev.distributedlock.store;
+
+import dev.distributedlock.LockHolder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of an attempt to acquire a lock.
+ */
+public sealed interface AcquireResult {
+
+	/**
+	 * The owner holds the lock.
+	 *
+	 * @param token the fencing token, larger than every token of an earlier grant of the
+	 * key
+	 * @param lastToken the last token of the grant, which has between one token and the
+	 * number requested; every later grant has larger tokens
+	 * @param contested whether other owners are known to wait in the store's queue
+	 */
+	record Acquired(long token, long lastToken, boolean contested) implements AcquireResult {
+
+		/**
+		 * Creates a grant without known waiters.
+		 * @param token the first token
+		 * @param lastToken the last token
+		 */
+		public Acquired(long token, long lastToken) {
+			this(token, lastToken, false);
+		}
+
+		public Acquired {
+			if (lastToken < token) {
+				throw new IllegalArgumentException(
+						"'lastToken' must not be less than " + token + " but was " + lastToken);
+			}
+		}
+
+	}
+
+	/**
+	 * Another owner holds the lock or takes precedence.
+	 *
+	 * @param holder the holder, if the store knows it; one of them if there are several
+	 * @param lastToken the last token given before this denial: only later grants have a
+	 * larger first token; {@link Long#MAX_VALUE} if the store does not know it
+	 */
+	record Denied(@Nullable LockHolder holder, long lastToken) implements AcquireResult {
+
+		/**
+		 * Creates a denial because of one holder, which has the last token.
+		 * @param holder the holder, if the store knows it
+		 */
+		public Denied(@Nullable LockHolder holder) {
+			this(holder, (holder != null) ? holder.token() : Long.MAX_VALUE);
+		}
+
+	}
+
+}

@@ -1,0 +1,109 @@
+package dev.distributedlock.store;
+
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+import dev.distributedlock.LockBackendException;
+
+/**
+ * Runs the calls of a blocking driver on a few dedicated threads, for a
+ * {@link LockBackend}, whose methods must not block. A call fails immediately with a
+ * retryable exception if all threads are busy and the queue is full, so that commands do
+ * not pile up when the store hangs. A call whose {@linkplain CommandDeadline deadline}
+ * passes in the queue fails in the same way, and is not executed. Thread-safe.
+ */
+public final class BlockingCalls implements AutoCloseable {
+
+	private static final long IDLE_SECONDS = 30;
+
+	private final String name;
+
+	private final Function<Exception, LockBackendException> failures;
+
+	private final ThreadPoolExecutor threads;
+
+	/**
+	 * Creates an executor. It has threads only while there is work.
+	 * @param name the name of its threads
+	 * @param threads the maximum number of concurrent calls
+	 * @param queue the maximum number of calls that wait for a thread
+	 * @param failures converts exceptions of the driver to exceptions of this library
+	 */
+	public BlockingCalls(String name, int threads, int queue, Function<Exception, LockBackendException> failures) {
+		this.name = name;
+		this.failures = failures;
+		this.threads = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
+				new ArrayBlockingQueue<>(queue), new DaemonThreads(name + '-'));
+		this.threads.allowCoreThreadTimeOut(true);
+	}
+
+	/**
+	 * Calls the driver on one of the threads.
+	 * @param call the call
+	 * @param <T> the type of its result
+	 * @return a stage that completes with the result, or with a
+	 * {@link LockBackendException}
+	 */
+	public <T> CompletionStage<T> call(Callable<T> call) {
+		CompletableFuture<T> answer = new CompletableFuture<>();
+		try {
+			this.threads.execute(new Call<>(call, CommandDeadline.current(), answer, this.failures));
+		}
+		catch (RejectedExecutionException ex) {
+			answer.completeExceptionally(new LockBackendException(
+					this.threads.isShutdown() ? "The store's threads '" + this.name + "' are stopped"
+							: "All " + this.threads.getMaximumPoolSize() + " threads '" + this.name + "' are busy, and "
+									+ this.threads.getQueue().size() + " calls are waiting",
+					ex, /* retryable= */ true));
+		}
+		return answer;
+	}
+
+	/**
+	 * Stops the threads. Running calls are interrupted and waiting calls fail. Does not
+	 * wait.
+	 */
+	@Override
+	public void close() {
+		this.threads.shutdownNow().forEach((waiting) -> ((Call<?>) waiting).cancel());
+	}
+
+	private record Call<T>(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> answer,
+			Function<Exception, LockBackendException> failures) implements Runnable {
+
+		@Override
+		public void run() {
+			try {
+				if (this.deadline.hasPassed()) {
+					throw CommandDeadline.exceeded();
+				}
+				this.answer.complete(this.call.call());
+			}
+			catch (LockBackendException ex) {
+				this.answer.completeExceptionally(ex);
+			}
+			catch (Exception ex) {
+				this.answer.completeExceptionally(this.failures.apply(ex));
+			}
+			finally {
+				// An Error is passed on to the thread, but callers must not be left
+				// waiting.
+				this.answer.completeExceptionally(new LockBackendException("The call to the store ended with an error",
+						null, /* retryable= */ true));
+			}
+		}
+
+		private void cancel() {
+			this.answer.completeExceptionally(new LockBackendException("The store was closed", null,
+					/* retryable= */ true));
+		}
+
+	}
+
+}

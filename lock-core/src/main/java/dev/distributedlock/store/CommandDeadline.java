@@ -1,0 +1,79 @@
+package dev.distributedlock.store;
+
+import java.util.function.Supplier;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockBackendException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The deadline of a command to a store. A store that queues commands reads
+ * {@link #current()} when it receives a command, and drops the command if the deadline
+ * {@linkplain #hasPassed() has passed} when it leaves the queue. Otherwise, a slow server
+ * spends its capacity on commands whose results nobody uses. {@link BlockingCalls} does
+ * this by itself. Thread-safe.
+ */
+public abstract class CommandDeadline {
+
+	/** The deadline of a command that is always executed. */
+	public static final CommandDeadline NONE = new CommandDeadline() {
+
+		@Override
+		public boolean hasPassed() {
+			return false;
+		}
+
+	};
+
+	/**
+	 * An array takes one lookup for each command, and pins no class loader when empty.
+	 */
+	private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
+
+	/** Creates a deadline. */
+	protected CommandDeadline() {
+	}
+
+	/**
+	 * Returns the deadline of the command that the current thread is passing to a store.
+	 * @return the deadline, or {@link #NONE}
+	 */
+	public static CommandDeadline current() {
+		return (CURRENT.get()[0] instanceof CommandDeadline deadline) ? deadline : NONE;
+	}
+
+	/**
+	 * Returns the failure of a command that was dropped because of its deadline.
+	 * @return a retryable exception
+	 */
+	public static LockBackendException exceeded() {
+		return new LockBackendException("The command was dropped because it waited too long behind earlier commands",
+				null, /* retryable= */ true);
+	}
+
+	/**
+	 * Returns whether the sender has stopped waiting for the result. Does not block.
+	 * @return whether the command can be dropped
+	 */
+	public abstract boolean hasPassed();
+
+	/**
+	 * Calls a store while this is the {@linkplain #current() current} deadline.
+	 * @param <T> the type of the result
+	 * @param call the call
+	 * @return its result
+	 */
+	@Internal
+	public final <T> T applyTo(Supplier<T> call) {
+		@Nullable Object[] current = CURRENT.get();
+		Object outer = current[0];
+		current[0] = this;
+		try {
+			return call.get();
+		}
+		finally {
+			current[0] = outer;
+		}
+	}
+
+}

@@ -1,0 +1,94 @@
+package dev.distributedlock.store;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Receives unsolicited messages from a store. Messages may be late, repeated or lost, and
+ * may concern owners of other instances. Methods must not block.
+ */
+public interface StoreListener {
+
+	/**
+	 * Called when an enlisted owner was granted its lock.
+	 * @param grant the grant
+	 * @see StoreFeature#QUEUE
+	 */
+	default void granted(Grant grant) {
+	}
+
+	/**
+	 * Called when a lock was released or has expired, so that an attempt may now succeed.
+	 * @param key the lock
+	 * @see StoreFeature#SIGNALS
+	 */
+	default void mayBeFree(LockKey key) {
+	}
+
+	/**
+	 * Called when a grant has ended without being released by its owner.
+	 * @param key the lock
+	 * @param owner the owner, which no longer holds the lock
+	 * @see StoreFeature#LOSSES
+	 */
+	default void lost(LockKey key, String owner) {
+	}
+
+	/**
+	 * Called when a grant was {@linkplain LockBackend#revoke revoked}. By default treated
+	 * like any other loss.
+	 * @param key the lock
+	 * @param owner the owner, which no longer holds the lock
+	 * @see StoreFeature#REVOCATION
+	 */
+	default void revoked(LockKey key, String owner) {
+		lost(key, owner);
+	}
+
+	/**
+	 * Called when the subscription becomes active, possibly again. Earlier messages may
+	 * have been missed.
+	 */
+	default void resumed() {
+	}
+
+	/**
+	 * A grant to an owner that was enlisted.
+	 *
+	 * @param key the lock
+	 * @param owner the owner, which now holds it
+	 * @param acquired the tokens
+	 * @param lease how long it lasts unless it is renewed
+	 * @param since the reading of the {@linkplain LockBackend#subscribe subscriber's}
+	 * ticker from which the lease counts, if the store client has seen proof of the
+	 * grant: the time at which it sent the command whose answer contained that proof.
+	 * {@code null} if it is only known that the grant is later than the owner's last
+	 * denial
+	 */
+	record Grant(LockKey key, String owner, Acquired acquired, Duration lease, @Nullable Long since) {
+
+		public Grant {
+			Objects.requireNonNull(key, "'key' must not be null");
+			Objects.requireNonNull(owner, "'owner' must not be null");
+			Objects.requireNonNull(acquired, "'acquired' must not be null");
+			Objects.requireNonNull(lease, "'lease' must not be null");
+		}
+
+		/**
+		 * Creates a grant with an unknown time.
+		 * @param key the lock
+		 * @param owner the owner
+		 * @param acquired the tokens
+		 * @param lease how long it lasts from the moment of the grant
+		 */
+		public Grant(LockKey key, String owner, Acquired acquired, Duration lease) {
+			this(key, owner, acquired, lease, null);
+		}
+
+	}
+
+}

@@ -1,0 +1,115 @@
+package dev.distributedlock.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener.Grant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The listeners of a store. A failure of one does not affect the others. Thread-safe.
+ */
+@Internal
+public final class StoreListeners {
+
+	private static final Logger logger = LoggerFactory.getLogger(StoreListeners.class);
+
+	private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+
+	private final Ticker ticker;
+
+	/**
+	 * Creates an empty list.
+	 * @param ticker the clock of the store
+	 */
+	public StoreListeners(Ticker ticker) {
+		this.ticker = ticker;
+	}
+
+	/**
+	 * Adds a listener.
+	 * @param listener the listener
+	 * @param clock the clock of the listener
+	 * @return the subscription, whose end removes it
+	 */
+	public Subscription add(StoreListener listener, Ticker clock) {
+		Subscriber subscriber = new Subscriber(listener, clock);
+		this.subscribers.add(subscriber);
+		return () -> this.subscribers.remove(subscriber);
+	}
+
+	/** Removes all listeners. */
+	public void clear() {
+		this.subscribers.clear();
+	}
+
+	/**
+	 * Returns whether there is no listener.
+	 * @return whether messages would reach nobody
+	 */
+	public boolean isEmpty() {
+		return this.subscribers.isEmpty();
+	}
+
+	/**
+	 * Passes a message to all listeners.
+	 * @param message calls a method of a listener
+	 */
+	public void tell(Consumer<StoreListener> message) {
+		this.subscribers.forEach((subscriber) -> tell(subscriber.listener, message));
+	}
+
+	/**
+	 * Passes a message to one listener. If that fails, only logs the failure.
+	 * @param listener the listener
+	 * @param message calls a method of the listener
+	 */
+	public static void tell(StoreListener listener, Consumer<StoreListener> message) {
+		try {
+			message.accept(listener);
+		}
+		catch (RuntimeException | Error ex) {
+			logger.warn("A listener of a lock store failed", ex);
+		}
+	}
+
+	/**
+	 * Reports a grant to all listeners, with its time by their clocks.
+	 * @param key the lock
+	 * @param owner the owner, which now holds it
+	 * @param acquired the tokens
+	 * @param lease how long it lasts unless it is renewed
+	 * @param since the reading of the store's clock from which the lease counts
+	 */
+	public void granted(LockKey key, String owner, Acquired acquired, Duration lease, long since) {
+		for (Subscriber subscriber : this.subscribers) {
+			// In this order, so that a pause of the process in between does not prolong
+			// the lease.
+			long now = subscriber.clock.nanos();
+			Grant grant = new Grant(key, owner, acquired, lease, now - (this.ticker.nanos() - since));
+			tell(subscriber.listener, (listener) -> listener.granted(grant));
+		}
+	}
+
+	/** Compared by identity, because a listener may subscribe twice. */
+	private static final class Subscriber {
+
+		private final StoreListener listener;
+
+		private final Ticker clock;
+
+		Subscriber(StoreListener listener, Ticker clock) {
+			this.listener = listener;
+			this.clock = clock;
+		}
+
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.distributedlock.store;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A clock that also decides when timers fire and how long a wait lasts. A registry that
+ * is built with a timeline has no other source of time. A test can therefore let hours
+ * pass in a moment, including all renewals, attempts and timeouts that occur meanwhile.
+ */
+@Internal
+public interface Timeline extends Ticker {
+
+	/** The cancellation of no task. */
+	Runnable NO_TASK = () -> {
+	};
+
+	/**
+	 * Runs a task once.
+	 * @param delayNanos the delay by this clock, in nanoseconds; zero or less to run it
+	 * immediately
+	 * @param task the task, which must not block; its exceptions do not affect other
+	 * tasks
+	 * @return an action that cancels the task if it has not started
+	 */
+	Runnable after(long delayNanos, Runnable task);
+
+	/**
+	 * Runs a task again and again, even if it fails.
+	 * @param pauseNanos the time before the first run, and between the end of a run and
+	 * the next one, in nanoseconds
+	 * @param task the task, which must not block
+	 * @return an action that ends the repetition
+	 */
+	default Runnable every(long pauseNanos, Runnable task) {
+		AtomicReference<@Nullable Runnable> next = new AtomicReference<>(NO_TASK);
+		repeat(pauseNanos, task, next);
+		return () -> Objects.requireNonNullElse(next.getAndSet(null), NO_TASK).run();
+	}
+
+	/**
+	 * Plans the next run of a periodic task.
+	 * @param next the cancellation of that run, {@code null} once the repetition has
+	 * ended
+	 */
+	private void repeat(long pauseNanos, Runnable task, AtomicReference<@Nullable Runnable> next) {
+		Runnable cancellation = after(pauseNanos, () -> {
+			try {
+				task.run();
+			}
+			finally {
+				if (next.get() != null) {
+					repeat(pauseNanos, task, next);
+				}
+			}
+		});
+		if (next.getAndUpdate((current) -> (current != null) ? cancellation : null) == null) {
+			cancellation.run();
+		}
+	}
+
+	/**
+	 * Waits for a result.
+	 * @param result what to wait for
+	 * @param nanos the maximum time by this clock, in nanoseconds
+	 * @return {@code false} if the time passed without a result
+	 * @throws InterruptedException if the thread is or was interrupted
+	 */
+	default boolean await(CompletableFuture<?> result, long nanos) throws InterruptedException {
+		return LockContext.await(result, nanos);
+	}
+
+}

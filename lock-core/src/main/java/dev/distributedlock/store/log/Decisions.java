@@ -1,0 +1,126 @@
+package dev.distributedlock.store.log;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.log.LogCommand.Numbered;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of applying a record: the answers for its sender and the messages for other
+ * instances. Empty for a record without effect.
+ */
+final class Decisions {
+
+	private final List<Answer> answers = new ArrayList<>(1);
+
+	private final List<Granted> granted = new ArrayList<>(0);
+
+	private final List<Lost> lost = new ArrayList<>(0);
+
+	private @Nullable Numbered command;
+
+	private boolean snapshotDue;
+
+	void answersTo(Numbered command) {
+		this.command = command;
+	}
+
+	void add(Answer answer) {
+		this.answers.add(answer);
+	}
+
+	void add(Granted grant) {
+		this.granted.add(grant);
+	}
+
+	void add(Lost loss) {
+		this.lost.add(loss);
+	}
+
+	/** Removes the message about a grant that the answer to its owner already reports. */
+	void withoutGrantTo(LockKey key, String owner) {
+		this.granted.removeIf((grant) -> grant.key().equals(key) && grant.owner().equals(owner));
+	}
+
+	void wantSnapshot() {
+		this.snapshotDue = true;
+	}
+
+	/** Returns the executed command, if there is one. */
+	@Nullable Numbered command() {
+		return this.command;
+	}
+
+	/** Returns one answer for each part of the command, in order. */
+	List<Answer> answers() {
+		return this.answers;
+	}
+
+	List<Granted> granted() {
+		return this.granted;
+	}
+
+	List<Lost> lost() {
+		return this.lost;
+	}
+
+	/** Returns whether the session that sent the record must store a snapshot. */
+	boolean isSnapshotDue() {
+		return this.snapshotDue;
+	}
+
+	@Override
+	public String toString() {
+		return "answers " + this.answers + ", granted " + this.granted + ", lost " + this.lost
+				+ (this.snapshotDue ? ", snapshot" : "");
+	}
+
+	/**
+	 * An answer.
+	 *
+	 * @param done whether the renewal, release, revocation or agreement succeeded
+	 * @param result the outcome of an attempt
+	 * @param holder the holder of the lock, for a read
+	 * @param locks the locks, for a list
+	 */
+	record Answer(boolean done, @Nullable AcquireResult result, @Nullable LockHolder holder, List<StoredLock> locks) {
+
+		static Answer of(boolean done) {
+			return new Answer(done, null, null, List.of());
+		}
+
+		static Answer of(boolean released, AcquireResult result) {
+			return new Answer(released, result, null, List.of());
+		}
+
+		static Answer of(@Nullable LockHolder holder) {
+			return new Answer(holder != null, null, holder, List.of());
+		}
+
+		static Answer of(List<StoredLock> locks) {
+			return new Answer(true, null, null, locks);
+		}
+
+	}
+
+	/** A grant from the queue. */
+	record Granted(UUID session, LockKey key, String owner, Acquired acquired, Duration lease) {
+	}
+
+	/**
+	 * A grant that ended without being released by its owner.
+	 *
+	 * @param revoked whether an operator has ended it
+	 */
+	record Lost(UUID session, LockKey key, String owner, long token, boolean revoked) {
+	}
+
+}

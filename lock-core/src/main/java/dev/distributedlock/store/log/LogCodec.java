@@ -1,0 +1,191 @@
+package dev.distributedlock.store.log;
+
+import java.nio.BufferUnderflowException;
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.log.LogCommand.Attempts;
+import dev.distributedlock.store.log.LogCommand.Bye;
+import dev.distributedlock.store.log.LogCommand.Exchange;
+import dev.distributedlock.store.log.LogCommand.Hello;
+import dev.distributedlock.store.log.LogCommand.ListLocks;
+import dev.distributedlock.store.log.LogCommand.Numbered;
+import dev.distributedlock.store.log.LogCommand.Read;
+import dev.distributedlock.store.log.LogCommand.Release;
+import dev.distributedlock.store.log.LogCommand.Renewals;
+import dev.distributedlock.store.log.LogCommand.Revoke;
+import dev.distributedlock.store.log.LogCommand.Shorten;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts log records to and from bytes.
+ */
+final class LogCodec {
+
+	/*-
+	 * The version also covers the decisions. A change to how the state machine processes
+	 * a record must raise the version and keep the old behavior for records of the old
+	 * version.
+	 *
+	 * Each record tells which version its sender reads. A record of a later version has no
+	 * effect in any instance while a session reads only earlier ones (Sessions#allRead).
+	 * So a new version may be written as soon as all instances have been upgraded, and
+	 * neither an instance that is upgraded first nor a forged record can stop the others.
+	 * An instance that starts after that and does not know the version must stop, because
+	 * its decisions would differ from those of the others.
+	 */
+
+	/** The latest version that this instance reads, and the one that it writes. */
+	static final int VERSION = 1;
+
+	/** A longer lease is stored as this one, so that times cannot overflow. */
+	static final Duration LONGEST_LEASE = Duration.ofDays(36_500);
+
+	private static final byte ATTEMPTS = 1;
+
+	private static final byte EXCHANGE = 2;
+
+	private static final byte RENEWALS = 3;
+
+	private static final byte RELEASE = 4;
+
+	private static final byte READ = 5;
+
+	private static final byte REVOKE = 6;
+
+	private static final byte HELLO = 7;
+
+	private static final byte BYE = 8;
+
+	private static final byte LIST_LOCKS = 9;
+
+	private static final byte SHORTEN = 10;
+
+	private LogCodec() {
+	}
+
+	static byte[] encode(Numbered numbered) {
+		BytesOut out = Frame.RECORD.begin(VERSION)
+			.put(numbered.session())
+			.put((byte) numbered.reads())
+			.put(numbered.number());
+		LogCommand command = numbered.command();
+		if (command instanceof Attempts attempts) {
+			out.put(ATTEMPTS).put(attempts.attempts().size());
+			attempts.attempts().forEach((attempt) -> put(out, attempt));
+		}
+		else if (command instanceof Exchange exchange) {
+			out.put(EXCHANGE).put(exchange.previous()).put(exchange.token());
+			put(out, exchange.next());
+		}
+		else if (command instanceof Renewals renewals) {
+			out.put(RENEWALS).put(renewals.renewals().size());
+			renewals.renewals()
+				.forEach((renewal) -> put(out.put(renewal.key().value()).put(renewal.owner()).put(renewal.token()),
+						renewal.lease()));
+		}
+		else if (command instanceof Release release) {
+			out.put(RELEASE).put(release.key().value()).put(release.owner()).put(release.token());
+		}
+		else if (command instanceof Shorten shorten) {
+			put(out.put(SHORTEN).put(shorten.key().value()).put(shorten.owner()), shorten.rest());
+		}
+		else if (command instanceof Read read) {
+			out.put(READ).put(read.key().value());
+		}
+		else if (command instanceof ListLocks list) {
+			out.put(LIST_LOCKS).put((list.within() != null) ? list.within().value() : "").put(list.limit());
+		}
+		else if (command instanceof Revoke revoke) {
+			out.put(REVOKE).put(revoke.key().value()).put(revoke.token());
+		}
+		else if (command instanceof Hello hello) {
+			out.put(HELLO).put(hello.partitions());
+		}
+		else {
+			out.put(BYE);
+		}
+		return Frame.end(out);
+	}
+
+	private static void put(BytesOut out, AcquireCommand attempt) {
+		put(out.put(attempt.key().value()).put(attempt.owner()).put(attempt.instance()), attempt.lease())
+			.put(attempt.waiting())
+			.put(attempt.tokens())
+			.put(attempt.maxHolders());
+	}
+
+	/** Writes milliseconds, rounded up, because the owner relies on the whole lease. */
+	private static BytesOut put(BytesOut out, Duration lease) {
+		Duration bounded = (lease.compareTo(LONGEST_LEASE) < 0) ? lease : LONGEST_LEASE;
+		return out.put(bounded.plusNanos(999_999).toMillis());
+	}
+
+	/**
+	 * Reads a record of this version.
+	 * @return the command, {@code null} if no instance sends such a record
+	 */
+	static @Nullable Numbered decode(byte[] record) {
+		try {
+			BytesIn in = Frame.content(record);
+			UUID session = in.uuid();
+			int reads = in.integer8();
+			long number = in.integer64();
+			LogCommand command = command(in);
+			return (command != null && in.isAtEnd()) ? new Numbered(session, reads, number, command) : null;
+		}
+		catch (BufferUnderflowException | IllegalArgumentException | InvalidLockKeyException ex) {
+			return null;
+		}
+	}
+
+	static LockBackendException laterVersion(String what, int version) {
+		return new LockBackendException("The log contains a " + what + " of version " + version
+				+ ", but this instance only supports version " + VERSION
+				+ ". Upgrade this instance to the version that wrote the log. To return to this version everywhere, stop "
+				+ "all instances and delete the log with its snapshots", null,
+				/* retryable= */ false);
+	}
+
+	private static @Nullable LogCommand command(BytesIn in) {
+		return switch (in.integer8()) {
+			case ATTEMPTS -> new Attempts(in.list(LogCodec::attempt));
+			case EXCHANGE -> new Exchange(in.text(), in.integer64(), attempt(in));
+			case RENEWALS -> new Renewals(
+					in.list((from) -> new RenewCommand(key(from), from.text(), from.integer64(), lease(from))));
+			case RELEASE -> new Release(key(in), in.text(), in.integer64());
+			case SHORTEN -> new Shorten(key(in), in.text(), lease(in));
+			case READ -> new Read(key(in));
+			case REVOKE -> new Revoke(key(in), in.integer64());
+			case HELLO -> new Hello(in.integer32());
+			case BYE -> new Bye();
+			case LIST_LOCKS -> {
+				String within = in.text();
+				yield new ListLocks(within.isEmpty() ? null : LockKey.parse(within), in.integer32());
+			}
+			default -> null;
+		};
+	}
+
+	private static AcquireCommand attempt(BytesIn in) {
+		return new AcquireCommand(key(in), in.text(), in.text(), lease(in), in.bool(), in.integer32(), in.integer32());
+	}
+
+	private static LockKey key(BytesIn in) {
+		return LockKey.parse(in.text());
+	}
+
+	private static Duration lease(BytesIn in) {
+		Duration lease = Duration.ofMillis(in.integer64());
+		if (lease.isNegative() || lease.compareTo(LONGEST_LEASE) > 0) {
+			throw new IllegalArgumentException("No instance sends such a lease");
+		}
+		return lease;
+	}
+
+}

@@ -1,0 +1,375 @@
+package dev.distributedlock.store.log;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.Decisions.Lost;
+import dev.distributedlock.store.log.LogCommand.Attempts;
+import dev.distributedlock.store.log.LogCommand.ListLocks;
+import dev.distributedlock.store.log.LogCommand.Numbered;
+import dev.distributedlock.store.log.LogCommand.Release;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This instance's replica of a partition. Sends commands, applies the records of the log,
+ * and matches the results to the commands. Thread-safe.
+ */
+final class LogPartition implements ReplicatedLog.Follower {
+
+	private static final Logger logger = LoggerFactory.getLogger(LogPartition.class);
+
+	/** Less than a session is remembered for, see {@link Sessions#FORGET_MILLIS}. */
+	static final int MOST_IDLE = 100;
+
+	private final int number;
+
+	private final UUID session;
+
+	private final ReplicatedLog log;
+
+	private final Messages messages;
+
+	private final PendingAnswers pending;
+
+	private final Greeting greeting;
+
+	/** The owners of this session that were denied and are waiting. */
+	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Guards the numbering of records, so that their numbers have the same order as in
+	 * the log.
+	 */
+	private final Object order = new Object();
+
+	@GuardedBy("order")
+	private long lastNumber;
+
+	/** How often nothing was sent between two calls of {@link #writeIfNeeded()}. */
+	@GuardedBy("order")
+	private int idle;
+
+	/** Used only by the thread that applies records. */
+	private LockStateMachine machine = new LockStateMachine();
+
+	/**
+	 * Grants of this session that the restored state lacks. The records after it may
+	 * contain them, so their loss is certain only when a record has been read back that
+	 * was sent later. Changed only by the thread that applies records.
+	 */
+	private final Set<Lost> doubtful = ConcurrentHashMap.newKeySet();
+
+	private long doubtfulUntil;
+
+	/**
+	 * Why a record was applied only in part: the state machine must not be used until it
+	 * is restored. Used only by the thread that applies records.
+	 */
+	private @Nullable Throwable torn;
+
+	private volatile int size;
+
+	/** Whether no record was applied since the last {@link #writeIfNeeded()}. */
+	private volatile boolean silent;
+
+	private volatile @Nullable LockBackendException failure;
+
+	/**
+	 * The failure because of a later version. It ends with the next state that can be
+	 * read. Used only by the thread that applies records.
+	 */
+	private @Nullable LockBackendException unreadable;
+
+	/** How many snapshots in a row were not stored. Used only by the messages' thread. */
+	private int unkept;
+
+	LogPartition(int number, UUID session, ReplicatedLog log, Messages messages, PendingAnswers pending,
+			Greeting greeting) {
+		this.number = number;
+		this.session = session;
+		this.log = log;
+		this.messages = messages;
+		this.pending = pending;
+		this.greeting = greeting;
+	}
+
+	/**
+	 * Sends a command. The answers are available when this instance has read the record
+	 * back.
+	 */
+	CompletionStage<List<Answer>> send(LogCommand command) {
+		CompletableFuture<List<Answer>> answer;
+		CompletionStage<?> appended;
+		long mine;
+		synchronized (this.order) {
+			if (this.failure != null) {
+				return CompletableFuture.failedStage(this.failure);
+			}
+			mine = ++this.lastNumber;
+			this.idle = 0;
+			answer = this.pending.expect(mine);
+			appended = append(new Numbered(this.session, mine, command));
+		}
+		appended.whenComplete((taken, failed) -> {
+			if (failed != null) {
+				this.pending.fail(mine, notTaken(failed));
+			}
+		});
+		return answer;
+	}
+
+	private CompletionStage<?> append(Numbered numbered) {
+		try {
+			return this.log.append(this.number, LogCodec.encode(numbered));
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedStage(ex);
+		}
+	}
+
+	private static LockBackendException notTaken(Throwable failed) {
+		Throwable cause = (failed instanceof CompletionException && failed.getCause() != null) ? failed.getCause()
+				: failed;
+		return (cause instanceof LockBackendException known) ? known
+				: new LockBackendException("The log did not confirm a record: " + cause.getMessage(), cause,
+						/* retryable= */ true);
+	}
+
+	/**
+	 * Returns whether an owner is known to be in the queue, so that its attempt is a
+	 * repeated one.
+	 */
+	boolean isWaiting(String owner) {
+		return this.waiting.contains(owner);
+	}
+
+	/** Records that an owner is no longer waiting. */
+	void forget(String owner) {
+		this.waiting.remove(owner);
+	}
+
+	int number() {
+		return this.number;
+	}
+
+	/** Returns whether it serves no locks any more. */
+	boolean isStopped() {
+		return this.failure != null;
+	}
+
+	/** Returns the number of locks that are held or waited for. */
+	int size() {
+		return this.size;
+	}
+
+	/**
+	 * Writes a record if grants are in doubt, or if there are locks and no record was
+	 * applied since the last call. Leases only end with a record, and the time between
+	 * the last one of a leader and the first one of the next does not count. Also writes
+	 * one now and then, so that the others know this session and which version it reads.
+	 */
+	void writeIfNeeded() {
+		boolean idle;
+		synchronized (this.order) {
+			idle = ++this.idle > MOST_IDLE;
+		}
+		if (idle || !this.doubtful.isEmpty() || (this.silent && this.size > 0)) {
+			CompletionStage<?> ignored = send(ListLocks.NONE);
+		}
+		this.silent = true;
+	}
+
+	@Override
+	public void apply(long position, long epoch, long millis, byte[] record) {
+		this.silent = false;
+		stopIfTorn();
+		if (this.failure != null) {
+			return;
+		}
+		Decisions decisions;
+		try {
+			decisions = this.machine.apply(position, epoch, millis, record);
+		}
+		catch (LockBackendException ex) {
+			this.unreadable = (this.failure == null) ? ex : this.unreadable;
+			stop(ex);
+			return;
+		}
+		catch (RuntimeException | Error ex) {
+			// First, because there may be no memory to stop now.
+			this.torn = ex;
+			stopIfTorn();
+			return;
+		}
+		try {
+			this.size = this.machine.size();
+			publish(decisions);
+			if (decisions.isSnapshotDue() && isMine(decisions.command())) {
+				CompletionStage<?> ignored = this.log.keep(this.number, position, this.machine.snapshot())
+					.whenComplete((kept, ex) -> this.messages.run(() -> kept(ex)));
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			// The state is complete: owners ask again if an answer or a message is
+			// missing, and the next snapshot replaces this one.
+			logger.warn("An answer, a message or a snapshot of partition {} was lost", this.number, ex);
+		}
+	}
+
+	/** One snapshot may fail, and the next one replaces it. */
+	private void kept(@Nullable Throwable failure) {
+		if (failure != null && ++this.unkept == 2) {
+			logger.warn("Snapshots of partition {} cannot be stored, so the log of locks grows, or loses records that "
+					+ "new instances need", this.number, failure);
+		}
+		else if (failure == null && this.unkept > 0) {
+			if (this.unkept > 1) {
+				logger.info("Snapshots of partition {} are stored again", this.number);
+			}
+			this.unkept = 0;
+		}
+	}
+
+	private void stopIfTorn() {
+		if (this.torn != null && this.failure == null) {
+			stop(new LockBackendException("The replica of this instance could not apply a record of partition "
+					+ this.number + ". Restart the instance", this.torn, /* retryable= */ false));
+		}
+	}
+
+	private boolean isMine(@Nullable Numbered command) {
+		return command != null && command.session().equals(this.session);
+	}
+
+	private void publish(Decisions decisions) {
+		decisions.lost().stream().filter((loss) -> !wasTold(loss)).forEach(this::tell);
+		decisions.granted().stream().filter((grant) -> grant.session().equals(this.session)).forEach((granted) -> {
+			forget(granted.owner());
+			// Before all partitions have agreed, the owner learns of the grant by
+			// repeating its attempt.
+			if (this.greeting.isAccepted()) {
+				Grant grant = new Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease());
+				this.messages.tell((listener) -> listener.granted(grant));
+			}
+		});
+		Numbered command = decisions.command();
+		if (command != null && isMine(command)) {
+			if (!this.doubtful.isEmpty() && command.number() > this.doubtfulUntil) {
+				this.doubtful.removeAll(this.machine.heldBy(this.session));
+				this.doubtful.forEach(this::tell);
+				this.doubtful.clear();
+			}
+			noteWaiters(command.command(), decisions.answers());
+			this.pending.answer(command.number(), (command.command() instanceof ListLocks list)
+					? List.of(Answer.of(this.machine.list(list))) : List.copyOf(decisions.answers()));
+		}
+	}
+
+	/**
+	 * Returns whether a loss was already reported before the state was restored, because
+	 * its owner was granted the lock again after it.
+	 */
+	private boolean wasTold(Lost loss) {
+		return this.doubtful.stream()
+			.anyMatch((grant) -> grant.owner().equals(loss.owner()) && grant.token() > loss.token());
+	}
+
+	private void tell(Lost loss) {
+		if (loss.session().equals(this.session)) {
+			this.messages.tell((listener) -> {
+				if (loss.revoked()) {
+					listener.revoked(loss.key(), loss.owner());
+				}
+				else {
+					listener.lost(loss.key(), loss.owner());
+				}
+			});
+		}
+	}
+
+	private void noteWaiters(LogCommand command, List<Answer> answers) {
+		if (command instanceof Attempts attempts) {
+			for (int i = 0; i < answers.size(); i++) {
+				AcquireCommand attempt = attempts.attempts().get(i);
+				if (attempt.waiting() && !(answers.get(i).result() instanceof Acquired)) {
+					this.waiting.add(attempt.owner());
+				}
+				else {
+					forget(attempt.owner());
+				}
+			}
+		}
+		else if (command instanceof Release release) {
+			// Its attempt may have been applied after the engine had given it up.
+			forget(release.owner());
+		}
+	}
+
+	@Override
+	public void restore(byte @Nullable [] snapshot) {
+		List<Lost> before = this.machine.heldBy(this.session);
+		try {
+			this.machine = (snapshot != null) ? LockStateMachine.restored(snapshot) : new LockStateMachine();
+		}
+		catch (LockBackendException ex) {
+			this.unreadable = (this.failure == null) ? ex : this.unreadable;
+			stop(ex);
+			throw ex;
+		}
+		synchronized (this.order) {
+			this.failure = (this.failure != this.unreadable) ? this.failure : null;
+		}
+		this.torn = null;
+		this.size = this.machine.size();
+		this.doubtful.addAll(before);
+		this.doubtful.removeAll(this.machine.heldBy(this.session));
+		if (!this.doubtful.isEmpty()) {
+			synchronized (this.order) {
+				this.doubtfulUntil = this.lastNumber;
+			}
+			this.messages.run(this::writeIfNeeded);
+		}
+		// Places in the queue may also be lost, and grants may have been missed.
+		this.waiting.clear();
+		this.greeting.forget();
+		this.messages.tell((listener) -> listener.resumed());
+	}
+
+	@Override
+	public byte[] snapshot() {
+		stopIfTorn();
+		if (this.failure != null) {
+			throw this.failure;
+		}
+		return this.machine.snapshot();
+	}
+
+	@Override
+	public void stop(LockBackendException failure) {
+		synchronized (this.order) {
+			if (this.failure != null) {
+				return;
+			}
+			this.failure = failure;
+		}
+		if (!failure.isRetryable()) {
+			logger.error("Locks of partition {} are no longer served: {}", this.number, failure.getMessage(),
+					failure.getCause());
+		}
+		this.pending.failAll(failure);
+	}
+
+}

@@ -1,0 +1,76 @@
+package dev.distributedlock.store.log;
+
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers answers and messages on a separate thread, in the order of the decisions.
+ * Thread-safe.
+ */
+final class Messages implements AutoCloseable {
+
+	/*-
+	 * A receiver may send its next command immediately, and a log may block senders. On
+	 * the thread that applies the records, this would be a deadlock: a prototype stopped
+	 * permanently with 128 commands in flight.
+	 *
+	 * The thread stays as long as the store. If another one could not be created, the
+	 * answer for which it is needed would be lost.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(Messages.class);
+
+	private final StoreListeners listeners = new StoreListeners(Ticker.system());
+
+	private final ThreadPoolExecutor thread;
+
+	Messages(String name) {
+		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
+			// Listeners must not run as the user whose call has created the store.
+			Thread thread = new Thread(null, task, name, /* stackSize= */ 0,
+					/* inheritThreadLocals= */ false);
+			// Otherwise, newer JDKs set the system class loader.
+			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+			thread.setDaemon(true);
+			return thread;
+		});
+	}
+
+	Subscription subscribe(StoreListener listener, Ticker clock) {
+		Subscription subscription = this.listeners.add(listener, clock);
+		listener.resumed();
+		return subscription;
+	}
+
+	/** Passes a message to all listeners. */
+	void tell(Consumer<StoreListener> message) {
+		run(() -> this.listeners.tell(message));
+	}
+
+	/** Runs a task after all earlier ones. */
+	void run(Runnable task) {
+		try {
+			this.thread.execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			logger.trace("There are no listeners any longer", ex);
+		}
+	}
+
+	/** Stops the thread after all pending answers and messages have been delivered. */
+	@Override
+	public void close() {
+		this.thread.shutdown();
+	}
+
+}

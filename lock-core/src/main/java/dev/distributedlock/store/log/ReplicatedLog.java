@@ -1,0 +1,110 @@
+package dev.distributedlock.store.log;
+
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockBackendException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log that has the same order of records for all readers, in one or more independent
+ * partitions. Implementations must be thread-safe.
+ * <p>
+ * <strong>Contract.</strong> A record that was passed to a follower keeps its position,
+ * and all followers receive the same records. Records that one instance appends to a
+ * partition keep their order or are lost. The leader of a partition adds a timestamp from
+ * its own clock to each record when it accepts it, never one from the sender's clock.
+ */
+public interface ReplicatedLog extends AutoCloseable {
+
+	/**
+	 * Returns the number of partitions, which must be the same for all instances.
+	 * @return the number, constant, at least 1
+	 */
+	int partitions();
+
+	/**
+	 * Appends a record. Never blocks: if the log cannot accept more records, the stage
+	 * fails immediately.
+	 * @param partition the partition
+	 * @param record the record
+	 * @return a stage that completes when the log has accepted the record; if it fails,
+	 * the outcome is unknown. A {@link LockBackendException} is passed on unchanged
+	 */
+	CompletionStage<?> append(int partition, byte[] record);
+
+	/**
+	 * Starts to pass a partition to a follower: the newest snapshot, if there is one, and
+	 * then all later records. Called once for each partition, before the first record is
+	 * appended. Returns immediately and does not fail if the log is unavailable.
+	 * @param partition the partition
+	 * @param follower receives the snapshot and the records
+	 */
+	void follow(int partition, Follower follower);
+
+	/**
+	 * Stores a snapshot. Records up to its position are no longer needed after that.
+	 * Never blocks. If a snapshot is lost, instances only have to read more records.
+	 * Called on one instance for all of them; a log that keeps a snapshot in each
+	 * instance does nothing here.
+	 * @param partition the partition
+	 * @param position the position of the last record in the snapshot
+	 * @param snapshot the snapshot
+	 * @return completes when the snapshot is stored, or another one is under way
+	 */
+	CompletionStage<?> keep(int partition, long position, byte[] snapshot);
+
+	/**
+	 * Returns details for operators.
+	 * @return the details, without credentials or other secrets
+	 */
+	default Map<String, Object> details() {
+		return Map.of();
+	}
+
+	/** Stops reading the log and releases threads and connections. */
+	@Override
+	void close();
+
+	/**
+	 * Receives the content of a partition, from one thread at a time.
+	 */
+	interface Follower {
+
+		/**
+		 * Replaces the current state. Called before the first record, and when records
+		 * were missed or the log was replaced.
+		 * @param snapshot a stored snapshot, {@code null} for the start of an empty log
+		 * @throws LockBackendException if the snapshot is of a later version
+		 */
+		void restore(byte @Nullable [] snapshot);
+
+		/**
+		 * Applies the next record.
+		 * @param position its position, larger than that of the previous record; a
+		 * repeated record is ignored
+		 * @param epoch changes whenever the leader changes; always 0 if the log does not
+		 * report this
+		 * @param millis the leader's clock when it accepted the record, in milliseconds
+		 * @param record the record
+		 */
+		void apply(long position, long epoch, long millis, byte[] record);
+
+		/**
+		 * Returns a snapshot of the current state, for a log that keeps a snapshot in
+		 * each instance. Must be called by the thread that passes the records.
+		 * @return the snapshot
+		 * @throws LockBackendException if this follower has stopped at an earlier record
+		 */
+		byte[] snapshot();
+
+		/**
+		 * Fails all current and future commands, because this instance will receive no
+		 * further records.
+		 * @param failure the reason
+		 */
+		void stop(LockBackendException failure);
+
+	}
+
+}

@@ -1,0 +1,69 @@
+package dev.distributedlock.store.log;
+
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+import dev.distributedlock.store.log.LogCommand.Numbered;
+
+/**
+ * Tracks the applied records of each session. Not thread-safe.
+ */
+final class Sessions {
+
+	/** The time without a record after which a session is removed. */
+	static final long FORGET_MILLIS = 600_000;
+
+	private static final long ENDED = Long.MAX_VALUE;
+
+	private final Map<UUID, Session> sessions = new TreeMap<>();
+
+	/**
+	 * Accepts a record unless it was already applied.
+	 * @return {@code false} if this record or a later one of its session was already
+	 * applied
+	 */
+	boolean accept(Numbered record, long now) {
+		Session session = this.sessions.get(record.session());
+		long last = (session != null) ? session.last() : 0;
+		boolean accepted = record.number() > last;
+		this.sessions.put(record.session(), new Session(accepted ? record.number() : last, now, record.reads()));
+		return accepted;
+	}
+
+	/** Ends a session, whose later records are not accepted. */
+	void end(UUID id, long now) {
+		this.sessions.computeIfPresent(id, (same, session) -> new Session(ENDED, now, session.reads()));
+	}
+
+	/**
+	 * Returns whether all sessions read a version of records. This includes those that
+	 * ended a short time ago, because their instances may have been restarted.
+	 */
+	boolean allRead(int version) {
+		return !this.sessions.isEmpty()
+				&& this.sessions.values().stream().allMatch((session) -> session.reads() >= version);
+	}
+
+	void forget(long now) {
+		this.sessions.values().removeIf((session) -> now - session.seen() > FORGET_MILLIS);
+	}
+
+	void writeTo(BytesOut out) {
+		out.put(this.sessions.size());
+		this.sessions
+			.forEach((id, session) -> out.put(id).put(session.last()).put(session.seen()).put(session.reads()));
+	}
+
+	static Sessions readFrom(BytesIn in) {
+		Sessions sessions = new Sessions();
+		for (int size = in.integer32(); size > 0; size--) {
+			sessions.sessions.put(in.uuid(), new Session(in.integer64(), in.integer64(), in.integer32()));
+		}
+		return sessions;
+	}
+
+	private record Session(long last, long seen, int reads) {
+	}
+
+}

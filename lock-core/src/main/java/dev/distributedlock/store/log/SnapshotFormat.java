@@ -1,0 +1,72 @@
+package dev.distributedlock.store.log;
+
+import java.util.List;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.record.LockRecord;
+import dev.distributedlock.store.record.RecordHolder;
+import dev.distributedlock.store.record.RecordWaiter;
+
+/**
+ * The parts of a snapshot that are not written by their own types. The version must be
+ * raised whenever the format of the state changes.
+ */
+final class SnapshotFormat {
+
+	private static final int VERSION = 1;
+
+	private SnapshotFormat() {
+	}
+
+	static BytesOut create() {
+		return Frame.SNAPSHOT.begin(VERSION);
+	}
+
+	static BytesIn open(byte[] snapshot) {
+		int version = Frame.SNAPSHOT.version(snapshot);
+		if (version == Frame.NONE) {
+			throw new LockBackendException(
+					"The snapshots of the log contain other data. Check that nothing else writes to them", null,
+					/* retryable= */ false);
+		}
+		if (version != VERSION) {
+			throw LogCodec.laterVersion("snapshot", version);
+		}
+		return Frame.content(snapshot);
+	}
+
+	/**
+	 * Writes the holders and the queue of a lock. The last token is that of the
+	 * partition.
+	 */
+	static void put(BytesOut out, LockRecord lock) {
+		out.put(lock.holders().size());
+		lock.holders()
+			.forEach((holder) -> out.put(holder.owner())
+				.put(holder.instance())
+				.put(holder.address())
+				.put(holder.first())
+				.put(holder.last())
+				.put(holder.since())
+				.put(holder.until())
+				.put(holder.maxHolders()));
+		out.put(lock.waiting());
+		lock.waiters()
+			.forEach((waiter) -> out.put(waiter.owner())
+				.put(waiter.instance())
+				.put(waiter.address())
+				.put(waiter.lease())
+				.put(waiter.tokens())
+				.put(waiter.maxHolders())
+				.put(waiter.seen()));
+	}
+
+	static LockRecord lock(BytesIn in) {
+		List<RecordHolder> holders = in.list((from) -> new RecordHolder(from.text(), from.text(), from.text(),
+				from.integer64(), from.integer64(), from.integer64(), from.integer64(), from.integer32()));
+		List<RecordWaiter> waiters = in.list((from) -> new RecordWaiter(from.text(), from.text(), from.text(),
+				from.integer64(), from.integer32(), from.integer32(), from.integer64()));
+		return new LockRecord(holders, waiters, /* lastToken= */ 0);
+	}
+
+}

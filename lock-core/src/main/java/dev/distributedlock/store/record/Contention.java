@@ -1,0 +1,60 @@
+package dev.distributedlock.store.record;
+
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when this instance pauses before it writes a record, so that all instances get
+ * their writes through. Times are in nanoseconds.
+ */
+final class Contention {
+
+	/*-
+	 * The last writer knows the new version first, so it wins again. An instance that keeps
+	 * a lock busy would shut out the renewals and attempts of all others. After a streak of
+	 * writes, it therefore leaves a gap in which another one can read and write. Refused writes
+	 * count, too: two instances that take turns would otherwise shut out a third.
+	 *
+	 * Losers must not all try again together. A holder repeats a refused write immediately,
+	 * because the others wait for it. An attempt does so twice, and then pauses for a random
+	 * time.
+	 */
+
+	private static final long SHORTEST_STREAK = TimeUnit.MILLISECONDS.toNanos(50);
+
+	private static final int ROUND_TRIPS_OF_A_STREAK = 8;
+
+	private static final int ROUND_TRIPS_OF_A_GAP = 3;
+
+	static final int EAGER_WRITES = 3;
+
+	private long roundTrip;
+
+	private long answeredAt;
+
+	private long streakSince;
+
+	void answered(long sentAt, long now) {
+		if (sentAt - this.answeredAt >= gap() || this.roundTrip == 0) {
+			this.streakSince = sentAt;
+		}
+		this.roundTrip = now - sentAt;
+		this.answeredAt = now;
+	}
+
+	/** Returns the pause before the first write of a round, zero or less for none. */
+	long pauseBeforeRound(long now) {
+		long streak = Math.max(SHORTEST_STREAK, ROUND_TRIPS_OF_A_STREAK * this.roundTrip);
+		return (this.answeredAt - this.streakSince < streak) ? 0 : this.answeredAt + gap() - now;
+	}
+
+	/** Returns the pause of attempts whose write was refused, zero for none. */
+	long pauseAfter(int refusals) {
+		return (refusals < EAGER_WRITES) ? 0 : 1 + ThreadLocalRandom.current().nextLong(1 + gap());
+	}
+
+	private long gap() {
+		return ROUND_TRIPS_OF_A_GAP * this.roundTrip;
+	}
+
+}

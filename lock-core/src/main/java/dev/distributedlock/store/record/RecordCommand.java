@@ -1,0 +1,75 @@
+package dev.distributedlock.store.record;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that is decided again until the store confirms the record on which it was
+ * decided.
+ *
+ * @param <T> the type of its result
+ */
+final class RecordCommand<T> {
+
+	final Kind kind;
+
+	/** The owner whose lease it sets, empty for none. */
+	final String owner;
+
+	private final BiFunction<LockRecord, RecordTime, T> decision;
+
+	private final CompletableFuture<Decided<T>> answer = new CompletableFuture<>();
+
+	private @Nullable T result;
+
+	RecordCommand(Kind kind, String owner, BiFunction<LockRecord, RecordTime, T> decision) {
+		this.kind = kind;
+		this.owner = owner;
+		this.decision = decision;
+	}
+
+	CompletionStage<Decided<T>> answer() {
+		return this.answer;
+	}
+
+	void decide(LockRecord lock, RecordTime time) {
+		this.result = this.decision.apply(lock, time);
+	}
+
+	/** Answers with the last decision. */
+	void confirm(long version) {
+		this.answer.complete(new Decided<>(Objects.requireNonNull(this.result), version));
+	}
+
+	void fail(Throwable failure) {
+		this.answer.completeExceptionally(failure);
+	}
+
+	enum Kind {
+
+		/** Asks for a lock, and yields to the writes of others. */
+		ATTEMPT,
+
+		/** Keeps or frees a lock, which others may wait for. */
+		URGENT,
+
+		/** Leaves a lock to the store after its last section. */
+		SHORTENING
+
+	}
+
+	/**
+	 * The answer to a command.
+	 *
+	 * @param <T> the type of the result
+	 * @param result the decision
+	 * @param version the version of the record that contains it
+	 */
+	record Decided<T>(T result, long version) {
+	}
+
+}

@@ -1,0 +1,60 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+
+/**
+ * The decision of a record, to be reported after the record has been written.
+ *
+ * @param released whether the previous owner still held the lock by its grant
+ * @param result the outcome of the attempt
+ * @param granted the grants to owners in the queue, in order
+ */
+@Internal
+public record RecordDecision(boolean released, AcquireResult result, List<Granted> granted) {
+
+	/**
+	 * A grant to an owner in the queue.
+	 *
+	 * @param holder the owner, which now holds the lock
+	 * @param lease the lease until it is renewed
+	 * @param contested whether other owners are waiting
+	 */
+	public record Granted(RecordHolder holder, Duration lease, boolean contested) {
+
+		/**
+		 * Returns the tokens.
+		 * @return the tokens, as in the answer to a repeated attempt
+		 */
+		public Acquired acquired() {
+			return new Acquired(this.holder.first(), this.holder.last(), this.contested);
+		}
+
+	}
+
+	/**
+	 * The outcome of anything that ends grants or places in the queue.
+	 *
+	 * @param holders the holders whose grants ended
+	 * @param granted the grants to owners in the queue, in order
+	 */
+	public record Ended(List<RecordHolder> holders, List<Granted> granted) {
+
+		/** The decision about a lock without a record. */
+		public static final Ended NOTHING = new Ended(List.of(), List.of());
+
+		/**
+		 * Returns whether the lock was held by a grant that was to end.
+		 * @return whether a grant ended
+		 */
+		public boolean released() {
+			return !this.holders.isEmpty();
+		}
+
+	}
+
+}

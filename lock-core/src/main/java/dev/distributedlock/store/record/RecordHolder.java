@@ -1,0 +1,66 @@
+package dev.distributedlock.store.record;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.store.LockBackend;
+
+/**
+ * An owner that holds a lock. Times are in microseconds.
+ *
+ * @param owner the owner
+ * @param instance the name of its instance, for display
+ * @param address where to send messages to the instance, in the format of the store
+ * @param first the first token of the grant
+ * @param last the last token of the grant
+ * @param since when it was granted
+ * @param until when the lease ends
+ * @param maxHolders how many may hold the lock at the same time, including this owner
+ * @param count the number of readers that it stands for, otherwise 1
+ */
+@Internal
+public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
+		int maxHolders, int count) {
+
+	/**
+	 * Creates a single holder.
+	 * @param owner the owner
+	 * @param instance the name of its instance
+	 * @param address where to send messages to the instance
+	 * @param first the first token of the grant
+	 * @param last the last token of the grant
+	 * @param since when it was granted
+	 * @param until when the lease ends
+	 * @param maxHolders how many may hold the lock at the same time
+	 */
+	public RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
+			int maxHolders) {
+		this(owner, instance, address, first, last, since, until, maxHolders, 1);
+	}
+
+	boolean isExclusive() {
+		return this.maxHolders == 1;
+	}
+
+	boolean isOver(long now) {
+		return this.until <= now;
+	}
+
+	boolean isGrant(String owner, long token) {
+		return this.owner.equals(owner) && (token == this.first || token == LockBackend.ANY_GRANT);
+	}
+
+	/** The range of a group of readers may include tokens of other instances. */
+	boolean hasToken(long token) {
+		return this.first <= token && token <= ((this.count == 1) ? this.last : this.first);
+	}
+
+	/** Extends the lease. It is never shortened, because the owner relies on it. */
+	RecordHolder lastingUntil(long candidate) {
+		return (candidate <= this.until) ? this : endingAt(candidate);
+	}
+
+	RecordHolder endingAt(long end) {
+		return new RecordHolder(this.owner, this.instance, this.address, this.first, this.last, this.since, end,
+				this.maxHolders, this.count);
+	}
+
+}

@@ -1,0 +1,100 @@
+package dev.distributedlock.store.record;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The holders of a lock, in the order of their grants. Times are in microseconds.
+ * <p>
+ * The command of a reader takes constant time. Hundreds of them are decided again after
+ * each refused write, and an instance that is slow to decide is refused again.
+ */
+final class RecordHolders {
+
+	private final Map<String, RecordHolder> holders = new LinkedHashMap<>(2);
+
+	private int count;
+
+	private int limit = LockRequest.SHARED;
+
+	/** No lease ends before this time. */
+	private long earliestEnd = Long.MAX_VALUE;
+
+	private boolean changed;
+
+	RecordHolders(Collection<RecordHolder> holders) {
+		holders.forEach(this::put);
+		this.changed = false;
+	}
+
+	@Nullable RecordHolder find(String owner) {
+		return this.holders.get(owner);
+	}
+
+	/** Adds a holder at the end, or replaces it with one that has another lease. */
+	void put(RecordHolder holder) {
+		RecordHolder before = this.holders.put(holder.owner(), holder);
+		this.count += holder.count() - ((before != null) ? before.count() : 0);
+		this.limit = Math.min(this.limit, holder.maxHolders());
+		this.earliestEnd = Math.min(this.earliestEnd, holder.until());
+		this.changed |= !holder.equals(before);
+	}
+
+	List<RecordHolder> endExpired(long now) {
+		if (now < this.earliestEnd) {
+			return List.of();
+		}
+		List<RecordHolder> ended = end((holder) -> holder.isOver(now));
+		this.earliestEnd = this.holders.values().stream().mapToLong(RecordHolder::until).min().orElse(Long.MAX_VALUE);
+		return ended;
+	}
+
+	List<RecordHolder> endGrant(String owner, long token) {
+		RecordHolder holder = find(owner);
+		return (holder != null && holder.isGrant(owner, token)) ? remove(List.of(holder)) : List.of();
+	}
+
+	List<RecordHolder> end(Predicate<RecordHolder> which) {
+		return remove(this.holders.values().stream().filter(which).toList());
+	}
+
+	private List<RecordHolder> remove(List<RecordHolder> ended) {
+		boolean limited = false;
+		for (RecordHolder holder : ended) {
+			this.holders.remove(holder.owner());
+			this.count -= holder.count();
+			this.changed = true;
+			limited |= holder.maxHolders() != LockRequest.SHARED;
+		}
+		if (limited) {
+			this.limit = LockRequest.SHARED;
+			this.holders.values().forEach((holder) -> this.limit = Math.min(this.limit, holder.maxHolders()));
+		}
+		return ended;
+	}
+
+	List<RecordHolder> all() {
+		return List.copyOf(this.holders.values());
+	}
+
+	/** Returns the number of holders, including each member of a group. */
+	int count() {
+		return this.count;
+	}
+
+	/** Returns how many holders the strictest of them allows. */
+	int limit() {
+		return this.limit;
+	}
+
+	boolean isChanged() {
+		return this.changed;
+	}
+
+}

@@ -1,0 +1,117 @@
+package dev.distributedlock.store.record;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The waiters for a lock, in order of arrival.
+ */
+final class RecordQueue {
+
+	/*-
+	 * Each waiter asks about once a second. Two kinds of waiters lose their places:
+	 *
+	 *   - all waiters of an instance that no longer asks while another one does. It has
+	 *     died, and each of its waiters would keep the lock idle for the time of a claim.
+	 *     If no instance asks, the store may have stood still, and the order remains;
+	 *   - a waiter that has not asked for longer, although its instance is alive.
+	 *
+	 * Waiters behind the first one are not checked: there may be thousands.
+	 */
+
+	/** The time after which an instance that does not ask again is considered dead. */
+	private static final long SILENT_AFTER = LockRecord.CLAIM;
+
+	/** The time after which a waiter that does not ask again is removed. */
+	static final long FORGET_AFTER = TimeUnit.SECONDS.toMicros(10);
+
+	private final Map<String, RecordWaiter> waiters = new LinkedHashMap<>();
+
+	private boolean changed;
+
+	RecordQueue(Iterable<RecordWaiter> waiters) {
+		waiters.forEach((waiter) -> this.waiters.put(waiter.owner(), waiter));
+	}
+
+	/**
+	 * Adds a waiter at the end. One that asks again keeps its place. This need only be
+	 * written if its instance would be considered dead otherwise, or the waiter would be
+	 * forgotten.
+	 */
+	void enlist(RecordWaiter waiter) {
+		long now = waiter.seen();
+		boolean heard = this.waiters.values()
+			.stream()
+			.anyMatch((other) -> other.address().equals(waiter.address()) && now - other.seen() <= SILENT_AFTER / 3);
+		// The map keeps the position of the first insertion.
+		RecordWaiter known = this.waiters.put(waiter.owner(), waiter);
+		this.changed |= !heard || known == null || now - known.seen() > FORGET_AFTER / 2;
+	}
+
+	/** Returns the first waiter, after removing those in front that no longer ask. */
+	@Nullable RecordWaiter first(long now) {
+		while (!this.waiters.isEmpty()) {
+			RecordWaiter first = this.waiters.values().iterator().next();
+			if (isForgotten(first, now)) {
+				remove(first.owner());
+			}
+			else if (isSilent(first.address(), now)) {
+				leave(first.address());
+			}
+			else {
+				return first;
+			}
+		}
+		return null;
+	}
+
+	private boolean isSilent(String address, long now) {
+		boolean othersAsk = false;
+		for (RecordWaiter waiter : this.waiters.values()) {
+			if (now - waiter.seen() < SILENT_AFTER) {
+				if (waiter.address().equals(address)) {
+					return false;
+				}
+				othersAsk = true;
+			}
+		}
+		return othersAsk;
+	}
+
+	private static boolean isForgotten(RecordWaiter waiter, long now) {
+		return now - waiter.seen() > FORGET_AFTER;
+	}
+
+	void remove(String owner) {
+		this.changed |= this.waiters.remove(owner) != null;
+	}
+
+	/** Removes all waiters of an instance. */
+	void leave(String address) {
+		this.changed |= this.waiters.values().removeIf((waiter) -> waiter.address().equals(address));
+	}
+
+	/**
+	 * Removes all waiters that have not asked for some time, regardless of their place.
+	 */
+	void purge(long now) {
+		this.changed |= this.waiters.values().removeIf((waiter) -> isForgotten(waiter, now));
+	}
+
+	List<RecordWaiter> all() {
+		return List.copyOf(this.waiters.values());
+	}
+
+	int size() {
+		return this.waiters.size();
+	}
+
+	boolean isChanged() {
+		return this.changed;
+	}
+
+}

@@ -1,0 +1,225 @@
+package dev.distributedlock.store.record;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Small values that are replaced by compare-and-set: all that {@link RecordLockBackend}
+ * needs of a server. The store does not interpret the values, which are ASCII text, and
+ * does not need to expire them.
+ * <p>
+ * <strong>Versions.</strong> Each write of a key has a larger version than all earlier
+ * ones, also after its value was removed. Fencing tokens are 1024 times a version, which
+ * must therefore stay below 2<sup>51</sup>. A revision of the whole server is a good
+ * version; a counter that begins anew with each value is not.
+ * <p>
+ * <strong>Calls.</strong> One thread calls all methods, so none may block;
+ * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may
+ * complete on any thread, and fail with {@link dev.distributedlock.LockBackendException}.
+ * The caller limits the time for each answer.
+ */
+public interface RecordStore extends AutoCloseable {
+
+	/**
+	 * Creates, replaces or removes a value, provided that it is still the one that was
+	 * seen. A confirmed write must survive whatever the store promises to survive.
+	 * <p>
+	 * A refusal means that this call has written nothing. If a reply is lost, the stage
+	 * must fail: a driver that repeats the write is refused because of its first attempt,
+	 * and a released lock would be reported as lost.
+	 * @param swap what to write
+	 * @return whether it was written, and what is stored
+	 */
+	CompletionStage<Outcome> swap(Swap swap);
+
+	/**
+	 * Reads a value. The answer must include every write that was confirmed before.
+	 * @param key the lock
+	 * @return what is stored
+	 */
+	CompletionStage<Stored> read(LockKey key);
+
+	/**
+	 * Reports what is stored for a key, and then its changes. Reports may be late or
+	 * repeated, and may skip values, but must not show a write that can still be undone.
+	 * Without them, a waiter finds its grant up to a second later. {@link RecordPoll}
+	 * does this for a server that sends no messages.
+	 * @param key the lock, which is watched once at a time
+	 * @param changed receives what is stored, on any thread
+	 * @return the subscription, whose end stops the reports
+	 */
+	Subscription watch(LockKey key, Consumer<Stored> changed);
+
+	/**
+	 * Lists values, for operators and to remove what dead instances have left.
+	 * @param start the first characters of the {@linkplain LockKey#value() keys}, empty
+	 * for all
+	 * @param limit the maximum number of values
+	 * @return the values by the text of their keys
+	 */
+	CompletionStage<Map<String, Stored>> list(String start, int limit);
+
+	/**
+	 * Lists one page of values, in the order of their keys, so that all of them are
+	 * observed in turn. The default cuts the page out of up to 100 000 values of
+	 * {@link #list}; override it if the server can do that.
+	 * @param after the key after which the page begins, empty for the first page
+	 * @param limit the size of a page; a smaller page is the last one
+	 * @return the values by the text of their keys
+	 */
+	default CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		int most = 100_000;
+		return list("", after.isEmpty() ? limit : most)
+			.thenCompose((found) -> (after.isEmpty() && found.size() >= limit) ? list("", most)
+					: CompletableFuture.completedStage(found))
+			.thenApply((found) -> found.keySet()
+				.stream()
+				.filter((key) -> key.compareTo(after) > 0)
+				.sorted()
+				.limit(limit)
+				.collect(Collectors.toMap((key) -> key, (key) -> found.getOrDefault(key, Stored.NONE))));
+	}
+
+	/**
+	 * Checks whether values can be written now.
+	 * @return details for operators, without secrets
+	 */
+	CompletionStage<Map<String, Object>> probe();
+
+	/**
+	 * Replaces up to 64 existing values with one request, so that renewals cost less.
+	 * Other calls should not delay it. Optional. Need not be atomic.
+	 * @param swaps what to write
+	 * @return what was written, in the same order; empty unless all of it was written
+	 */
+	default CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		return CompletableFuture.completedStage(List.of());
+	}
+
+	/**
+	 * Returns whether the server removes a value by itself, more than a day after its
+	 * last write. Otherwise, each instance {@linkplain #listAfter lists} values every 5
+	 * to 60 seconds, and removes what dead instances have left.
+	 * @return whether values expire; {@code false} by default
+	 */
+	default boolean expiresValues() {
+		return false;
+	}
+
+	/**
+	 * Returns the part of the store that queues waiters outside the values. Optional.
+	 * Without it, all waiters of a lock are in its value, and each write of the value is
+	 * reported to all of them.
+	 * @return the waiting room, constant; empty by default
+	 */
+	default Optional<WaitingRoom> waitingRoom() {
+		return Optional.empty();
+	}
+
+	/** Releases the resources of the store. A client of the application stays open. */
+	@Override
+	default void close() {
+	}
+
+	/**
+	 * What is stored for a key.
+	 *
+	 * @param version the version of the write, 0 if there is no value
+	 * @param value the value, {@code null} if there is none
+	 * @param tag what the server compares in place of the version, such as an ETag
+	 */
+	record Stored(long version, @Nullable String value, String tag) {
+
+		/** There is no value. */
+		public static final Stored NONE = new Stored(0, null);
+
+		/**
+		 * Creates a value of a server that compares versions.
+		 * @param version the version of the write
+		 * @param value the value
+		 */
+		public Stored(long version, @Nullable String value) {
+			this(version, value, "");
+		}
+
+		/**
+		 * Returns whether there is a value.
+		 * @return whether there is one
+		 */
+		public boolean exists() {
+			return this.value != null;
+		}
+
+	}
+
+	/**
+	 * A conditional write.
+	 *
+	 * @param key the lock
+	 * @param seen what must still be stored; {@link Stored#NONE} to create the value
+	 * @param next the new value; {@code null} to remove the one that was seen
+	 * @param name the name of the lock, for display; empty if this instance has not
+	 * recently asked for the lock
+	 */
+	record Swap(LockKey key, Stored seen, @Nullable String next, String name) {
+
+		/**
+		 * Creates a write without a name.
+		 * @param key the lock
+		 * @param seen what must still be stored
+		 * @param next the new value; {@code null} to remove the one that was seen
+		 */
+		public Swap(LockKey key, Stored seen, @Nullable String next) {
+			this(key, seen, next, "");
+		}
+
+		/**
+		 * Returns the outcome if the store has made this write.
+		 * @param version the version of the write; any for a removal
+		 * @return the outcome
+		 */
+		public Outcome written(long version) {
+			return new Outcome(true, (this.next != null) ? new Stored(version, this.next) : Stored.NONE);
+		}
+
+		/**
+		 * Returns the instances that hold the lock after this write, for a store whose
+		 * own tools can show them to operators.
+		 * @return the distinct names of the instances, in the order of their grants;
+		 * empty for a removal
+		 */
+		public List<String> holders() {
+			return (this.next != null) ? SeenRecord.holdingInstances(this.next) : List.of();
+		}
+
+	}
+
+	/**
+	 * The outcome of a conditional write.
+	 *
+	 * @param written whether the store has made the write
+	 * @param stored what it has written, or else what is stored instead
+	 */
+	record Outcome(boolean written, Stored stored) {
+
+		/**
+		 * Returns the outcome of a write whose condition was not met.
+		 * @param stored what is stored, as {@link RecordStore#read} would return it
+		 * @return the outcome
+		 */
+		public static Outcome refused(Stored stored) {
+			return new Outcome(false, stored);
+		}
+
+	}
+
+}

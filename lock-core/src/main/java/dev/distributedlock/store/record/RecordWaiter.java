@@ -1,0 +1,54 @@
+package dev.distributedlock.store.record;
+
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.store.AcquireCommand;
+
+/**
+ * An owner that waits for a lock. Times are in microseconds.
+ *
+ * @param owner the owner
+ * @param instance the name of its instance, for display
+ * @param address identifies the instance, and is where to send messages to it, in the
+ * format of the store
+ * @param lease the requested lease
+ * @param tokens the requested number of tokens
+ * @param maxHolders how many may hold the lock at the same time, including this owner
+ * @param seen the time of its last attempt, or of one shortly before
+ * @param count the number of readers that it stands for, otherwise 1
+ */
+@Internal
+public record RecordWaiter(String owner, String instance, String address, long lease, int tokens, int maxHolders,
+		long seen, int count) {
+
+	/**
+	 * Creates a single waiter.
+	 * @param owner the owner
+	 * @param instance the name of its instance
+	 * @param address identifies the instance
+	 * @param lease the requested lease
+	 * @param tokens the requested number of tokens
+	 * @param maxHolders how many may hold the lock at the same time
+	 * @param seen the time of its last attempt
+	 */
+	public RecordWaiter(String owner, String instance, String address, long lease, int tokens, int maxHolders,
+			long seen) {
+		this(owner, instance, address, lease, tokens, maxHolders, seen, 1);
+	}
+
+	static RecordWaiter of(AcquireCommand attempt, String address, long now) {
+		return new RecordWaiter(attempt.owner(), attempt.instance(), address,
+				TimeUnit.NANOSECONDS.toMicros(attempt.lease().toNanos()), attempt.tokens(), attempt.maxHolders(), now);
+	}
+
+	boolean isExclusive() {
+		return this.maxHolders == 1;
+	}
+
+	RecordWaiter seenAt(long time) {
+		return new RecordWaiter(this.owner, this.instance, this.address, this.lease, this.tokens, this.maxHolders, time,
+				this.count);
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.distributedlock.store.record;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+
+import dev.distributedlock.Internal;
+
+/**
+ * Escapes keys and owners so that they contain no characters with a special meaning in a
+ * store.
+ */
+@Internal
+public final class StoredNames {
+
+	private StoredNames() {
+	}
+
+	/**
+	 * Escapes a text. ASCII letters and digits and {@code _ : -} are kept; every other
+	 * byte of its UTF-8 form becomes {@code %} and two hexadecimal digits.
+	 * @param text the text
+	 * @return the name, which is unique for the text
+	 */
+	public static String escape(String text) {
+		StringBuilder name = new StringBuilder(text.length() + 16);
+		for (byte octet : text.getBytes(StandardCharsets.UTF_8)) {
+			if (isPlain(octet)) {
+				name.append((char) octet);
+			}
+			else {
+				name.append('%').append(HexFormat.of().toHexDigits(octet));
+			}
+		}
+		return name.toString();
+	}
+
+	/**
+	 * Returns the original text of an escaped name.
+	 * @param name the name
+	 * @return the text; the name itself if it cannot be one of {@link #escape}
+	 */
+	public static String unescape(String name) {
+		try {
+			return URLDecoder.decode(name, StandardCharsets.UTF_8);
+		}
+		catch (IllegalArgumentException ex) {
+			return name;
+		}
+	}
+
+	private static boolean isPlain(byte octet) {
+		return (octet >= 'a' && octet <= 'z') || (octet >= 'A' && octet <= 'Z') || (octet >= '0' && octet <= '9')
+				|| octet == '_' || octet == '-' || octet == ':';
+	}
+
+}

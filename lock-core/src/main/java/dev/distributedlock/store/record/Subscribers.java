@@ -1,0 +1,97 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Consumer;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.Ticker;
+
+/**
+ * The listeners of this instance, and its waiting owners. Thread-safe.
+ */
+@Internal
+public final class Subscribers {
+
+	private final StoreListeners listeners;
+
+	private final ConcurrentMap<String, LockKey> waiting = new ConcurrentHashMap<>();
+
+	/** If its lock is lost later, nobody releases it. */
+	private final StoreListener granted = new StoreListener() {
+
+		@Override
+		public void granted(Grant grant) {
+			waitsNoLonger(grant.owner());
+		}
+
+	};
+
+	/**
+	 * Creates an instance without listeners and waiting owners.
+	 * @param ticker the clock of the store
+	 */
+	public Subscribers(Ticker ticker) {
+		this.listeners = new StoreListeners(ticker);
+	}
+
+	/**
+	 * Adds a listener.
+	 * @param listener the listener
+	 * @param ticker the clock of the listener
+	 * @return the subscription, whose end removes it
+	 */
+	public Subscription add(StoreListener listener, Ticker ticker) {
+		return this.listeners.add(listener, ticker);
+	}
+
+	/**
+	 * Adds a waiting owner.
+	 * @param owner the owner
+	 * @param key the lock
+	 * @return whether it was already waiting
+	 */
+	public boolean waits(String owner, LockKey key) {
+		return this.waiting.put(owner, key) != null;
+	}
+
+	/**
+	 * Removes a waiting owner.
+	 * @param owner the owner
+	 * @return whether it was waiting
+	 */
+	public boolean waitsNoLonger(String owner) {
+		return this.waiting.remove(owner) != null;
+	}
+
+	boolean isAnybodyWaiting() {
+		return !this.waiting.isEmpty() && !this.listeners.isEmpty();
+	}
+
+	/** Returns a copy of the locks with waiting owners. */
+	Set<LockKey> wanted() {
+		return Set.copyOf(this.waiting.values());
+	}
+
+	/** Reports a grant whose lease counts from a reading of the store's clock. */
+	void granted(LockKey key, String owner, Acquired acquired, Duration lease, long since) {
+		this.listeners.granted(key, owner, acquired, lease, since);
+	}
+
+	/**
+	 * Passes a message to all listeners.
+	 * @param message calls a method of a listener
+	 */
+	public void tell(Consumer<StoreListener> message) {
+		message.accept(this.granted);
+		this.listeners.tell(message);
+	}
+
+}

@@ -1,0 +1,201 @@
+package dev.distributedlock.store.record;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.SeenRecord.Now;
+
+/**
+ * Observes the records of other instances in the background, and removes those of dead
+ * ones. Has one request in flight at most. Confined to the thread of its
+ * {@link RecordCalls}.
+ */
+final class Sweeper {
+
+	/*-
+	 * A lease counts from when an instance first sees its stamp. If only callers saw stamps,
+	 * the first one after a crash would wait for a whole lease even days later, and a job would
+	 * lose its next run. The sweep therefore lists all records, page by page. It also reads the
+	 * record of a holder because of which a caller was denied, until that holder is gone. This
+	 * is all that it does in a store that cannot be listed cheaply.
+	 *
+	 * A record is removed by one conditional write of the version that was observed, and is
+	 * not decided again if it has changed. See SeenRecord.isAbandoned for the rule.
+	 */
+
+	static final long PERIOD = TimeUnit.SECONDS.toNanos(5);
+
+	private static final int PAGE = 1_000;
+
+	/** The pause after a full page. Smaller pages have proportionally shorter ones. */
+	private static final long MAX_PAUSE = TimeUnit.MINUTES.toNanos(1);
+
+	/** The pause after a listing, as a multiple of its duration. */
+	private static final int REST = 20;
+
+	private final RecordCalls calls;
+
+	private final Function<LockKey, KnownLock> locks;
+
+	private final Queue<Supplier<CompletionStage<?>>> steps = new ArrayDeque<>();
+
+	private boolean busy;
+
+	/** The number of periods until the next listing. */
+	private long skipped;
+
+	/** The last key of the previous page, empty at the beginning of a pass. */
+	private String cursor = "";
+
+	/** The number of the current pass through all pages. */
+	private long pass = 2;
+
+	/** All keys that existed at {@link #listedAt}, if {@link #complete}. */
+	private Set<String> listed = Set.of();
+
+	private long listedAt;
+
+	private boolean complete;
+
+	Sweeper(RecordCalls calls, Function<LockKey, KnownLock> locks) {
+		this.calls = calls;
+		this.locks = locks;
+	}
+
+	/** Returns whether forgetting a lock would restart the count of its leases. */
+	boolean needs(KnownLock lock) {
+		return (lock.listedInPass >= this.pass - 1 || lock.isFollowed())
+				&& !lock.writer.seen().isOnlyKept(this.calls.now());
+	}
+
+	/** Runs once in each {@link #PERIOD}. */
+	void sweep(Collection<KnownLock> known) {
+		if (this.busy) {
+			return;
+		}
+		if (!this.calls.store().expiresValues() && --this.skipped <= 0) {
+			this.steps.add(this::list);
+		}
+		Now now = this.calls.now();
+		known.stream()
+			.filter((lock) -> isToBeRead(lock, now))
+			.limit(PAGE)
+			.forEach((lock) -> this.steps.add(() -> read(lock)));
+		next();
+	}
+
+	private void next() {
+		Supplier<CompletionStage<?>> step = this.steps.poll();
+		this.busy = step != null;
+		if (step != null) {
+			CompletionStage<?> ignored = CompletableFuture.completedStage(step)
+				.thenCompose((begun) -> begun.get().thenApply((done) -> true))
+				.whenCompleteAsync((done, failure) -> {
+					// The next sweep does the rest.
+					if (failure != null) {
+						this.steps.clear();
+					}
+					next();
+				}, this.calls);
+		}
+	}
+
+	void close() {
+		this.steps.clear();
+	}
+
+	private CompletionStage<?> list() {
+		long start = this.calls.timeline().nanos();
+		long sentAt = this.calls.now().micros();
+		return this.calls.send((store) -> store.listAfter(this.cursor, PAGE)).whenComplete((page, failure) -> {
+			long pause = Math.max(REST * (this.calls.timeline().nanos() - start),
+					(page != null) ? MAX_PAUSE / PAGE * page.size() : 0);
+			this.skipped = Math.min(pause, MAX_PAUSE) / PERIOD;
+			if (page != null) {
+				page.forEach(this::observe);
+				turnPage(page, sentAt);
+			}
+		});
+	}
+
+	private void observe(String text, Stored stored) {
+		try {
+			KnownLock lock = this.locks.apply(LockKey.parse(text));
+			if (this.complete && !this.listed.contains(text)) {
+				lock.writer.wasAbsentAt(this.listedAt);
+			}
+			lock.writer.observe(stored);
+			lock.listedInPass = this.pass;
+			if (lock.writer.removal() != null) {
+				this.steps.add(() -> remove(lock));
+			}
+		}
+		catch (LockBackendException | InvalidLockKeyException ex) {
+			// What another program or version has written hides no other lock.
+		}
+	}
+
+	private void turnPage(Map<String, Stored> page, long sentAt) {
+		boolean last = page.size() < PAGE;
+		this.complete = last && this.cursor.isEmpty();
+		this.listed = this.complete ? new HashSet<>(page.keySet()) : Set.of();
+		this.listedAt = sentAt;
+		this.cursor = last ? "" : Collections.max(page.keySet());
+		this.pass += last ? 1 : 0;
+	}
+
+	/** A record that stays the same is read less and less often. */
+	private static boolean isToBeRead(KnownLock lock, Now now) {
+		if (!lock.isFollowed()) {
+			return false;
+		}
+		SeenRecord seen = lock.writer.seen();
+		long pause = Math.max(TimeUnit.NANOSECONDS.toMicros(PERIOD), seen.unchangedFor()) / 2;
+		return !seen.isOnlyKept(now) && (now.micros() - seen.readAt() >= pause || lock.writer.removal() != null);
+	}
+
+	private CompletionStage<?> read(KnownLock lock) {
+		// The listing may have shown it since.
+		if (!isToBeRead(lock, this.calls.now())) {
+			return CompletableFuture.completedStage(lock);
+		}
+		return this.calls.send((store) -> store.read(lock.key)).thenCompose((stored) -> {
+			observe(lock, stored);
+			return remove(lock).thenApply((removed) -> lock);
+		});
+	}
+
+	private CompletionStage<?> remove(KnownLock lock) {
+		Swap removal = lock.writer.removal();
+		if (removal == null) {
+			return CompletableFuture.completedStage(lock);
+		}
+		return this.calls.send((store) -> store.swap(removal)).thenAccept((outcome) -> observe(lock, outcome.stored()));
+	}
+
+	private static void observe(KnownLock lock, Stored stored) {
+		try {
+			lock.writer.observe(stored);
+		}
+		catch (LockBackendException ex) {
+			// A record in another format must not end every sweep.
+			lock.writer.observe(Stored.NONE);
+		}
+	}
+
+}

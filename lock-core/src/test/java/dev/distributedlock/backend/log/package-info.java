@@ -1,5 +1,0 @@
-/** Tests for the common parts of stores on a replicated log. */
-@NullMarked
-package dev.distributedlock.backend.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.UnaryOperator;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for releases that do not wait for the store.
+ */
+class AsynchronousReleaseTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	private static final LockRequest ORDER = LockRequest.of("orders", 1)
+		.waitTime(Duration.ofSeconds(60))
+		.leaseTime(Duration.ofSeconds(30));
+
+	private static final LockRequest NOW = ORDER.waitTime(Duration.ZERO);
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final ManualTime time = this.registries.time;
+
+	private final InMemoryLockBackend store = this.registries.store;
+
+	private final FaultyBackend line = this.registries.line;
+
+	private final List<LockLostEvent> losses = new ArrayList<>();
+
+	private final List<LockListener.Outcome> outcomes = new ArrayList<>();
+
+	private final DefaultLockRegistry asynchronous = node((builder) -> builder.asynchronousRelease(true));
+
+	@Test
+	void releaseDoesNotWaitForTheStore() {
+		LockLease lease = Registries.granted(acquire(this.asynchronous));
+		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		lease.close();
+		assertThat(this.asynchronous.held()).isEmpty();
+		assertThat(this.outcomes).containsExactly(LockListener.Outcome.RELEASED);
+		CompletableFuture<LockLease> next = acquire(this.asynchronous);
+		assertThat(this.line.count(Operation.ACQUIRE)).as("the next of this JVM waits for the answer").isOne();
+		this.line.deliver();
+		Registries.granted(next).close();
+	}
+
+	@Test
+	void attemptThatDoesNotWaitSeesThroughARelease() {
+		LockLease lease = Registries.granted(acquire(this.asynchronous));
+		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		lease.close();
+		CompletableFuture<LockLease> next = this.asynchronous.acquireAsync(NOW).toCompletableFuture();
+		assertThat(next).isNotDone();
+		this.line.deliver();
+		Registries.granted(next).close();
+	}
+
+	@Test
+	void attemptThatDoesNotWaitDoesNotWaitForAnotherHolder() {
+		LockLease lease = Registries.granted(acquire(this.asynchronous));
+		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		lease.close();
+		CompletableFuture<LockLease> ahead = acquire(this.asynchronous);
+		CompletableFuture<LockLease> now = this.asynchronous.acquireAsync(NOW).toCompletableFuture();
+		this.line.deliver();
+		LockLease next = Registries.granted(ahead);
+		assertThat(now).failsWithin(PATIENCE)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(LockBusyException.class);
+		next.close();
+	}
+
+	@Test
+	void releaseWithoutAnAnswerIsRepeated() {
+		LockLease lease = Registries.granted(acquire(this.asynchronous));
+		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
+		lease.close();
+		CompletableFuture<LockLease> next = acquire(this.asynchronous);
+		assertThat(this.store.size()).isOne();
+		this.time.advance(Duration.ofSeconds(4));
+		Registries.granted(next).close();
+	}
+
+	@Test
+	void lossThatOnlyTheReleaseFindsIsToldToListeners() {
+		LockLease lease = Registries.granted(acquire(this.asynchronous));
+		this.store.clear();
+		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		lease.close();
+		assertThat(this.losses).isEmpty();
+		this.line.deliver();
+		this.time.advance(Duration.ZERO);
+		assertThat(this.losses).extracting(LockLostEvent::reason).containsExactly(LockLostEvent.Reason.NOT_HELD);
+	}
+
+	@Test
+	void releaseCarriesTheAttemptOfTheNext() {
+		DefaultLockRegistry node = node(
+				(builder) -> builder.handOver(0, Duration.ofMillis(10)).asynchronousRelease(true));
+		LockLease first = Registries.granted(acquire(node));
+		CompletableFuture<LockLease> next = acquire(node);
+		first.close();
+		Registries.granted(next).close();
+		assertThat(this.line.log()).containsExactly("ACQUIRE", "EXCHANGE", "RELEASE");
+	}
+
+	private DefaultLockRegistry node(UnaryOperator<LockRegistryBuilder> options) {
+		return this.registries.create((builder) -> options.apply(builder).listener(new LockListener() {
+
+			@Override
+			public void lost(LockLostEvent event) {
+				AsynchronousReleaseTests.this.losses.add(event);
+			}
+
+			@Override
+			public void ended(LockLease lease, Duration held, Outcome outcome) {
+				AsynchronousReleaseTests.this.outcomes.add(outcome);
+			}
+
+		}));
+	}
+
+	private static CompletableFuture<LockLease> acquire(DefaultLockRegistry node) {
+		return node.acquireAsync(ORDER).toCompletableFuture();
+	}
+
+}

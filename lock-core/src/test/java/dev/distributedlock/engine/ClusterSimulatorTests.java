@@ -1,0 +1,104 @@
+package dev.distributedlock.engine;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+
+import dev.distributedlock.engine.ClusterHistory.Verdict;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Histories of whole clusters. A failed history can be reproduced with its seed.
+ */
+@Tag("merge")
+class ClusterSimulatorTests {
+
+	private static final LoggingSystem LOGGING = LoggingSystem.get(ClusterHistory.class.getClassLoader());
+
+	@BeforeAll
+	static void saysNothingOfFaults() {
+		LOGGING.setLogLevel("dev.distributedlock", LogLevel.OFF);
+	}
+
+	@AfterAll
+	static void usualLevel() {
+		LOGGING.setLogLevel("dev.distributedlock", null);
+	}
+
+	@Test
+	void clusterKeepsItsPromises() {
+		assertThat(simulate(1_000_000, 200)).isGreaterThan(5_000);
+	}
+
+	@Test
+	void errorsCostTheirCallsOnly() throws Exception {
+		simulateErrors(1_000_000, 60);
+	}
+
+	@Test
+	void promisesHoldWhileCommandsWaitForAdmission() throws Exception {
+		simulateAdmission(1_000_000, 60);
+	}
+
+	@Test
+	@Tag("proof")
+	void promisesHoldWhileCommandsWaitForAdmissionForLong() throws Exception {
+		simulateAdmission(0, 3_000);
+	}
+
+	/** A simulated node has too few callers to reach the real limits. */
+	private static void simulateAdmission(long first, int histories) throws Exception {
+		ChangedEngine engine = ChangedEngine.of("Admission",
+				"INITIAL_LIMIT = 128; private static final int MIN_LIMIT = 8;",
+				"INITIAL_LIMIT = 1; private static final int MIN_LIMIT = 1;");
+		for (long seed = first; seed < first + histories; seed++) {
+			assertThat(engine.run(seed, /* errors= */ false)).as("seed %d", seed).isEmpty();
+		}
+	}
+
+	@Test
+	@Tag("proof")
+	void clusterKeepsItsPromisesForLong() {
+		assertThat(simulate(0, 20_000)).isGreaterThan(1_000_000);
+	}
+
+	@Test
+	@Tag("proof")
+	void errorsCostTheirCallsOnlyForLong() throws Exception {
+		simulateErrors(0, 5_000);
+	}
+
+	private static int simulate(long first, int histories) {
+		return LongStream.range(first, first + histories).parallel().mapToInt((seed) -> {
+			Verdict verdict = ClusterHistory.run(seed, /* errors= */ false);
+			assertThat(verdict.violations()).as("seed %d", seed).isEmpty();
+			return verdict.sections();
+		}).sum();
+	}
+
+	/**
+	 * Also plants Errors where an event adds an effect, for which the sources are
+	 * changed.
+	 */
+	private static void simulateErrors(long first, int histories) throws Exception {
+		Map<String, UnaryOperator<String>> changes = new HashMap<>();
+		for (String type : List.of("LocalLock", "Bid", "Grant", "Section", "Renewer", "PendingReleases")) {
+			changes.put(type, (source) -> source.replace("then.add(", "Faults.at(then).add("));
+		}
+		ChangedEngine engine = ChangedEngine.of(changes);
+		for (long seed = first; seed < first + histories; seed++) {
+			assertThat(engine.run(seed, /* errors= */ true)).as("seed %d", seed).isEmpty();
+		}
+	}
+
+}

@@ -1,0 +1,89 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Races of timers and late answers with a change of holder.
+ */
+class HandOverRaceTests extends QueueOfRegistries {
+
+	HandOverRaceTests() {
+		super(Duration.ofHours(1));
+	}
+
+	@Test
+	void claimThatIsDueAfterTheGrantWasHandedOnIsMadeForTheNextHolder() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> ahead = acquire(this.there);
+		CompletableFuture<LockLease> behind = acquire(this.there);
+		first.close();
+		Registries.granted(ahead).close();
+		LockLease lease = Registries.granted(behind);
+		this.time.advance(Duration.ofMillis(26));
+		assertThat(this.line.count(Operation.RENEW)).as("claims").isOne();
+		this.time.advance(Duration.ofSeconds(20));
+		assertThat(lease.isValid()).isTrue();
+		lease.close();
+	}
+
+	@Test
+	void claimThatIsAnsweredAfterTheGrantWasHandedOnIsMadeForTheNextHolder() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> ahead = acquire(this.there);
+		CompletableFuture<LockLease> behind = acquire(this.there);
+		first.close();
+		LockLease second = Registries.granted(ahead);
+		this.line.next(Operation.RENEW, Fault.REPLY_HELD_BACK);
+		this.time.advance(Duration.ofMillis(26));
+		second.close();
+		LockLease lease = Registries.granted(behind);
+		this.line.deliver();
+		this.time.advance(Duration.ofSeconds(20));
+		assertThat(lease.isValid()).isTrue();
+		lease.close();
+	}
+
+	@Test
+	void lateAnswerDoesNotReleaseWhatAnExchangeIsAboutToRelease() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> ahead = acquire(this.strict);
+		CompletableFuture<LockLease> behind = acquire(this.strict);
+		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
+		this.time.advance(Duration.ofSeconds(1));
+		first.close();
+		LockLease second = Registries.granted(ahead);
+		this.line.next(Operation.EXCHANGE, Fault.REQUEST_HELD_BACK);
+		CompletableFuture<Void> closed = second.closeAsync().toCompletableFuture();
+		this.line.deliver();
+		assertThat(closed).succeedsWithin(PATIENCE);
+		assertThat(this.line.log().stream().filter("EXCHANGE"::equals)).hasSize(1);
+		Registries.granted(behind).close();
+	}
+
+	@Test
+	void attemptThatArrivesLateDoesNotShortenTheLease() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
+		this.time.advance(Duration.ofSeconds(1));
+		first.close();
+		LockLease lease = Registries.granted(waiter);
+		lease.extend(Duration.ofMinutes(5));
+		this.line.deliver();
+		CompletableFuture<LockLease> other = acquire(this.here);
+		this.time.advance(Duration.ofSeconds(50));
+		assertThat(lease.isValid()).isTrue();
+		assertThat(this.here.held()).as("a second holder").isEmpty();
+		lease.close();
+		Registries.granted(other).close();
+	}
+
+}

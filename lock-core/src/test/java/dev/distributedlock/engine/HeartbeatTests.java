@@ -1,0 +1,192 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests that an Error at any step of a call affects only that call, because the next
+ * heartbeat finds what it has left behind.
+ */
+class HeartbeatTests {
+
+	private static final LockRequest ORDER = LockRequest.of("orders", 42)
+		.waitTime(Duration.ofMillis(50))
+		.leaseTime(Duration.ofSeconds(30));
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final ManualTime time = this.registries.time;
+
+	// Counts down on each reading of the clock, which most steps read once.
+	private final AtomicInteger stepsToTheError = new AtomicInteger(-1);
+
+	private final Ticker ticker = () -> {
+		if (this.stepsToTheError.getAndUpdate((left) -> Math.max(-1, left - 1)) == 0) {
+			throw new OutOfMemoryError("planned by test");
+		}
+		return this.time.nanos();
+	};
+
+	private final InMemoryLockBackend store = this.registries.store;
+
+	private DefaultLockRegistry registry() {
+		return registry(this.store);
+	}
+
+	private DefaultLockRegistry registry(LockBackend backend) {
+		return this.registries.create(backend,
+				(builder) -> builder.ticker(this.time.with(this.ticker)).commandTimeout(Duration.ofMillis(100)));
+	}
+
+	// A lease counts as closed before its lock learns of that, and a heartbeat may be
+	// under way.
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void holderThatIsClosingItsLeaseHasNotEnded(CapturedOutput output) {
+		DefaultLockRegistry registry = registry();
+		HeldLease lease = (HeldLease) registry.acquire(ORDER);
+		Section section = lease.section();
+		this.stepsToTheError.set(0);
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
+		section.grant.dueAt = this.time.nanos();
+		registry.engine()
+			.happen(section.lock, (now, then) -> section.renewer.collect(new ArrayList<>(), false, now, then));
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(output).doesNotContain("has ended without");
+	}
+
+	@Test
+	void leaseWhoseCloseFailedIsReleasedWithinASecond() {
+		DefaultLockRegistry registry = registry();
+		LockLease lease = registry.acquire(ORDER);
+		this.stepsToTheError.set(0);
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
+		assertThat(registry.held()).hasSize(1);
+		this.time.advance(Duration.ofSeconds(1));
+		assertNothingIsLeft(registry);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void errorAtAnyStepCostsItsCallOnly(boolean waited) {
+		int errors = 0;
+		for (int step = 0; step < 40; step++) {
+			DefaultLockRegistry registry = registry();
+			this.stepsToTheError.set(-1);
+			List<CompletableFuture<LockLease>> waiters = new ArrayList<>();
+			this.stepsToTheError.set(step);
+			try (LockLease lease = registry.acquire(ORDER)) {
+				if (waited) {
+					// Not on this thread, which would re-enter the lock.
+					CompletableFuture
+						.runAsync(() -> waiters
+							.add(registry.acquireAsync(ORDER.waitTime(Duration.ofSeconds(3))).toCompletableFuture()))
+						.handle((done, failure) -> done)
+						.join();
+				}
+			}
+			catch (OutOfMemoryError | DistributedLockException ex) {
+				errors++;
+			}
+			this.stepsToTheError.set(-1);
+			this.time.advance(Duration.ofMillis(3_100));
+			for (CompletableFuture<LockLease> waiter : waiters) {
+				assertThat(waiter.handle((lease, failure) -> true)).as("within the budget, step %d", step)
+					.succeedsWithin(Duration.ofSeconds(20));
+			}
+			this.time.advance(Duration.ofSeconds(12));
+			for (CompletableFuture<LockLease> waiter : waiters) {
+				assertThat(waiter.handle((lease, failure) -> lease)).as("step %d", step)
+					.succeedsWithin(Duration.ofSeconds(20))
+					.satisfies((lease) -> {
+						if (lease != null) {
+							lease.close();
+						}
+					});
+			}
+			// An answer that could not be processed is given up after a minute.
+			this.time.advance(Duration.ofSeconds(62));
+			int at = step;
+			assertThatNoException().as("step %d", at).isThrownBy(() -> assertNothingIsLeft(registry));
+			registry.close();
+		}
+		assertThat(errors).isBetween(3, 39);
+	}
+
+	@Test
+	void releaseThatIsNeverAnsweredIsForgottenAfterItsLease() {
+		DefaultLockRegistry registry = registry(new DelegatingLockBackend(this.store) {
+
+			@Override
+			public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+				return new CompletableFuture<>();
+			}
+
+		});
+		registry.acquire(ORDER).close();
+		this.time.advance(Duration.ofSeconds(50));
+		assertThat(Diagnostics.of(registry).pendingReleases()).isOne();
+		this.time.advance(Duration.ofSeconds(25));
+		assertThat(Diagnostics.of(registry).pendingReleases()).isZero();
+	}
+
+	@Test
+	void closeEndsAlthoughAnErrorPreventedTheDeliveryOfItsOutcome() {
+		FaultyBackend line = new FaultyBackend(this.store);
+		for (int step = 0; step < 3; step++) {
+			// After a failure, a registry reads the clock more often.
+			DefaultLockRegistry registry = registry(line);
+			LockLease lease = registry.acquire(ORDER);
+			this.store.clear();
+			line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+			CompletableFuture<Void> closed = lease.closeAsync().toCompletableFuture();
+			this.stepsToTheError.set(step);
+			line.deliver();
+			Awaitility.dontCatchUncaughtExceptions().await("the Error").until(() -> this.stepsToTheError.get() < 0);
+			this.time.advance(Duration.ofMillis(1_200));
+			assertThat(closed.handle((done, failure) -> true)).as("step %d", step)
+				.succeedsWithin(Duration.ofSeconds(20));
+			registry.close();
+		}
+	}
+
+	private void assertNothingIsLeft(DefaultLockRegistry registry) {
+		assertThat(registry.held()).isEmpty();
+		assertThat(registry.waiting()).isEmpty();
+		assertThat(this.store.holder(ORDER.key()).toCompletableFuture().join()).isEmpty();
+		registry.acquire(ORDER).close();
+		assertThat(Diagnostics.of(registry).lines()).as("lines").isZero();
+		this.time.advance(Duration.ofSeconds(2));
+		assertThat(this.time.plannedTasks()).as("timers").isLessThanOrEqualTo(1);
+	}
+
+}

@@ -1,0 +1,293 @@
+package dev.distributedlock.engine;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockRequest;
+
+/**
+ * The rules that every history of a cluster must follow.
+ */
+final class HistoryChecks {
+
+	private static final long MS = VirtualTime.MS;
+
+	/**
+	 * The time after the last fault from which nothing may be lost or refused without a
+	 * reason.
+	 */
+	private static final long CALM = 8000 * MS;
+
+	private final VirtualTime time;
+
+	private final SimulatedStore store;
+
+	private final boolean errors;
+
+	private final List<String> violations = new ArrayList<>();
+
+	private final List<OpenSection> open = new ArrayList<>();
+
+	/** Closed sections, with the time until which their locks must stay taken. */
+	private final Map<OpenSection, Long> kept = new LinkedHashMap<>();
+
+	private final Map<LockKey, Long> lastTokens = new HashMap<>();
+
+	private final Map<LockKey, Long> freeSince = new HashMap<>();
+
+	private final Map<String, Long> nobodys = new HashMap<>();
+
+	private final Map<SimulatedNode, Long> quietSince = new HashMap<>();
+
+	private boolean load = true;
+
+	private long calmSince = Long.MAX_VALUE / 4;
+
+	private int sections;
+
+	HistoryChecks(VirtualTime time, SimulatedStore store, boolean errors) {
+		this.time = time;
+		this.store = store;
+		this.errors = errors;
+	}
+
+	/** Returns whether Errors are planted, which excuse delays and losses. */
+	boolean errors() {
+		return this.errors;
+	}
+
+	/** Returns whether callers keep arriving. */
+	boolean load() {
+		return this.load;
+	}
+
+	void endLoad() {
+		this.load = false;
+	}
+
+	/** Called when the faults end. */
+	void calm() {
+		this.calmSince = this.time.now();
+	}
+
+	int sections() {
+		return this.sections;
+	}
+
+	List<String> violations() {
+		return this.violations;
+	}
+
+	private void violation(String what) {
+		this.violations.add(what + " @" + this.time.now() / MS);
+	}
+
+	/** Reports something that is late, which is excused if an Error was planted. */
+	void overdue(String what) {
+		if (!this.errors) {
+			violation(what);
+		}
+	}
+
+	private boolean isCalm(long since) {
+		return since - this.calmSince > CALM;
+	}
+
+	/**
+	 * Called when a section begins. Checks exclusion, as each holder sees it, and that
+	 * tokens rise.
+	 */
+	void entered(OpenSection fresh) {
+		this.sections++;
+		Section section = fresh.section();
+		int maxPasses = fresh.node().engine().policy.handOver.maxPasses();
+		if (section.token > section.grant.acquired.lastToken() || section.grant.passes > maxPasses) {
+			violation("handed over too often: " + fresh);
+		}
+		if (fresh.maxHolders() == 1) {
+			Long last = this.lastTokens.get(fresh.key());
+			this.lastTokens.merge(fresh.key(), section.token, Math::max);
+			if (last != null && section.token <= last && !fresh.isForgotten(this.store.lastFault())) {
+				violation("token " + section.token + " after " + last + ": " + fresh);
+			}
+		}
+		exclusion(fresh);
+		this.open.add(fresh);
+	}
+
+	private void exclusion(OpenSection fresh) {
+		if (!fresh.believes()) {
+			return;
+		}
+		int limit = fresh.maxHolders();
+		List<OpenSection> holders = new ArrayList<>(List.of(fresh));
+		for (OpenSection other : this.open) {
+			if (other.section() != fresh.section() && other.key().equals(fresh.key()) && other.believes()
+					&& !other.isForgotten(this.store.lastFault()) && !fresh.isForgotten(this.store.lastFault())) {
+				holders.add(other);
+				limit = Math.min(limit, other.maxHolders());
+			}
+		}
+		if (holders.size() > limit) {
+			violation(holders.size() + " holders of at most " + limit + ": " + holders);
+		}
+	}
+
+	void left(OpenSection closing) {
+		this.open.remove(closing);
+		Section section = closing.section();
+		if (closing.believes()) {
+			long until = Math.min(section.keptUntil, section.grant.validUntil);
+			this.kept.put(closing, closing.node().clusterTime(until) - 2 * MS);
+		}
+	}
+
+	/** Called when a process has died. */
+	void died(SimulatedNode node) {
+		this.open.removeIf((section) -> section.node() == node);
+	}
+
+	/** Called when the store has told a node that an owner does not hold a lock. */
+	void refused(SimulatedNode node, LockKey key, String owner) {
+		for (OpenSection section : this.open) {
+			if (section.node() == node && section.owner().equals(owner) && section.believes()
+					&& !this.store.holds(key, owner)) {
+				overdue("knows that it is not held, and believes on: " + section);
+			}
+		}
+	}
+
+	/** Called when a caller was refused. */
+	void refused(LockRequest request, long since) {
+		Long free = this.freeSince.get(request.key());
+		if (request.options().waitTime() != null && !request.options().waitTime().isZero() && free != null
+				&& isCalm(since) && this.time.now() - Math.max(since, free) > 1300 * MS) {
+			overdue("refused although the lock was free");
+		}
+	}
+
+	void lost(SimulatedNode node, LockLostEvent event) {
+		boolean renewed = this.open.stream()
+			.anyMatch((section) -> section.node() == node && section.section().token == event.token()
+					&& section.section().renewer.renewed);
+		if (renewed && isCalm(this.time.now())) {
+			overdue("lost for no reason: " + event);
+		}
+	}
+
+	/** Called when the store has changed a lock. */
+	void changed(LockKey key) {
+		if (this.store.isFree(key)) {
+			this.freeSince.putIfAbsent(key, this.time.now());
+		}
+		else {
+			this.freeSince.remove(key);
+		}
+	}
+
+	/** Called after each step. */
+	void step(long number) {
+		if ((number & 3) == 0) {
+			this.kept.values().removeIf((until) -> until <= this.time.now());
+			for (OpenSection section : this.kept.keySet()) {
+				if (!section.isForgotten(this.store.lastFault()) && !this.store.holds(section.key(), section.owner())) {
+					violation("free before its minimum hold time is over: " + section);
+				}
+			}
+			for (OpenSection section : this.open) {
+				if (section.believes() && !section.isForgotten(this.store.lastFault())
+						&& !this.store.holds(section.key(), section.owner()) && section.report()) {
+					violation("believes in what the store has not: " + section);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Checks periodically for locks that are held for no caller and for unreported
+	 * losses.
+	 */
+	void inspect(List<SimulatedNode> nodes) {
+		for (SimulatedNode node : nodes) {
+			// A node whose pause ends at this moment has not run yet.
+			if (node.pausedUntil() >= this.time.now()) {
+				this.quietSince.put(node, this.time.now());
+			}
+			else if (this.time.now() - this.quietSince.getOrDefault(node, 0L) > 500 * MS) {
+				punctuality(node);
+			}
+		}
+		Map<String, Long> before = new HashMap<>(this.nobodys);
+		this.nobodys.clear();
+		this.store.forEachHeld((key, owner) -> nodes.stream()
+			.filter((node) -> node.owns(owner) && node.lossy() == 0 && !node.isPaused())
+			.filter((node) -> !isKnown(node, owner))
+			.forEach((node) -> lockedForNobody(owner, before.getOrDefault(owner, this.time.now()))));
+		for (OpenSection section : this.open) {
+			long over = -section.section().remaining(section.node().clock());
+			if (section.believes() && section.maxHolders() == 1 && !section.isForgotten(this.store.lastFault())
+					&& section.node().clusterTime(-over) > this.store.remaining(section.key()) + MS) {
+				violation("relies on more time than the store gives: " + section);
+			}
+			if (section.isOfThisLife() && section.section().loss == null && !section.lease().isClosed()
+					&& over > 200 * MS
+					&& this.time.now() - this.quietSince.getOrDefault(section.node(), 0L) > 2500 * MS) {
+				overdue("expired, but nobody says so: " + section);
+			}
+		}
+	}
+
+	/**
+	 * Checks that a node does everything in time, and not just with the next heartbeat.
+	 */
+	private void punctuality(SimulatedNode node) {
+		for (LocalLock lock : node.engine().locks.values()) {
+			if (lock.pause(node.clock()) < -50 * MS) {
+				overdue("late by " + -lock.pause(node.clock()) / MS + " ms: " + lock.key);
+			}
+		}
+	}
+
+	private void lockedForNobody(String owner, long since) {
+		this.nobodys.put(owner, since);
+		// A grant from the queue whose message was lost ends by itself after three
+		// seconds. After an Error, it may last until the end of the lease.
+		if (this.time.now() - since > (this.errors ? 9000 : 3300) * MS) {
+			violation("locked for nobody: " + owner);
+		}
+	}
+
+	/**
+	 * Returns whether an owner's grant in the store is in use or scheduled for cleanup.
+	 */
+	private static boolean isKnown(SimulatedNode node, String owner) {
+		for (LocalLock lock : node.engine().locks.values()) {
+			Stream<Grant> grants = Stream.concat(Stream.ofNullable(lock.releasing),
+					lock.sections().stream().map((section) -> section.grant));
+			if ((lock.asking != null && lock.asking.owner().equals(owner))
+					|| grants.anyMatch((grant) -> grant.bid.owner().equals(owner))) {
+				return true;
+			}
+		}
+		return node.engine().pendingReleases.all().stream().anyMatch((release) -> release.owner.equals(owner));
+	}
+
+	/** Called at the end, when there are no more callers. */
+	void end(List<SimulatedNode> nodes) {
+		for (SimulatedNode node : nodes) {
+			if (!node.engine().locks.isEmpty() || !node.engine().pendingReleases.all().isEmpty()) {
+				violation("left in a node: " + Diagnostics.of(node.engine()));
+			}
+		}
+		if (this.store.size() > 0) {
+			violation("left in the store: " + this.store.size());
+		}
+	}
+
+}

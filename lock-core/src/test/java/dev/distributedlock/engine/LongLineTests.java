@@ -1,0 +1,44 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests a line of thousands of waiters that are refused simultaneously.
+ */
+class LongLineTests {
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	@Test
+	void refusalIsToldToAllOfALongLine() {
+		FaultyBackend line = this.registries.line;
+		DefaultLockRegistry registry = this.registries.create((builder) -> builder.handOver(0, Duration.ofMillis(1)));
+		LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofSeconds(5));
+		LockLease holder = registry.acquireAsync(request).toCompletableFuture().join();
+		List<CompletableFuture<LockLease>> waiters = new ArrayList<>();
+		for (int i = 0; i < 5000; i++) {
+			waiters.add(registry.acquireAsync(request).toCompletableFuture());
+		}
+		line.always(Operation.EXCHANGE, Fault.REFUSED);
+		line.always(Operation.ACQUIRE, Fault.REFUSED);
+		holder.close();
+		Awaitility.await("all are told")
+			.atMost(Duration.ofSeconds(60))
+			.untilAsserted(() -> assertThat(waiters.stream().filter((waiter) -> !waiter.isDone())).isEmpty());
+	}
+
+}

@@ -1,0 +1,95 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.Timeline;
+
+/**
+ * A clock and a scheduler that advance only when a test requests it. Tasks run on the
+ * thread that advances the time.
+ */
+final class ManualTime implements Timeline {
+
+	private final List<Planned> planned = new ArrayList<>();
+
+	private long now = 42_000_000_000L;
+
+	private long order;
+
+	@Override
+	public synchronized long nanos() {
+		return this.now;
+	}
+
+	@Override
+	public synchronized Runnable after(long delayNanos, Runnable task) {
+		Planned entry = new Planned(this.now + Math.max(0, Math.min(delayNanos, Long.MAX_VALUE / 4)), this.order++,
+				task);
+		this.planned.add(entry);
+		return () -> cancel(entry);
+	}
+
+	private synchronized void cancel(Planned entry) {
+		this.planned.remove(entry);
+	}
+
+	/** Advances the time and runs due tasks at their time, in order. */
+	void advance(Duration duration) {
+		long end = nanos() + duration.toNanos();
+		for (Planned next = takeDue(end); next != null; next = takeDue(end)) {
+			next.task.run();
+		}
+		synchronized (this) {
+			this.now = end;
+		}
+	}
+
+	/** Advances the time as in a process that is stopped: tasks run only afterwards. */
+	void stall(Duration duration) {
+		synchronized (this) {
+			this.now += duration.toNanos();
+		}
+		advance(Duration.ZERO);
+	}
+
+	private synchronized @org.jspecify.annotations.Nullable Planned takeDue(long end) {
+		Planned next = this.planned.stream()
+			.min(Comparator.comparingLong(Planned::at).thenComparingLong(Planned::order))
+			.orElse(null);
+		if (next == null || next.at - end > 0) {
+			return null;
+		}
+		this.planned.remove(next);
+		this.now = Math.max(this.now, next.at);
+		return next;
+	}
+
+	synchronized int plannedTasks() {
+		return this.planned.size();
+	}
+
+	/** Returns a timeline with these timers, but another clock. */
+	Timeline with(Ticker clock) {
+		return new Timeline() {
+
+			@Override
+			public long nanos() {
+				return clock.nanos();
+			}
+
+			@Override
+			public Runnable after(long delayNanos, Runnable task) {
+				return ManualTime.this.after(delayNanos, task);
+			}
+
+		};
+	}
+
+	private record Planned(long at, long order, Runnable task) {
+	}
+
+}

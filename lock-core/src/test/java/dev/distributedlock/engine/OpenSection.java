@@ -1,0 +1,83 @@
+package dev.distributedlock.engine;
+
+import dev.distributedlock.LockKey;
+
+/**
+ * A section as its holder sees it.
+ */
+final class OpenSection {
+
+	private final SimulatedNode node;
+
+	private final int life;
+
+	private final HeldLease lease;
+
+	private final long since;
+
+	private boolean reported;
+
+	OpenSection(SimulatedNode node, HeldLease lease, long since) {
+		this.node = node;
+		this.life = node.life();
+		this.lease = lease;
+		this.since = since;
+	}
+
+	SimulatedNode node() {
+		return this.node;
+	}
+
+	HeldLease lease() {
+		return this.lease;
+	}
+
+	Section section() {
+		return this.lease.section();
+	}
+
+	LockKey key() {
+		return section().key();
+	}
+
+	String owner() {
+		return section().grant.bid.owner();
+	}
+
+	int maxHolders() {
+		return section().request().maxHolders();
+	}
+
+	boolean isOfThisLife() {
+		return this.life == this.node.life();
+	}
+
+	/** Returns whether its holder, running or not, relies on the lock. */
+	boolean believes() {
+		return isOfThisLife() && !this.lease.isClosed() && section().isValid(this.node.clock());
+	}
+
+	/** Returns whether the store may have forgotten it or ended it early. */
+	boolean isForgotten(long storeFault) {
+		return this.node.clusterTime(section().grant.bid.startedAt) <= storeFault;
+	}
+
+	/** Returns whether this is the first problem reported for this section. */
+	boolean report() {
+		boolean first = !this.reported;
+		this.reported = true;
+		return first;
+	}
+
+	@Override
+	public String toString() {
+		Section section = section();
+		Grant grant = section.grant;
+		long now = this.node.clock();
+		return owner() + ", token " + section.token + ", at most " + maxHolders() + ", lease "
+				+ section.renewer.leaseTime / VirtualTime.MS + (section.renewer.renewed ? " renewed" : "") + ", left "
+				+ section.remaining(now) / VirtualTime.MS + ", passes " + grant.passes + ", for "
+				+ section.heldFor(now).toMillis() + " since " + this.since / VirtualTime.MS;
+	}
+
+}

@@ -1,0 +1,141 @@
+package dev.distributedlock.engine;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the simulator finds bugs. Each of them is planted into the sources of the
+ * engine.
+ */
+@Tag("merge")
+class PlantedBugsTests {
+
+	private static final LoggingSystem LOGGING = LoggingSystem.get(ClusterHistory.class.getClassLoader());
+
+	@BeforeAll
+	static void saysNothingOfFaults() {
+		LOGGING.setLogLevel("dev.distributedlock", LogLevel.OFF);
+	}
+
+	@AfterAll
+	static void usualLevel() {
+		LOGGING.setLogLevel("dev.distributedlock", null);
+	}
+
+	/** Fewer than can be simulated in a minute. */
+	private static final int MOST_HISTORIES = 5000;
+
+	static Stream<Bug> quick() {
+		return Stream.of(
+				new Bug("a renewal that was refused is no loss", "Renewer",
+						"lock.lose(this.grant, Reason.NOT_HELD, now, then);", ""),
+				new Bug("tokens are used twice", "Grant", "return this.nextToken++;", "return this.nextToken;"),
+				new Bug("handed over without a limit", "HandOver", "grant.passes < passes && grant.hasToken()", "true"),
+				new Bug("what is due waits for the heartbeat", "Engine", "this.heartbeat.lookWithin(pause, now);", ""),
+				new Bug("the end of a lease is not noticed", "LocalLock", "expire(open, now, then);",
+						"if (open.grant.isExpired(now)) { open.grant.dueAt = now + 1_000_000_000; }"),
+				new Bug("the minimum hold time is ignored", "PendingReleases", "long from = later(notBefore, now);",
+						"long from = now;"),
+				new Bug("a lease is shortened too much", "PendingReleases", "Duration.ofNanos(rest)",
+						"Duration.ofNanos(rest / 2 + 1)"));
+	}
+
+	static Stream<Bug> slow() {
+		return Stream.of(
+				new Bug("validity counts from the answer", "Grant", "this.validUntil = end(sentAt,",
+						"this.validUntil = end(now,"),
+				new Bug("confirmed validity counts from the answer", "Grant", "long until = end(sentAt,",
+						"long until = end(now,"),
+				new Bug("no margin for clocks", "Grant", "- lease / 100 - 2_000_000;", ";"),
+				new Bug("a hand-over renews the lease", "LocalLock", "grant.passes++;",
+						"grant.passes++; grant.validUntil = now + grant.lease;"),
+				new Bug("a refused renewal after a hand-over is no loss", "Renewer", "|| user.grant != this.grant",
+						"|| user.grant != this.grant || this.grant.passes > 0 && Boolean.FALSE.equals(held)"),
+				new Bug("a repeated message releases what is in use", "LocalLock", "!isHeldBy(owner) &&", ""),
+				new Bug("a late answer releases what is in use", "Bid", "if (granted == null) {", "if (true) {"),
+				new Bug("the attempt of somebody who has left is forgotten", "Bid",
+						"this.lock.engine.pendingReleases.add(this, now, then);", ""),
+				new Bug("a pending release is forgotten too early", "PendingReleases",
+						"return this.leaseEnd + (this.twice ? LONGEST_OUTAGE : 0) - now <= 0;", "return true;"),
+				new Bug("a stale message is believed", "Bid", "&& message.acquired().token() > this.deniedToken", ""),
+				new Bug("a grant for nobody is kept", "Bid", "this.lock.release(granted, now, then);",
+						"this.stored = false;"),
+				new Bug("what nobody wants is forgotten", "Bid", "if (this.stored || this.unanswered) {",
+						"if (false) {"),
+				new Bug("a release without an answer is not repeated", "Grant",
+						"if (held == null || this.bid.unanswered) {", "if (held != null && this.bid.unanswered) {"),
+				new Bug("attempts that may come late are forgotten", "Grant",
+						"if (held == null || this.bid.unanswered) {", "if (held == null) {"),
+				new Bug("the first of two releases is believed", "PendingReleases", "if (this.twice) {",
+						"if (false) {"),
+				new Bug("a pending release is not repeated", "PendingReleases", "else { release.start(now, then); }",
+						"else { release.dueAt(now + Gateway.SILENCE); }"),
+				new Bug("a repeated message ends the minimum hold time", "PendingReleases",
+						"this.notBefore = later(this.notBefore, known.notBefore);", ""),
+				new Bug("a bid that the next caller takes over is released", "Bid", "this.lock.begin(caller,",
+						"if (caller != this.creator) { releaseLater(now, then); } this.lock.begin(caller,"),
+				new Bug("grants from the queue are not claimed", "Renewer", "(!claims && !renews(now))",
+						"(claims || !renews(now))"),
+				new Bug("nothing is renewed", "Renewer",
+						"return this.renewed && allowed(now) - this.section.remaining(now) > covered() / 24;",
+						"return false;"),
+				new Bug("the answer to an attempt that travels with a release is dropped", "Engine",
+						"next.answered(attempt, result, failure, now, then);", ""),
+				new Bug("nobody asks again", "Bid", "this.dueAt = now + (this.signalled",
+						"this.dueAt = now + Long.MAX_VALUE / 4 + (this.signalled"),
+				new Bug("more tokens are used than were granted", "Grant",
+						"return this.nextToken <= this.acquired.lastToken();", "return true;"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("quick")
+	void bugIsFoundSoon(Bug bug) throws Exception {
+		assertFound(bug);
+	}
+
+	@ParameterizedTest
+	@Tag("proof")
+	@MethodSource("slow")
+	void bugIsFound(Bug bug) throws Exception {
+		assertFound(bug);
+	}
+
+	private static void assertFound(Bug bug) throws Exception {
+		ChangedEngine engine = ChangedEngine.of(bug.type, bug.original, bug.replacement);
+		List<?> violations = List.of();
+		int histories = 0;
+		while (violations.isEmpty() && histories < MOST_HISTORIES) {
+			violations = engine.run(histories++, /* errors= */ false);
+		}
+		assertThat(violations).as("after %d histories", histories).isNotEmpty();
+	}
+
+	/**
+	 * A bug.
+	 *
+	 * @param name the description of the bug
+	 * @param type the type that contains it
+	 * @param original the correct code
+	 * @param replacement the code with the bug
+	 */
+	record Bug(String name, String type, String original, String replacement) {
+
+		@Override
+		public String toString() {
+			return this.name;
+		}
+
+	}
+
+}

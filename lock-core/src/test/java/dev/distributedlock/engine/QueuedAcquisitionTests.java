@@ -1,0 +1,282 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener.Grant;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for acquisitions that a store grants from its queue.
+ */
+class QueuedAcquisitionTests extends QueueOfRegistries {
+
+	QueuedAcquisitionTests() {
+		super(Duration.ofMillis(10));
+	}
+
+	@Test
+	void grantOfTheQueueNeedsNoAttempt() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		long commands = this.line.log().size();
+		first.close();
+		LockLease second = Registries.granted(waiter);
+		assertThat(second.isValid()).isTrue();
+		assertThat(second.token()).isGreaterThan(first.token());
+		assertThat(this.line.log()).as("the release").hasSize((int) commands + 1);
+		second.close();
+	}
+
+	@Test
+	void grantIsClaimedForTheFullLeaseIfItIsNotReleasedAtOnce() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		first.close();
+		LockLease second = Registries.granted(waiter);
+		assertThat(second.remaining()).isLessThan(Duration.ofSeconds(4));
+		this.time.advance(Duration.ofMillis(26));
+		assertThat(second.remaining()).isGreaterThan(Duration.ofSeconds(29));
+		this.time.advance(Duration.ofSeconds(25));
+		assertThat(second.isValid()).isTrue();
+		second.close();
+		assertThat(this.line.count(Operation.RENEW)).isOne();
+	}
+
+	@Test
+	void claimIsRepeatedUntilItIsAnswered() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		first.close();
+		this.line.next(Operation.RENEW, Fault.REQUEST_LOST, Fault.REPLY_LOST);
+		this.time.advance(Duration.ofMillis(400));
+		assertThat(Registries.granted(waiter).remaining()).isGreaterThan(Duration.ofSeconds(29));
+		Registries.granted(waiter).close();
+	}
+
+	@Test
+	void grantThatCannotBeClaimedIsLost() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		first.close();
+		LockLease second = Registries.granted(waiter);
+		this.store.clear();
+		this.time.advance(Duration.ofMillis(26));
+		assertThat(second.isValid()).isFalse();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(second::close);
+	}
+
+	@Test
+	void lateAttemptThatLocksAnewAfterALossOfDataTellsTheStaleHolder() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
+		this.time.advance(Duration.ofMillis(1001));
+		first.close();
+		LockLease stale = Registries.granted(waiter);
+		this.store.clear();
+		Registries.granted(acquire(this.here)).close();
+		this.line.deliver();
+		assertThat(stale.isValid()).isFalse();
+		assertThat(this.store.size()).as("locked for nobody").isZero();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
+	}
+
+	@Test
+	void claimCountsForWhomTheGrantWasHandedTo() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> ahead = acquire(this.there);
+		CompletableFuture<LockLease> behind = acquire(this.there);
+		// A grant with tokens for other callers, as there was a waiter when it was
+		// requested.
+		first.close();
+		Registries.granted(ahead).close();
+		CompletableFuture<LockLease> last = acquire(this.there);
+		this.time.advance(Duration.ofMillis(200));
+		assertThat(Registries.granted(behind).remaining()).isGreaterThan(Duration.ofSeconds(29));
+		Registries.granted(behind).close();
+		Registries.granted(last).close();
+	}
+
+	@Test
+	void lostMessageOfAGrantCostsAPollAtMost() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.dropSignals();
+		first.close();
+		assertThat(waiter).isNotDone();
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(Registries.granted(waiter).remaining()).as("an attempt claims")
+			.isGreaterThan(Duration.ofSeconds(28));
+		Registries.granted(waiter).close();
+	}
+
+	@Test
+	void messageThatIsOlderThanTheLastDenialIsNotBelieved() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.holdSignalsBack();
+		this.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
+		first.close();
+		this.time.advance(Duration.ofSeconds(4));
+		// The grant has ended unnoticed, and another caller holds the lock.
+		AcquireCommand stranger = new AcquireCommand(ORDER.key(), "stranger", "elsewhere", Duration.ofSeconds(20),
+				false);
+		assertThat(this.store.acquire(stranger).toCompletableFuture().join()).isInstanceOf(Acquired.class);
+		this.line.heal();
+		this.time.advance(Duration.ofSeconds(2));
+		this.line.deliver();
+		assertThat(waiter).isNotDone();
+		this.store.release(ORDER.key(), "stranger");
+		this.line.deliver();
+		this.time.advance(Duration.ofSeconds(1));
+		Registries.granted(waiter).close();
+	}
+
+	@Test
+	void messageThatComesTooLateToBeOfUseIsConfirmedFirst() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.holdSignalsBack();
+		this.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
+		first.close();
+		this.time.stall(Duration.ofMillis(2500));
+		this.line.heal();
+		this.line.deliver();
+		assertThat(Registries.granted(waiter).remaining()).isGreaterThan(Duration.ofSeconds(29));
+		Registries.granted(waiter).close();
+	}
+
+	@Test
+	void answersAndMessagesAfterTheGrantChangeNothing() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
+		this.time.advance(Duration.ofSeconds(1));
+		first.close();
+		LockLease second = Registries.granted(waiter);
+		this.line.deliver();
+		this.time.advance(Duration.ofSeconds(1));
+		assertThat(second.isValid()).isTrue();
+		assertThat(this.store.holder(ORDER.key()).toCompletableFuture().join()).isPresent();
+		second.close();
+	}
+
+	@Test
+	void attemptThatArrivesLongAfterTheReleaseIsUndone() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
+		this.time.advance(Duration.ofSeconds(1));
+		first.close();
+		Registries.granted(waiter).close();
+		this.time.advance(Duration.ofSeconds(10));
+		assertThat(this.store.size()).isZero();
+		this.line.deliver();
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void attemptThatIsAnsweredBetweenTheReleaseAndItsAnswerIsUndone() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> waiter = acquire(this.there);
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
+		this.time.advance(Duration.ofSeconds(1));
+		first.close();
+		LockLease second = Registries.granted(waiter);
+		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
+		CompletableFuture<Void> closed = second.closeAsync().toCompletableFuture();
+		assertThat(this.store.size()).isZero();
+		// The attempt locks anew, and is answered before the release.
+		this.line.deliver();
+		assertThat(this.store.size()).as("locked for nobody").isZero();
+		assertThat(closed).succeedsWithin(PATIENCE);
+	}
+
+	@Test
+	void waiterThatTimesOutLeavesTheQueue() {
+		LockLease first = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> impatient = this.there.acquireAsync(ORDER.waitTime(Duration.ofMillis(100)))
+			.toCompletableFuture();
+		assertThat(this.store.size()).as("a holder and a waiter").isEqualTo(2);
+		this.time.advance(Duration.ofMillis(101));
+		assertThat(impatient).failsWithin(PATIENCE).withThrowableThat().withCauseInstanceOf(LockBusyException.class);
+		assertThat(this.store.size()).isOne();
+		first.close();
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void grantForNobodyIsGivenBack() {
+		LockLease first = Registries.granted(acquire(this.here));
+		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
+		CompletableFuture<LockLease> cancelled = acquire(this.there);
+		CompletableFuture<LockLease> waiter = acquire(this.strict);
+		cancelled.cancel(false);
+		first.close();
+		Registries.granted(waiter).close();
+	}
+
+	@Test
+	void grantForAnotherRegistryOfTheStoreIsLeftAlone() {
+		LockLease first = Registries.granted(acquire(this.here));
+		acquire(this.there).cancel(false);
+		long releases = this.line.count(Operation.RELEASE);
+		this.line.tell(new Grant(ORDER.key(), "somebody-else", new Acquired(1, 1), Duration.ofSeconds(3)));
+		assertThat(this.line.count(Operation.RELEASE)).isEqualTo(releases);
+		first.close();
+	}
+
+	@Test
+	void strictOrderCostsOneCommandForEachChangeOfHolder() {
+		LockLease before = Registries.granted(acquire(this.here));
+		CompletableFuture<LockLease> subscribes = acquire(this.strict);
+		before.close();
+		Registries.granted(subscribes).close();
+		LockLease first = Registries.granted(acquire(this.strict));
+		List<CompletableFuture<LockLease>> waiters = List.of(acquire(this.strict), acquire(this.here),
+				acquire(this.strict));
+		long commands = this.line.log().size();
+		first.close();
+		Registries.granted(waiters.get(1)).close();
+		Registries.granted(waiters.get(0)).close();
+		Registries.granted(waiters.get(2)).close();
+		assertThat(this.line.log()).hasSize((int) commands + 4);
+	}
+
+	@Test
+	void exchangeWhoseAnswerIsLostIsRepairedForBoth() {
+		LockLease first = Registries.granted(acquire(this.strict));
+		CompletableFuture<LockLease> waiter = acquire(this.strict);
+		this.line.next(Operation.EXCHANGE, Fault.REPLY_LOST);
+		first.close();
+		this.time.advance(Duration.ofSeconds(1));
+		LockLease second = Registries.granted(waiter);
+		assertThat(second.isValid()).isTrue();
+		this.time.advance(Duration.ofSeconds(5));
+		assertThat(second.isValid()).isTrue();
+		second.close();
+	}
+
+	@Test
+	void exchangeThatDoesNotReachTheStoreIsRepairedForBoth() {
+		LockLease first = Registries.granted(acquire(this.strict));
+		CompletableFuture<LockLease> waiter = acquire(this.strict);
+		this.line.next(Operation.EXCHANGE, Fault.REQUEST_LOST);
+		first.close();
+		this.time.advance(Duration.ofSeconds(1));
+		Registries.granted(waiter).close();
+	}
+
+}

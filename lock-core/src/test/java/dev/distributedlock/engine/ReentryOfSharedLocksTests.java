@@ -1,0 +1,59 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for callers that hold a shared lock and then request it exclusively.
+ */
+class ReentryOfSharedLocksTests {
+
+	private static final LockRequest WRITE = LockRequest.of("orders", 1)
+		.waitTime(Duration.ZERO)
+		.leaseTime(Duration.ofSeconds(30))
+		.renew(false);
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final ManualTime time = this.registries.time;
+
+	private final DefaultLockRegistry registry = this.registries.create();
+
+	@Test
+	void sharedLockThatWasLetGoElsewhereDoesNotKeepItsCallerFromWriting() {
+		LockLease reader = this.registry.acquireAsync(WRITE.shared()).toCompletableFuture().join();
+		// As in a propagated context: the stage that held the lock has ended.
+		try (LockContext.Scope scope = LockContext.attach(reader)) {
+			reader.close();
+			this.registry.acquire(WRITE).close();
+			this.registry.acquireAsync(WRITE).toCompletableFuture().join().close();
+		}
+	}
+
+	@Test
+	void sharedLockThatWasLostIsToldAsLostToOneThatWantsToWrite() {
+		LockLease reader = this.registry.acquire(WRITE.shared());
+		LockContext.section(reader);
+		this.time.advance(Duration.ofSeconds(31));
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.registry.acquire(WRITE));
+		try (LockContext.Scope passed = LockContext.attach(reader)) {
+			CompletableFuture<LockLease> writer = this.registry.acquireAsync(WRITE).toCompletableFuture();
+			assertThat(writer).as("code still runs under it").isCompletedExceptionally();
+		}
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(reader::close);
+		assertThat(this.registry.held()).isEmpty();
+		this.registry.acquire(WRITE).close();
+	}
+
+}

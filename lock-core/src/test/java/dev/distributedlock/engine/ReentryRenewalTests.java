@@ -1,0 +1,113 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for nested acquisitions and the renewals of their shared lease.
+ */
+class ReentryRenewalTests {
+
+	private static final LockRequest ORDER = LockRequest.of("orders", 42).leaseTime(Duration.ofSeconds(30));
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final ManualTime time = this.registries.time;
+
+	private final FaultyBackend line = this.registries.line;
+
+	private final DefaultLockRegistry registry = this.registries.create();
+
+	@Test
+	void reentryAgainAndAgainDoesNotPutOffTheRenewal() {
+		try (LockLease outer = this.registry.acquire(ORDER)) {
+			for (int i = 0; i < 20; i++) {
+				this.time.advance(Duration.ofSeconds(6));
+				this.registry.acquire(ORDER).close();
+				assertThat(outer.isValid()).as("after re-entry " + i).isTrue();
+			}
+			assertThat(this.line.count(Operation.RENEW)).isEqualTo(12);
+		}
+	}
+
+	@Test
+	void longerNestedLeaseIsAskedForBeforeTheOuterOneEnds() {
+		try (LockLease outer = this.registry.acquire(ORDER.leaseTime(Duration.ofSeconds(3)))) {
+			try (LockLease inner = this.registry.acquire(ORDER.leaseTime(Duration.ofSeconds(60)))) {
+				this.time.advance(Duration.ofSeconds(1));
+				assertThat(inner.remaining()).isGreaterThan(Duration.ofSeconds(50));
+				this.time.advance(Duration.ofMinutes(5));
+				assertThat(outer.isValid()).isTrue();
+			}
+		}
+	}
+
+	@Test
+	void renewedNestedLeaseKeepsAnOuterOneAliveThatWasNotRenewed() {
+		try (LockLease outer = this.registry.acquire(ORDER.renew(false))) {
+			this.time.advance(Duration.ofSeconds(25));
+			try (LockLease inner = this.registry.acquire(ORDER.renew(true))) {
+				this.time.advance(Duration.ofMinutes(5));
+				assertThat(inner.isValid()).isTrue();
+			}
+			assertThat(outer.isValid()).isTrue();
+		}
+	}
+
+	@Test
+	void renewalForANestedLeaseEndsWithItsLimit() {
+		LockLease outer = this.registry.acquire(ORDER.renew(false));
+		this.time.advance(Duration.ofSeconds(10));
+		LockLease inner = this.registry.acquire(ORDER.renew(true).maxHold(Duration.ofMinutes(1)));
+		this.time.advance(Duration.ofSeconds(58));
+		assertThat(inner.isValid()).isTrue();
+		this.time.advance(Duration.ofSeconds(3));
+		assertThat(inner.isValid()).isFalse();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(inner::close);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(outer::close);
+	}
+
+	@Test
+	void laterNestedLeaseIsRenewedUntilItsOwnLimit() {
+		LockRequest brief = ORDER.renew(true).maxHold(Duration.ofMinutes(1));
+		try (LockLease outer = this.registry.acquire(ORDER.leaseTime(Duration.ofMinutes(10)).renew(false))) {
+			this.registry.acquire(brief).close();
+			this.time.advance(Duration.ofSeconds(585));
+			try (LockLease inner = this.registry.acquire(brief)) {
+				this.time.advance(Duration.ofSeconds(50));
+				assertThat(inner.isValid()).isTrue();
+			}
+			assertThat(outer.isValid()).isTrue();
+		}
+	}
+
+	@Test
+	void nestedLeaseWithoutRenewalLastsEvenAfterOneThatWasRenewed() {
+		try (LockLease outer = this.registry.acquire(ORDER.renew(false))) {
+			this.registry.acquire(ORDER.renew(true).maxHold(Duration.ofMinutes(1))).close();
+			this.registry.acquire(ORDER.renew(false).leaseTime(Duration.ofMinutes(10))).close();
+			this.time.advance(Duration.ofMinutes(9));
+			assertThat(outer.isValid()).isTrue();
+		}
+	}
+
+	@Test
+	void longNestedLeaseDoesNotEndTheRenewalBeforeTheLimit() {
+		try (LockLease outer = this.registry.acquire(ORDER.maxHold(Duration.ofMinutes(1)))) {
+			this.registry.acquire(ORDER.leaseTime(Duration.ofMinutes(30))).close();
+			this.time.advance(Duration.ofSeconds(58));
+			assertThat(outer.isValid()).isTrue();
+		}
+	}
+
+}

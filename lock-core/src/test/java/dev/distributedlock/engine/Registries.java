@@ -1,0 +1,87 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+import org.assertj.core.api.SoftAssertions;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The registries of a test, which share a store and a time. Closes them after the test,
+ * and asserts that nothing is left of their locks.
+ */
+final class Registries implements AfterEachCallback {
+
+	/** By then, all leases have ended that nobody renews. */
+	private static final Duration REST = Duration.ofMinutes(10);
+
+	final ManualTime time = new ManualTime();
+
+	final InMemoryLockBackend store = new InMemoryLockBackend(this.time);
+
+	/** The connection to the store. */
+	final FaultyBackend line = new FaultyBackend(this.store);
+
+	private final List<DefaultLockRegistry> all = new ArrayList<>();
+
+	DefaultLockRegistry create() {
+		return create((builder) -> builder);
+	}
+
+	DefaultLockRegistry create(UnaryOperator<LockRegistryBuilder> options) {
+		return create(this.line, options);
+	}
+
+	DefaultLockRegistry create(LockBackend store, UnaryOperator<LockRegistryBuilder> options) {
+		DefaultLockRegistry registry = options
+			.apply(DefaultLockRegistry.builder(store).ticker(this.time).shutdownTimeout(Duration.ZERO))
+			.build();
+		this.all.add(registry);
+		return registry;
+	}
+
+	/** Returns the lease of an asynchronous caller, on a new thread. */
+	static LockLease granted(CompletionStage<LockLease> acquisition) {
+		return acquisition.toCompletableFuture().orTimeout(10, TimeUnit.SECONDS).join();
+	}
+
+	@Override
+	public void afterEach(ExtensionContext context) {
+		this.line.heal();
+		this.line.deliver();
+		try {
+			// A thread that has completed a future may still have steps to do.
+			Awaitility.await("nothing is left")
+				.pollInSameThread()
+				.pollDelay(Duration.ZERO)
+				.atMost(Duration.ofSeconds(5))
+				.untilAsserted(this::assertIdle);
+		}
+		finally {
+			this.all.forEach(DefaultLockRegistry::close);
+		}
+		assertThat(this.store.list(null, 10)).as("store").isCompletedWithValue(List.of());
+	}
+
+	private void assertIdle() {
+		this.time.advance(REST);
+		SoftAssertions left = new SoftAssertions();
+		left.assertThat(LockContext.leases()).as("leases of this thread").isEmpty();
+		left.assertThat(this.all).extracting(Diagnostics::of).as("registries").allMatch(Diagnostics.IDLE::equals);
+		left.assertThat(this.time.plannedTasks()).as("timers").isZero();
+		left.assertAll();
+	}
+
+}

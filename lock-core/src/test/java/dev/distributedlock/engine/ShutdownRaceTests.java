@@ -1,0 +1,90 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for grants that arrive while a registry is being closed.
+ */
+class ShutdownRaceTests {
+
+	private static final LockRequest ORDER = LockRequest.of("orders", 42).waitTime(Duration.ofSeconds(5));
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final InMemoryLockBackend store = this.registries.store;
+
+	private final FaultyBackend line = this.registries.line;
+
+	private final DefaultLockRegistry registry = this.registries.create();
+
+	private final DefaultLockRegistry other = this.registries.create(this.store, (builder) -> builder);
+
+	private CompletableFuture<LockLease> waiter() {
+		return this.registry.acquireAsync(ORDER).toCompletableFuture();
+	}
+
+	private static void assertShutDown(CompletableFuture<LockLease> waiter) {
+		assertThatExceptionOfType(CompletionException.class)
+			.isThrownBy(() -> waiter.orTimeout(20, TimeUnit.SECONDS).join())
+			.withCauseInstanceOf(LockShutdownException.class);
+	}
+
+	@Test
+	void nextInLineIsNotGrantedWhenTheFirstIsSentAway() {
+		this.line.dropSignals();
+		LockLease elsewhere = this.other.acquireAsync(ORDER).toCompletableFuture().join();
+		CompletableFuture<LockLease> first = waiter();
+		CompletableFuture<LockLease> second = waiter();
+		elsewhere.close();
+		long attempts = this.line.count(Operation.ACQUIRE);
+		this.registry.close();
+		assertShutDown(first);
+		assertShutDown(second);
+		assertThat(this.line.count(Operation.ACQUIRE)).isEqualTo(attempts);
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void holderThatHasJustFinishedIsNotToldOfALoss() {
+		LockLease lease = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
+		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
+		CompletableFuture<Void> end = lease.closeAsync().toCompletableFuture();
+		CompletableFuture<Void> shutdown = CompletableFuture.runAsync(this.registry::close);
+		// The shutdown releases the lock as well, and is faster.
+		Awaitility.await("the release").until(() -> this.store.size() == 0);
+		this.line.deliver();
+		assertThat(shutdown).succeedsWithin(Duration.ofSeconds(10));
+		assertThat(end).succeedsWithin(Duration.ofSeconds(10));
+	}
+
+	@Test
+	void grantThatArrivesAfterTheCloseBeganIsGivenBack() {
+		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
+		CompletableFuture<LockLease> first = waiter();
+		CompletableFuture<LockLease> second = waiter();
+		this.registry.engine().policy.closed = true;
+		this.line.deliver();
+		this.registry.close();
+		assertShutDown(first);
+		assertShutDown(second);
+		assertThat(this.store.size()).isZero();
+	}
+
+}

@@ -1,0 +1,180 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.log.SimulatedLog;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+
+/**
+ * The store of a simulated cluster: the store in memory, with a clock that can jump, or a
+ * log, whose leaders can change. Records all owners that were ever granted a lock.
+ */
+final class SimulatedStore {
+
+	private final VirtualTime time;
+
+	private final LockBackend store;
+
+	private final Map<String, LockKey> owners = new HashMap<>();
+
+	private long step;
+
+	private int commands;
+
+	/**
+	 * The latest time at which the store may have forgotten a grant or ended it early.
+	 */
+	private long lastFault = Long.MIN_VALUE;
+
+	SimulatedStore(VirtualTime time, boolean log) {
+		this.time = time;
+		this.store = log ? new SimulatedLog(time::now)
+				: new InMemoryLockBackend(this::nanos, () -> Instant.ofEpochSecond(0, this.time.now()));
+		this.store.subscribe(new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				SimulatedStore.this.owners.put(grant.owner(), grant.key());
+			}
+
+		}, this::nanos);
+	}
+
+	private long nanos() {
+		return this.time.now() + this.step;
+	}
+
+	/** Returns whether the commands of a node arrive in order, and only once. */
+	boolean isLog() {
+		return this.store instanceof SimulatedLog;
+	}
+
+	LockBackend backend() {
+		return this.store;
+	}
+
+	/** Counts a command of a node. */
+	void received() {
+		this.commands++;
+	}
+
+	int commands() {
+		return this.commands;
+	}
+
+	long lastFault() {
+		return this.lastFault;
+	}
+
+	AcquireResult acquire(AcquireCommand command) {
+		AcquireResult result = now(this.store.acquire(command));
+		if (result instanceof AcquireResult.Acquired) {
+			this.owners.put(command.owner(), command.key());
+		}
+		return result;
+	}
+
+	LockBackend.Exchange exchange(String previous, long token, AcquireCommand command) {
+		LockBackend.Exchange result = now(this.store.exchange(previous, token, command));
+		if (result.next() instanceof AcquireResult.Acquired) {
+			this.owners.put(command.owner(), command.key());
+		}
+		return result;
+	}
+
+	boolean renew(LockKey key, String owner, long token, Duration lease) {
+		return now(this.store.renew(key, owner, token, lease));
+	}
+
+	boolean release(LockKey key, String owner, long token) {
+		return now(this.store.release(key, owner, token));
+	}
+
+	/**
+	 * Returns whether an owner holds a lock. Uses a renewal, which never shortens a
+	 * lease.
+	 */
+	boolean holds(LockKey key, String owner) {
+		return renew(key, owner, LockBackend.ANY_GRANT, Duration.ofNanos(1));
+	}
+
+	/** Returns for how long the store keeps an exclusive lock, in nanoseconds. */
+	long remaining(LockKey key) {
+		return now(this.store.holder(key)).map(LockHolder::remaining).orElse(Duration.ZERO).toNanos();
+	}
+
+	boolean isFree(LockKey key) {
+		return now(this.store.holder(key)).isEmpty();
+	}
+
+	/** Performs the action for each held lock and its owner. */
+	void forEachHeld(BiConsumer<LockKey, String> action) {
+		Iterator<Map.Entry<String, LockKey>> known = this.owners.entrySet().iterator();
+		while (known.hasNext()) {
+			Map.Entry<String, LockKey> entry = known.next();
+			if (holds(entry.getValue(), entry.getKey())) {
+				action.accept(entry.getValue(), entry.getKey());
+			}
+			else {
+				known.remove();
+			}
+		}
+	}
+
+	int size() {
+		return (this.store instanceof SimulatedLog log) ? log.size() : ((InMemoryLockBackend) this.store).size();
+	}
+
+	/** Deletes all data. */
+	void clear() {
+		if (this.store instanceof SimulatedLog log) {
+			log.clear();
+		}
+		else {
+			((InMemoryLockBackend) this.store).clear();
+		}
+		this.lastFault = this.time.now();
+	}
+
+	/** Ends the locks of an instance, as the end of a session does. */
+	void endSession(String instance) {
+		new HashMap<>(this.owners).forEach((owner, key) -> {
+			if (owner.startsWith(instance)) {
+				release(key, owner, LockBackend.ANY_GRANT);
+			}
+		});
+		this.lastFault = this.time.now();
+	}
+
+	/**
+	 * Moves the clock forward. In a log, the next leader's clock differs by that, which
+	 * no lease may notice.
+	 */
+	void jump(long nanos) {
+		if (this.store instanceof SimulatedLog log) {
+			log.elect(TimeUnit.NANOSECONDS.toMillis(this.time.random.nextBoolean() ? nanos : -nanos));
+		}
+		else {
+			this.step += nanos;
+			this.lastFault = this.time.now();
+		}
+	}
+
+	private static <T> T now(CompletionStage<T> answer) {
+		return answer.toCompletableFuture().join();
+	}
+
+}

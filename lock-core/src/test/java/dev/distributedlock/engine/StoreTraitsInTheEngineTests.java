@@ -1,0 +1,274 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.FaultyBackend.Fault;
+import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.memory.InMemoryLockBackend;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+/**
+ * Tests how the engine uses the features and limits of a store, and its messages.
+ */
+class StoreTraitsInTheEngineTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+	private static final LockRequest ORDER = LockRequest.of("orders", 42)
+		.waitTime(Duration.ofSeconds(30))
+		.leaseTime(Duration.ofSeconds(20));
+
+	@RegisterExtension
+	private final Registries registries = new Registries();
+
+	private final ManualTime time = this.registries.time;
+
+	private final InMemoryLockBackend store = this.registries.store;
+
+	private final FaultyBackend line = this.registries.line;
+
+	private final AdjustableBackend backend = new AdjustableBackend(this.line);
+
+	@Test
+	void lostGrantIsKnownBeforeTheNextRenewal() {
+		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
+		DefaultLockRegistry registry = registry();
+		CompletableFuture<LockLostEvent> loss = new CompletableFuture<>();
+		LockLease lease = registry.acquire(ORDER);
+		lease.onLost(loss::complete);
+		this.store.clear();
+		this.backend.listeners().forEach((listener) -> listener.lost(ORDER.key(), owner()));
+		assertThat(lease.isValid()).isFalse();
+		assertThat(loss).succeedsWithin(PATIENCE)
+			.extracting(LockLostEvent::reason)
+			.isEqualTo(LockLostEvent.Reason.NOT_HELD);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+	}
+
+	@Test
+	void pausedHolderIsInvalidBeforeAnyTimerHasRun() {
+		AtomicLong paused = new AtomicLong();
+		LockLease lease = this.registries
+			.create((builder) -> builder.ticker(this.time.with(() -> this.time.nanos() + paused.get())))
+			.acquire(ORDER);
+		paused.set(Duration.ofSeconds(20).toNanos());
+		assertThat(lease.isValid()).isFalse();
+		assertThat(lease.remaining()).isZero();
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::ensureValid);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
+	}
+
+	@Test
+	void lossOfAnotherOwnerChangesNothing() {
+		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
+		LockLease lease = registry().acquire(ORDER);
+		String owner = owner();
+		this.backend.listeners().forEach((listener) -> {
+			listener.lost(ORDER.key(), owner + "0");
+			listener.lost(LockKey.of("orders", 43), owner);
+		});
+		assertThat(lease.isValid()).isTrue();
+		lease.close();
+	}
+
+	@Test
+	void attemptThatOvertakesItsReleaseAfterAnOutageLongerThanItsLeaseHoldsNothing() {
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
+		this.line.always(Operation.RELEASE, Fault.REQUEST_LOST);
+		assertThat(registry().acquireAsync(ORDER.waitTime(Duration.ZERO))).failsWithin(PATIENCE);
+		this.time.advance(Duration.ofMinutes(1));
+		this.line.heal();
+		for (long releases = this.line.count(Operation.RELEASE); this.line.count(Operation.RELEASE) == releases;) {
+			this.time.advance(Duration.ofMillis(100));
+		}
+		this.line.deliver();
+		assertThat(this.store.size()).as("held for nobody").isOne();
+		this.time.advance(Duration.ofSeconds(5));
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void attemptThatArrivesAfterItsCallerHasLeftHoldsNothing() {
+		this.backend.traits(StoreTraits.of());
+		stranger("stranger");
+		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
+		CompletableFuture<LockLease> waiter = registry().acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
+			.toCompletableFuture();
+		this.time.advance(Duration.ofSeconds(6));
+		assertThat(waiter).failsWithin(PATIENCE);
+		assertThat(this.line.count(Operation.ACQUIRE)).as("a later attempt was denied").isGreaterThan(1);
+		this.store.release(ORDER.key(), "stranger");
+		this.line.deliver();
+		assertThat(this.store.size()).as("held for nobody").isOne();
+		this.time.advance(Duration.ofSeconds(5));
+		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void lockThatMayBeFreeIsAskedForBeforeTheNextPoll() {
+		this.backend.traits(StoreTraits.of(StoreFeature.SIGNALS, StoreFeature.SHARED));
+		DefaultLockRegistry registry = registry();
+		for (LockRequest request : List.of(ORDER, ORDER.shared())) {
+			stranger("stranger");
+			CompletableFuture<LockLease> waiter = registry.acquireAsync(request).toCompletableFuture();
+			this.store.release(ORDER.key(), "stranger");
+			long asked = this.backend.count("acquire");
+			this.backend.listeners().forEach((listener) -> listener.mayBeFree(LockKey.of("orders", 43)));
+			assertThat(this.backend.count("acquire")).as("another lock").isEqualTo(asked);
+			this.backend.listeners().forEach((listener) -> listener.mayBeFree(ORDER.key()));
+			assertThat(waiter).succeedsWithin(PATIENCE);
+			waiter.join().close();
+		}
+	}
+
+	@Test
+	void storeThatTellsNothingIsPolledAndNotSubscribedTo() {
+		this.backend.traits(StoreTraits.PLAIN);
+		DefaultLockRegistry registry = registry();
+		stranger("stranger");
+		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
+		this.time.advance(Duration.ofSeconds(2));
+		assertThat(this.backend.listeners()).isEmpty();
+		this.store.release(ORDER.key(), "stranger");
+		this.time.advance(Duration.ofSeconds(2));
+		waiter.join().close();
+		assertThat(this.backend.count("exchange")).isZero();
+	}
+
+	@Test
+	void leaseOfAPushedGrantCountsFromTheMomentThatItTells() {
+		this.backend.traits(StoreTraits.of(StoreFeature.QUEUE));
+		DefaultLockRegistry registry = registry();
+		stranger("stranger");
+		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
+		this.time.advance(Duration.ofMillis(400));
+		List<StoreListener> listeners = List.copyOf(this.backend.listeners());
+		String owner = owner();
+		// The store in memory sends no time with its grants.
+		StoreListener.Grant grant = new StoreListener.Grant(ORDER.key(), owner,
+				new Acquired(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2), Duration.ofSeconds(20), this.time.nanos());
+		listeners.forEach((listener) -> listener.granted(grant));
+		LockLease lease = waiter.join();
+		assertThat(lease.remaining()).isGreaterThan(Duration.ofMillis(19_700));
+		this.store.release(ORDER.key(), "stranger");
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> {
+			this.time.advance(Duration.ofSeconds(10));
+			lease.close();
+		});
+	}
+
+	@Test
+	void grantWithFewerTokensThanAskedForIsHandedOnAsLongAsTheyLast() {
+		this.backend.mostTokens(2);
+		DefaultLockRegistry registry = registry();
+		LockLease first = registry.acquire(ORDER);
+		CompletableFuture<LockLease> second = registry.acquireAsync(ORDER).toCompletableFuture();
+		CompletableFuture<LockLease> third = registry.acquireAsync(ORDER).toCompletableFuture();
+		first.close();
+		assertThat(this.backend.count("exchange")).isZero();
+		second.join().close();
+		assertThat(this.backend.count("exchange")).as("no token is left").isOne();
+		assertThat(third.join().token()).isGreaterThan(second.join().token());
+		third.join().close();
+	}
+
+	@Test
+	void leaseThatTheStoreDoesNotGiveIsRefusedBeforeItIsAskedFor() {
+		this.backend.traits(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(1)).build());
+		DefaultLockRegistry registry = registry();
+		for (Duration lease : List.of(Duration.ofSeconds(1), Duration.ofMinutes(2))) {
+			assertThatExceptionOfType(UnsupportedOperationException.class)
+				.isThrownBy(() -> registry.requireSupport(ORDER.leaseTime(lease)))
+				.withMessageContaining("'orders'")
+				.withMessageContaining("at least 2s and at most 1m");
+			assertThatExceptionOfType(UnsupportedOperationException.class)
+				.isThrownBy(() -> registry.acquire(ORDER.leaseTime(lease)));
+			assertThat(registry.acquireAsync(ORDER.leaseTime(lease)).toCompletableFuture()).isCompletedExceptionally();
+		}
+		LockLease lease = registry.acquire(ORDER.leaseTime(Duration.ofMinutes(1)));
+		assertThatIllegalArgumentException().isThrownBy(() -> lease.extend(Duration.ofSeconds(61)))
+			.withMessageContaining("1m");
+		lease.close();
+		assertThat(this.backend.count("acquire")).isOne();
+	}
+
+	@Test
+	void whatTheStoreCannotDoIsRefused() {
+		this.backend.traits(StoreTraits.of(StoreFeature.SHARED));
+		DefaultLockRegistry registry = registry();
+		registry.requireSupport(ORDER.shared());
+		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly())) {
+			assertThatExceptionOfType(UnsupportedOperationException.class)
+				.isThrownBy(() -> registry.requireSupport(request));
+		}
+	}
+
+	@Test
+	void answerIsWaitedForAsLongAsTheStoreSaysUnlessTheApplicationSaysOtherwise() {
+		assertAnswerIsAwaitedFor(Duration.ofSeconds(2), silentStore());
+		this.backend.traits(StoreTraits.builder().commandTimeout(Duration.ofSeconds(7)).build());
+		assertAnswerIsAwaitedFor(Duration.ofSeconds(7), silentStore());
+		assertAnswerIsAwaitedFor(Duration.ofSeconds(1), silentStore().commandTimeout(Duration.ofSeconds(1)));
+	}
+
+	private LockRegistryBuilder silentStore() {
+		return DefaultLockRegistry.builder(new DelegatingLockBackend(this.backend) {
+
+			@Override
+			public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+				return new CompletableFuture<>();
+			}
+
+		});
+	}
+
+	/** Asserts how long a caller that does not wait for the lock waits for an answer. */
+	private void assertAnswerIsAwaitedFor(Duration time, LockRegistryBuilder builder) {
+		try (DefaultLockRegistry registry = builder.ticker(this.time).build()) {
+			CompletableFuture<LockLease> call = registry.acquireAsync(ORDER.waitTime(Duration.ZERO))
+				.toCompletableFuture();
+			this.time.advance(time.minusMillis(1));
+			assertThat(Diagnostics.of(registry).lines()).isOne();
+			this.time.advance(Duration.ofMillis(1));
+			assertThat(Diagnostics.of(registry).lines()).isZero();
+			assertThat(call).failsWithin(PATIENCE);
+			this.time.advance(Duration.ofMinutes(2));
+		}
+	}
+
+	private DefaultLockRegistry registry() {
+		return this.registries.create(this.backend, (builder) -> builder.handOver(32, Duration.ofSeconds(5)));
+	}
+
+	private String owner() {
+		return this.backend.lastOwner();
+	}
+
+	private Object stranger(String owner) {
+		return this.store.acquire(new AcquireCommand(ORDER.key(), owner, "elsewhere", Duration.ofMinutes(1), false))
+			.toCompletableFuture()
+			.join();
+	}
+
+}

@@ -1,0 +1,84 @@
+package dev.distributedlock.engine;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Random;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time of a simulated cluster, which runs tasks in order on one thread. Tasks of a
+ * paused node wait for it, and tasks of a dead node are dropped.
+ */
+final class VirtualTime {
+
+	static final long MS = 1_000_000;
+
+	final Random random;
+
+	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
+			Comparator.comparingLong(Task::at).thenComparingLong(Task::number));
+
+	private long now = 1_000_000_000_000L;
+
+	private long numbers;
+
+	VirtualTime(long seed) {
+		this.random = new Random(seed);
+	}
+
+	long now() {
+		return this.now;
+	}
+
+	/** Runs a task of the store or the network later. */
+	void after(long delay, Runnable task) {
+		after(null, delay, task);
+	}
+
+	/** Runs a task of a node later. */
+	void after(@Nullable SimulatedNode node, long delay, Runnable task) {
+		long at = this.now + Math.max(0, Math.min(delay, Long.MAX_VALUE / 8));
+		this.tasks.add(new Task(at, this.numbers++, node, (node != null) ? node.life() : 0, task));
+	}
+
+	/**
+	 * Returns the transit time of a message: short, or up to almost a second on a bad
+	 * connection.
+	 */
+	long delay(double lossy) {
+		return (this.random.nextDouble() < lossy) ? this.random.nextInt(900) * MS
+				: (50 + this.random.nextInt(2000)) * 1000L;
+	}
+
+	/**
+	 * Runs the next task that is due.
+	 * @return whether there was a task before the given end
+	 */
+	boolean step(long end) {
+		Task task = this.tasks.peek();
+		if (task == null || task.at > end) {
+			this.now = Math.max(this.now, end);
+			return false;
+		}
+		this.tasks.poll();
+		this.now = Math.max(this.now, task.at);
+		SimulatedNode node = task.node;
+		if (node == null) {
+			task.run.run();
+		}
+		else if (task.life == node.life()) {
+			if (node.pausedUntil() > this.now) {
+				this.tasks.add(new Task(node.pausedUntil(), task.number, node, task.life, task.run));
+			}
+			else {
+				task.run.run();
+			}
+		}
+		return true;
+	}
+
+	private record Task(long at, long number, @Nullable SimulatedNode node, int life, Runnable run) {
+	}
+
+}

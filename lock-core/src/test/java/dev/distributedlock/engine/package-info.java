@@ -1,0 +1,4 @@
+@NullMarked
+package dev.distributedlock.engine;
+
+import org.jspecify.annotations.NullMarked;

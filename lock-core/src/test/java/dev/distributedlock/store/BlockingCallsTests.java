@@ -1,0 +1,106 @@
+package dev.distributedlock.store;
+
+import java.sql.SQLException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockBackendException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class BlockingCallsTests {
+
+	private final BlockingCalls calls = new BlockingCalls("store-test", 2, 3,
+			(failure) -> new LockBackendException("The driver failed: " + failure.getMessage(), failure,
+					/* retryable= */ false));
+
+	private final CountDownLatch driver = new CountDownLatch(1);
+
+	@AfterEach
+	void close() {
+		this.driver.countDown();
+		this.calls.close();
+	}
+
+	@Test
+	void callRunsOnAThreadOfItsOwnAndTellsItsResult() throws Exception {
+		Thread thread = get(this.calls.call(Thread::currentThread));
+		assertThat(thread).isNotSameAs(Thread.currentThread());
+		assertThat(thread.getName()).startsWith("store-test-");
+		assertThat(thread.isDaemon()).isTrue();
+	}
+
+	@Test
+	void threadInheritsNothingFromTheCallerThatNeededItFirst() throws Exception {
+		InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
+		tenant.set("first");
+		try {
+			assertThat(get(this.calls.call(() -> String.valueOf(tenant.get())))).isEqualTo("null");
+			assertThat(get(this.calls.call(() -> Thread.currentThread().getContextClassLoader())))
+				.isSameAs(Thread.currentThread().getContextClassLoader());
+		}
+		finally {
+			tenant.remove();
+		}
+	}
+
+	@Test
+	void callThatBlocksDoesNotBlockItsCaller() throws Exception {
+		CompletionStage<Boolean> answer = this.calls.call(this::blocks);
+		assertThat(answer.toCompletableFuture()).isNotDone();
+		this.driver.countDown();
+		assertThat(get(answer)).isTrue();
+	}
+
+	@Test
+	void storeThatHangsCollectsNoMoreCallsThanThereArePlaces() {
+		for (int i = 0; i < 5; i++) {
+			assertThat(this.calls.call(this::blocks).toCompletableFuture()).isNotDone();
+		}
+		assertThatThrownBy(() -> get(this.calls.call(this::blocks))).cause()
+			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
+			.hasMessageContaining("2 threads")
+			.hasMessageContaining("3 calls");
+	}
+
+	@Test
+	void whatTheDriverThrowsIsTranslated() {
+		assertThatThrownBy(() -> get(this.calls.call(() -> {
+			throw new SQLException("no such table");
+		}))).cause().isInstanceOf(LockBackendException.class).hasMessage("The driver failed: no such table");
+		LockBackendException own = new LockBackendException("known", null,
+				/* retryable= */ true);
+		assertThatThrownBy(() -> get(this.calls.call(() -> {
+			throw own;
+		}))).cause().isSameAs(own);
+	}
+
+	@Test
+	void closingEndsWhatRunsAndWhatWaits() {
+		CompletableFuture<?>[] answers = new CompletableFuture<?>[5];
+		for (int i = 0; i < 5; i++) {
+			answers[i] = this.calls.call(this::blocks).toCompletableFuture();
+		}
+		this.calls.close();
+		for (CompletableFuture<?> answer : answers) {
+			assertThatThrownBy(() -> answer.get(20, TimeUnit.SECONDS)).cause().isInstanceOf(LockBackendException.class);
+		}
+		assertThatThrownBy(() -> get(this.calls.call(() -> true))).cause()
+			.isInstanceOf(LockBackendException.class)
+			.hasMessageContaining("stopped");
+	}
+
+	private boolean blocks() throws InterruptedException {
+		return this.driver.await(1, TimeUnit.MINUTES);
+	}
+
+	private static <T> T get(CompletionStage<T> answer) throws Exception {
+		return answer.toCompletableFuture().get(20, TimeUnit.SECONDS);
+	}
+
+}

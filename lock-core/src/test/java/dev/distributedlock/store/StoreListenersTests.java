@@ -1,0 +1,65 @@
+package dev.distributedlock.store;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link StoreListeners}.
+ */
+class StoreListenersTests {
+
+	private final StoreListeners listeners = new StoreListeners(() -> 1_000);
+
+	private final List<StoreListener.Grant> grants = new ArrayList<>();
+
+	private final StoreListener recorder = new StoreListener() {
+
+		@Override
+		public void granted(Grant grant) {
+			StoreListenersTests.this.grants.add(grant);
+		}
+
+	};
+
+	@Test
+	void leaseCountsByTheClockOfTheListener() {
+		this.listeners.add(this.recorder, () -> 50);
+		grant(/* since= */ 990);
+		assertThat(this.grants).extracting(StoreListener.Grant::since).containsExactly(40L);
+	}
+
+	@Test
+	void errorOfOneListenerDoesNotAffectTheOthers() {
+		this.listeners.add(new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				throw new OutOfMemoryError("planned by test");
+			}
+
+		}, () -> 0);
+		this.listeners.add(this.recorder, () -> 0);
+		grant(/* since= */ 1_000);
+		assertThat(this.grants).hasSize(1);
+	}
+
+	@Test
+	void listenerThatSubscribedTwiceKeepsTheOtherSubscription() {
+		this.listeners.add(this.recorder, () -> 1);
+		this.listeners.add(this.recorder, () -> 2).close();
+		grant(/* since= */ 1_000);
+		assertThat(this.grants).extracting(StoreListener.Grant::since).containsExactly(1L);
+	}
+
+	private void grant(long since) {
+		this.listeners.granted(LockKey.of("orders", 42), "owner", new Acquired(1, 1), Duration.ofSeconds(3), since);
+	}
+
+}

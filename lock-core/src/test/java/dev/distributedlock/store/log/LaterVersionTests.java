@@ -1,0 +1,88 @@
+package dev.distributedlock.store.log;
+
+import java.util.UUID;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.log.LogCommand.Bye;
+import dev.distributedlock.store.log.LogCommand.Hello;
+import dev.distributedlock.store.log.LogCommand.Numbered;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests of a log that later versions of this library use, too.
+ */
+class LaterVersionTests {
+
+	private static final int LATER = LogCodec.VERSION + 1;
+
+	private static final UUID OLD = new UUID(1, 1);
+
+	private static final UUID UPGRADED = new UUID(2, 2);
+
+	private LockStateMachine machine = new LockStateMachine();
+
+	private long position;
+
+	private long millis = 1_700_000_000_000L;
+
+	@Test
+	void recordOfALaterVersionHasNoEffectWhileAnInstanceDoesNotReadIt() {
+		hello(OLD, LogCodec.VERSION);
+		hello(UPGRADED, LATER);
+		assertThat(apply(later()).command()).isNull();
+		assertThat(hello(OLD, LogCodec.VERSION).answers()).hasSize(1);
+	}
+
+	@Test
+	void recordOfALaterVersionInANewLogHasNoEffect() {
+		assertThat(apply(later()).command()).isNull();
+	}
+
+	@Test
+	void laterVersionThatAllOthersReadIsRefusedWithWhatToDo() {
+		hello(UPGRADED, LATER);
+		assertThatThrownBy(() -> apply(later())).isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
+			assertThat(ex.isRetryable()).isFalse();
+			assertThat(ex).hasMessageContaining("version 2")
+				.hasMessageContaining("Upgrade this instance")
+				.hasMessageContaining("delete the log");
+		});
+	}
+
+	/** It may only have been restarted, also with its old version. */
+	@Test
+	void instanceThatHasLeftCountsForSomeMinutes() {
+		hello(OLD, LogCodec.VERSION);
+		apply(LogCodec.encode(new Numbered(OLD, ++this.position, new Bye())));
+		hello(UPGRADED, LATER);
+		this.machine = LockStateMachine.restored(this.machine.snapshot());
+		assertThat(apply(later()).command()).isNull();
+		this.millis += Sessions.FORGET_MILLIS + 1;
+		hello(UPGRADED, LATER);
+		assertThatThrownBy(() -> apply(later())).isInstanceOf(LockBackendException.class);
+	}
+
+	@Test
+	void snapshotOfALaterVersionIsRefusedWithWhatToDo() {
+		byte[] snapshot = Frame.end(Frame.SNAPSHOT.begin(9));
+		assertThatThrownBy(() -> LockStateMachine.restored(snapshot)).isInstanceOf(LockBackendException.class)
+			.hasMessageContaining("version 9")
+			.hasMessageContaining("Upgrade this instance");
+	}
+
+	private Decisions hello(UUID session, int reads) {
+		return apply(LogCodec.encode(new Numbered(session, reads, this.position + 1, new Hello(1))));
+	}
+
+	private static byte[] later() {
+		return Frame.end(Frame.RECORD.begin(LATER).put("whatever it means"));
+	}
+
+	private Decisions apply(byte[] record) {
+		return this.machine.apply(++this.position, 1, this.millis, record);
+	}
+
+}

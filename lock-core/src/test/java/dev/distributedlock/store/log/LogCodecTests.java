@@ -1,0 +1,104 @@
+package dev.distributedlock.store.log;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.log.LogCommand.Attempts;
+import dev.distributedlock.store.log.LogCommand.Bye;
+import dev.distributedlock.store.log.LogCommand.Exchange;
+import dev.distributedlock.store.log.LogCommand.Hello;
+import dev.distributedlock.store.log.LogCommand.ListLocks;
+import dev.distributedlock.store.log.LogCommand.Numbered;
+import dev.distributedlock.store.log.LogCommand.Read;
+import dev.distributedlock.store.log.LogCommand.Release;
+import dev.distributedlock.store.log.LogCommand.Renewals;
+import dev.distributedlock.store.log.LogCommand.Revoke;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LogCodecTests {
+
+	private static final LockKey KEY = LockKey.of("k");
+
+	private static final UUID SESSION = new UUID(0x0102030405060708L, 0x1112131415161718L);
+
+	static Stream<LogCommand> commands() {
+		AcquireCommand attempt = new AcquireCommand(LockKey.of("orders", "日本"), "o-1", "instance\nof two lines",
+				Duration.ofSeconds(30), true, 33, 1);
+		return Stream.of(new Attempts(List.of(attempt, attempt)), new Exchange("o-0", 17, attempt),
+				new Renewals(List.of(new RenewCommand(KEY, "o", Long.MAX_VALUE, Duration.ofMillis(1)),
+						new RenewCommand(KEY, "o", 0, Duration.ofMillis(2)))),
+				new Release(KEY, "o", 5), new Read(KEY), new Revoke(KEY, 6), new ListLocks(KEY, 7), ListLocks.NONE,
+				new Hello(3), new Bye());
+	}
+
+	@ParameterizedTest
+	@MethodSource("commands")
+	void readsWhatItWrites(LogCommand command) {
+		Numbered numbered = new Numbered(SESSION, 42, command);
+		assertThat(LogCodec.decode(LogCodec.encode(numbered))).isEqualTo(numbered);
+	}
+
+	@ParameterizedTest
+	@MethodSource("commands")
+	void damagedRecordHasNoVersion(LogCommand command) {
+		byte[] record = LogCodec.encode(new Numbered(SESSION, 42, command));
+		assertThat(Frame.RECORD.version(record)).isEqualTo(LogCodec.VERSION);
+		for (int length = 0; length < record.length; length++) {
+			assertThat(Frame.RECORD.version(Arrays.copyOf(record, length))).as("cut after " + length).isZero();
+		}
+		assertThat(Frame.RECORD.version(Arrays.copyOf(record, record.length + 1))).as("longer").isZero();
+		for (int i = 0; i < record.length; i++) {
+			record[i] ^= 4;
+			assertThat(Frame.RECORD.version(record)).as("changed at " + i).isZero();
+			record[i] ^= 4;
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "L", "Lock", "Lücke", "L\nine items per page", "L\u0002", "{\"json\":1}" })
+	void textOfSomebodyElseHasNoVersion(String text) {
+		assertThat(Frame.RECORD.version(text.getBytes(StandardCharsets.UTF_8))).isZero();
+	}
+
+	/** Otherwise, it could stop the replicas of all instances. */
+	@Test
+	void leaseThatNoInstanceSendsIsNoCommand() {
+		BytesOut renewal = Frame.RECORD.begin(1).put(SESSION).put((byte) 1).put(1L).put((byte) 3).put(1);
+		renewal.put("k").put("o").put(0L).put(Long.MAX_VALUE);
+		assertThat(LogCodec.decode(Frame.end(renewal))).isNull();
+	}
+
+	@Test
+	void bytesStayWhatTheyAreFromReleaseToRelease() {
+		byte[] release = LogCodec.encode(new Numbered(SESSION, 7, new Release(LockKey.of("k", "ä"), "o-1", 9)));
+		assertThat(HexFormat.of().formatHex(release))
+			.isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718" + "01" + "0000000000000007" + "04"
+					+ "000000046b3ac3a4" + "000000036f2d31" + "0000000000000009" + "320d0ff3");
+		byte[] attempt = LogCodec.encode(new Numbered(SESSION, 8,
+				new Attempts(List.of(new AcquireCommand(KEY, "o", "i", Duration.ofSeconds(30), true, 2, 3)))));
+		assertThat(HexFormat.of().formatHex(attempt)).isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718"
+				+ "01" + "0000000000000008" + "01" + "00000001" + "000000016b" + "000000016f" + "0000000169"
+				+ "0000000000007530" + "01" + "00000002" + "00000003" + "2b60bbef");
+	}
+
+	@Test
+	void snapshotOfNothingStaysWhatItIs() {
+		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot()))
+			.isEqualTo("8e444c5301" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
+					+ "00000000" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "b157eaf2");
+	}
+
+}

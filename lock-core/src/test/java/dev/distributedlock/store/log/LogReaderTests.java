@@ -1,0 +1,89 @@
+package dev.distributedlock.store.log;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.UndeclaredFailure;
+import dev.distributedlock.store.Ticker;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The threads of a log survive an {@link Error} and an undeclared exception, as the locks
+ * of the instance depend on them until its restart.
+ */
+class LogReaderTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private final RecordSender<String> sender = new RecordSender<>("Test", new Moody(), Ticker.system(), PATIENCE);
+
+	@Test
+	void readerStartsOverAfterAnError() {
+		startsOverAfter(() -> {
+			throw new OutOfMemoryError("planned by test");
+		});
+	}
+
+	@Test
+	void readerStartsOverAfterAnUndeclaredException() {
+		startsOverAfter(UndeclaredFailure::occurs);
+	}
+
+	private void startsOverAfter(Runnable failure) {
+		AtomicInteger reads = new AtomicInteger();
+		CompletableFuture<Void> again = new CompletableFuture<>();
+		LogReader reader = new LogReader("Test", this.sender, () -> {
+			if (reads.getAndIncrement() == 0) {
+				failure.run();
+			}
+			again.complete(null);
+		});
+		reader.start();
+		assertThat(again).succeedsWithin(PATIENCE);
+		reader.close();
+		this.sender.close();
+	}
+
+	@Test
+	void recordsAfterAnErrorAreSent() {
+		this.sender.open();
+		this.sender.send("bad");
+		assertThat(this.sender.send("good").toCompletableFuture()).succeedsWithin(PATIENCE);
+		this.sender.close();
+	}
+
+	@Test
+	void undeclaredExceptionCostsItsRecordOnly() {
+		this.sender.open();
+		assertThat(this.sender.send("undeclared").toCompletableFuture()).failsWithin(PATIENCE)
+			.withThrowableThat()
+			.withCauseInstanceOf(IOException.class);
+		assertThat(this.sender.send("good").toCompletableFuture()).succeedsWithin(PATIENCE);
+		this.sender.close();
+	}
+
+	private static final class Moody implements RecordSender.Client<String> {
+
+		@Override
+		public CompletionStage<?> send(String message) {
+			if (message.equals("bad")) {
+				throw new OutOfMemoryError("planned by test");
+			}
+			if (message.equals("undeclared")) {
+				UndeclaredFailure.occurs();
+			}
+			return CompletableFuture.completedStage(message);
+		}
+
+		@Override
+		public void close() {
+		}
+
+	}
+
+}

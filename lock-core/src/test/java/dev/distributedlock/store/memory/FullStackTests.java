@@ -1,0 +1,49 @@
+package dev.distributedlock.store.memory;
+
+import java.time.Duration;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests with callers whose stack is full.
+ */
+class FullStackTests {
+
+	private static final AcquireCommand COMMAND = new AcquireCommand(LockKey.of("orders", 42), "owner", "test",
+			Duration.ofMinutes(10), /* waiting= */ false);
+
+	private final InMemoryLockBackend store = new InMemoryLockBackend();
+
+	// With -Xint, a store that is guarded by a ReentrantLock blocks the next caller.
+	@Test
+	void callerWhoseStackWasFullDoesNotBlockTheNextOne() throws InterruptedException {
+		// A class that is initialized with a full stack would be unusable in all later
+		// tests.
+		this.store.acquire(COMMAND);
+		this.store.acquire(COMMAND);
+		for (int i = 0; i < 20; i++) {
+			Thread thread = new Thread(null, this::acquireAtEachDepth, "small stack", 180_000 + i * 3_777);
+			thread.setDaemon(true);
+			thread.start();
+			thread.join(20_000);
+			assertThat(thread.isAlive()).isFalse();
+		}
+		assertThat(this.store.size()).isOne();
+	}
+
+	@SuppressWarnings("InfiniteRecursion")
+	private void acquireAtEachDepth() {
+		try {
+			acquireAtEachDepth();
+		}
+		catch (StackOverflowError ex) {
+			// Next, try the depth of the caller.
+		}
+		this.store.acquire(COMMAND);
+	}
+
+}

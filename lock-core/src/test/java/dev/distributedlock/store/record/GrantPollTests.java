@@ -1,0 +1,157 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.record.GrantPoll.Observed;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for {@link GrantPoll}.
+ */
+class GrantPollTests {
+
+	private static final Duration INTERVAL = Duration.ofMillis(100);
+
+	private static final LockKey KEY = LockKey.of("orders", 42);
+
+	private final Time time = new Time();
+
+	private final Subscribers subscribers = new Subscribers(this.time);
+
+	private final List<Grant> grants = new ArrayList<>();
+
+	private final LockRecord lock = new LockRecord();
+
+	private CompletableFuture<Map<LockKey, Observed>> answer = CompletableFuture
+		.completedFuture(Map.of(KEY, new Observed(this.lock, 0)));
+
+	private final GrantPoll poll = new GrantPoll(this.subscribers, this.time, INTERVAL, 2, () -> !this.messages,
+			(keys) -> {
+				assertThat(keys).containsExactly(KEY);
+				return this.answer;
+			});
+
+	private boolean messages;
+
+	@BeforeEach
+	void await() {
+		this.subscribers.add(new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				GrantPollTests.this.grants.add(grant);
+			}
+
+		}, Ticker.system());
+		this.subscribers.waits("owner", KEY);
+	}
+
+	@Test
+	void grantIsToldOnceAndEndsThePolls() {
+		this.poll.start();
+		this.time.next();
+		assertThat(this.grants).isEmpty();
+		this.lock.acquire(new AcquireCommand(KEY, "owner", "instance", Duration.ofSeconds(3), true), "",
+				new RecordTime(0, 7));
+		this.time.next();
+		assertThat(this.grants).singleElement().satisfies((grant) -> {
+			assertThat(grant.acquired()).isEqualTo(new Acquired(7, 7));
+			assertThat(grant.lease()).isEqualTo(Duration.ofSeconds(3));
+		});
+		assertThat(this.time.tasks).isEmpty();
+	}
+
+	@Test
+	void queriesBecomeRarerUntilAnOwnerAsksAgain() {
+		this.poll.start();
+		this.time.next();
+		this.time.next();
+		this.time.next();
+		assertThat(this.time.delays.get(3)).isBetween(INTERVAL.multipliedBy(6), INTERVAL.multipliedBy(8));
+		this.poll.start();
+		this.time.next();
+		assertThat(this.time.delays.get(4)).isBetween(INTERVAL, INTERVAL.multipliedBy(2));
+	}
+
+	@Test
+	void failureIsFollowedByAPause() {
+		this.answer = CompletableFuture.failedFuture(new IllegalStateException("planned by test"));
+		this.poll.start();
+		this.time.next();
+		assertThat(this.time.delays.get(1)).isBetween(Duration.ofMillis(370), Duration.ofMillis(500));
+	}
+
+	@Test
+	void pollsStartAgainAfterALackOfMemory() {
+		this.time.full = true;
+		assertThatThrownBy(this.poll::start).isInstanceOf(OutOfMemoryError.class);
+		this.time.full = false;
+		this.poll.start();
+		this.poll.start();
+		assertThat(this.time.tasks).hasSize(1);
+	}
+
+	@Test
+	void ownerThatAMessageHasGrantedTheLockNeedsNoPolls() {
+		Grant grant = new Grant(KEY, "owner", new Acquired(1, 1), INTERVAL);
+		this.subscribers.tell((listener) -> listener.granted(grant));
+		this.poll.start();
+		assertThat(this.time.tasks).isEmpty();
+	}
+
+	@Test
+	void pollsEndWhenMessagesArrive() {
+		this.poll.start();
+		this.messages = true;
+		this.time.next();
+		assertThat(this.time.tasks).isEmpty();
+		this.messages = false;
+		this.poll.start();
+		assertThat(this.time.tasks).hasSize(1);
+	}
+
+	private static final class Time implements Timeline {
+
+		private final List<Runnable> tasks = new ArrayList<>();
+
+		private final List<Duration> delays = new ArrayList<>();
+
+		private boolean full;
+
+		@Override
+		public long nanos() {
+			return 0;
+		}
+
+		private void next() {
+			this.tasks.remove(0).run();
+		}
+
+		@Override
+		public Runnable after(long delayNanos, Runnable task) {
+			if (this.full) {
+				throw new OutOfMemoryError("planned by test");
+			}
+			this.tasks.add(task);
+			this.delays.add(Duration.ofNanos(delayNanos));
+			return NO_TASK;
+		}
+
+	}
+
+}

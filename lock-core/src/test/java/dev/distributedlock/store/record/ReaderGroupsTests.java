@@ -1,0 +1,196 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.record.SimulatedCallers.Instance;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link ReaderGroups}.
+ */
+class ReaderGroupsTests {
+
+	private static final LockKey KEY = SimulatedCallers.KEY;
+
+	private static final Duration LEASE = SimulatedCallers.LEASE;
+
+	private final SimulatedRecords world = new SimulatedRecords(1);
+
+	private final LockBackend one = this.world.instance(Duration.ZERO);
+
+	private final LockBackend other = this.world.instance(Duration.ZERO);
+
+	private static CompletionStage<AcquireResult> send(LockBackend instance, String owner, Duration lease,
+			int maxHolders) {
+		return instance
+			.acquire(new AcquireCommand(KEY, owner, "shop", lease, /* waiting= */ false, 1, maxHolders));
+	}
+
+	private AcquireResult attempt(LockBackend instance, String owner, int maxHolders) {
+		return this.world.await(send(instance, owner, LEASE, maxHolders));
+	}
+
+	private List<Long> read(LockBackend instance, String name, int count, Duration lease) {
+		return IntStream.range(0, count)
+			.mapToObj((i) -> send(instance, name + i, lease, LockRequest.SHARED))
+			.toList()
+			.stream()
+			.map((answer) -> ((Acquired) this.world.await(answer)).token())
+			.toList();
+	}
+
+	private int size() {
+		RecordStore.Stored stored = this.world.values.getOrDefault(KEY.value(), RecordStore.Stored.NONE);
+		return Objects.requireNonNullElse(stored.value(), "").length();
+	}
+
+	@Test
+	void eachReaderKeepsItsTokenAndItsGrant() {
+		List<Long> tokens = read(this.one, "reader-", 100, LEASE);
+		read(this.other, "other-", 100, LEASE);
+
+		assertThat(size()).isLessThan(500);
+		assertThat(tokens).isSorted().doesNotHaveDuplicates();
+		assertThat(this.world.await(this.other.holder(KEY))).map(LockHolder::others).contains(199);
+		assertThat(this.world.await(this.one.renew(KEY, "reader-7", tokens.get(8), LEASE))).isFalse();
+		for (int i = 0; i < 100; i++) {
+			assertThat(this.world.await(this.one.release(KEY, "reader-" + i, tokens.get(i)))).isTrue();
+			assertThat(this.world.await(this.one.release(KEY, "reader-" + i, tokens.get(i)))).isFalse();
+		}
+	}
+
+	@Test
+	void groupLastsAsLongAsTheLastLeaseOfAMember() {
+		read(this.one, "short-", 20, LEASE);
+		read(this.one, "long-", 1, Duration.ofMinutes(1));
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Denied.class);
+
+		this.world.advance(Duration.ofSeconds(59));
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Denied.class);
+
+		this.world.advance(Duration.ofSeconds(2));
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void releaseOfTheLongestLeaseShortensTheGroup() {
+		read(this.one, "short-", 20, LEASE);
+		read(this.one, "long-", 1, Duration.ofMinutes(1));
+		this.world.await(this.one.release(KEY, "long-0"));
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Denied.class);
+
+		this.world.advance(LEASE);
+
+		assertThat(attempt(this.other, "writer", 1)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void membersAreRememberedForLongLeases() {
+		this.world.expires = true;
+		List<Long> tokens = read(this.one, "reader-", 20, Duration.ofHours(1));
+
+		this.world.advance(Duration.ofMinutes(50));
+
+		assertThat(this.world.await(this.one.release(KEY, "reader-3", tokens.get(3)))).isTrue();
+	}
+
+	@Test
+	void permitCountsEachMember() {
+		read(this.one, "reader-", 20, LEASE);
+
+		assertThat(attempt(this.other, "permit", 20)).isInstanceOf(Denied.class);
+		assertThat(attempt(this.other, "permit", 21)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void writeWhoseResponseIsLostKeepsAllMembers() {
+		List<Long> tokens = read(this.one, "reader-", 20, LEASE);
+		send(this.one, "late", LEASE, LockRequest.SHARED);
+		this.world.advance(Duration.ofNanos(1));
+		this.world.losses = 1;
+		this.world.advance(Duration.ofSeconds(3));
+		this.world.losses = 0;
+		// Another version, from which the token of the lost write cannot be derived.
+		long next = read(this.other, "other-", 1, LEASE).get(0);
+
+		long late = ((Acquired) attempt(this.one, "late", LockRequest.SHARED)).token();
+
+		assertThat(late).isStrictlyBetween(tokens.get(19), next);
+		assertThat(this.world.await(this.one.renew(KEY, "reader-0", tokens.get(0), LEASE))).isTrue();
+	}
+
+	@Test
+	void writeWhoseResponseIsLostKeepsAllMembersDuringALongOutage() {
+		Duration lease = Duration.ofHours(1);
+		List<Long> tokens = read(this.one, "reader-", 20, lease);
+		this.world.advance(Duration.ofSeconds(1));
+		CompletionStage<Boolean> lost = this.one.renew(KEY, "reader-0", tokens.get(0), lease);
+		this.world.advance(Duration.ofNanos(1));
+		this.world.losses = 1;
+		for (int i = 0; i < 30; i++) {
+			this.world.advance(Duration.ofSeconds(3));
+			assertThat(lost).isCompletedExceptionally();
+			lost = this.one.renew(KEY, "reader-0", tokens.get(0), lease);
+		}
+		this.world.advance(Duration.ofSeconds(3));
+		this.world.losses = 0;
+		assertThat(this.world.await(this.one.renew(KEY, "reader-1", tokens.get(1), lease))).isTrue();
+	}
+
+	@Test
+	void revocationByAnotherInstanceEndsOnlyTheGroupWithThatFirstToken() {
+		List<Long> first = read(this.one, "first-", 10, LEASE);
+		List<Long> second = read(this.other, "second-", 10, LEASE);
+		read(this.one, "third-", 10, LEASE);
+
+		assertThat(this.world.await(this.world.instance(Duration.ZERO).revoke(KEY, second.get(0)))).isTrue();
+
+		assertThat(this.world.await(this.other.renew(KEY, "second-5", second.get(5), LEASE))).isFalse();
+		assertThat(this.world.await(this.one.renew(KEY, "first-5", first.get(5), LEASE))).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 0", "true, 1", "false, 0", "false, 1" })
+	@Tag("merge")
+	void thousandReadersOfThreeInstancesKeepTheRecordSmall(boolean rooms, int writers) {
+		this.world.rooms = rooms;
+		this.world.delay = () -> Duration.ofMillis(5).plusNanos(this.world.random.nextInt(500_000));
+		SimulatedCallers callers = new SimulatedCallers(this.world);
+		List<Instance> instances = callers.start(3);
+		for (int i = 0; i < 1_000; i++) {
+			instances.get(i % 3).loop(LockRequest.SHARED, Duration.ofMillis(500 + this.world.random.nextInt(1_000)));
+		}
+		List<Instance> writing = callers.start(writers);
+		this.world.advance(Duration.ofMillis(400));
+		assertThat(callers.validHolders()).isEqualTo(1_000);
+		writing.forEach((instance) -> instance.loop(1, Duration.ofMillis(5)));
+
+		for (int i = 0; i < 60; i++) {
+			this.world.advance(Duration.ofMillis(100));
+			assertThat(size()).isLessThan(10_000);
+		}
+
+		assertThat(callers.violations).isEmpty();
+		assertThat(callers.failures).isZero();
+		assertThat(instances).allSatisfy((instance) -> assertThat(instance.turns).isGreaterThan(1_000));
+		assertThat(writing).allSatisfy((instance) -> assertThat(instance.turns).isGreaterThan(1));
+	}
+
+}

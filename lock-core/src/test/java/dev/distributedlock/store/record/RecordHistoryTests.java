@@ -1,0 +1,180 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreListener;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Random histories of owners that compete for a record, with late and lost messages,
+ * holders that die, and wall clocks that are minutes apart.
+ */
+@Tag("merge")
+class RecordHistoryTests {
+
+	private static final LockKey KEY = LockKey.of("orders");
+
+	@Test
+	void leasesNeverOverlapAndTokensRise() {
+		List<History> histories = LongStream.range(0, 40).mapToObj((seed) -> new History(seed, false)).toList();
+		assertThat(histories).allSatisfy((history) -> assertThat(history.violations).isEmpty());
+		assertThat(histories.stream().mapToInt((history) -> history.grants).sum()).isGreaterThan(800);
+	}
+
+	@Test
+	void serverThatDoesNotCompareVersionsIsFound() {
+		assertThat(LongStream.range(0, 50)).anyMatch((seed) -> !new History(seed, true).violations.isEmpty());
+	}
+
+	private static final class History {
+
+		private final SimulatedRecords world;
+
+		private final List<String> violations = new ArrayList<>();
+
+		/** The last owner that has used a grant. */
+		private @Nullable Owner holder;
+
+		private int owners;
+
+		private int grants;
+
+		History(long seed, boolean careless) {
+			this.world = new SimulatedRecords(seed);
+			this.world.careless = careless;
+			this.world.rooms = seed % 2 == 0;
+			this.world.losses = this.world.random.nextDouble() / 20;
+			this.world.delay = () -> millis((this.world.random.nextInt(20) == 0) ? 3_000 : 30);
+			for (int i = 0; i < 6; i++) {
+				LockBackend instance = this.world.instance(Duration.ofMinutes(this.world.random.nextInt(15)));
+				for (int callers = i % 3; callers >= 0; callers--) {
+					new Owner(instance).ask();
+				}
+			}
+			this.world.advance(Duration.ofMinutes(2));
+		}
+
+		private Duration millis(int most) {
+			return Duration.ofMillis(1 + this.world.random.nextInt(most));
+		}
+
+		/** Believes what the engine would believe. Its successor begins when it ends. */
+		private final class Owner implements StoreListener {
+
+			private final LockBackend instance;
+
+			private final AcquireCommand attempt = new AcquireCommand(KEY, "owner-" + History.this.owners++, "shop",
+					millis(4_000), History.this.world.random.nextInt(4) > 0);
+
+			private final LockBackend.Subscription subscription;
+
+			private long deniedAt;
+
+			private long deniedToken = Long.MAX_VALUE;
+
+			private long token;
+
+			private long validUntil;
+
+			Owner(LockBackend instance) {
+				this.instance = instance;
+				this.subscription = instance.subscribe(this, History.this.world);
+			}
+
+			void ask() {
+				long sentAt = now();
+				then(this.instance.acquire(this.attempt), (result) -> {
+					if (result instanceof Acquired grant) {
+						use(grant.token(), sentAt + this.attempt.lease().toNanos());
+					}
+					else if (result instanceof Denied denied) {
+						this.deniedAt = sentAt;
+						this.deniedToken = denied.lastToken();
+					}
+					later(1_000, () -> {
+						if (this.token == 0) {
+							ask();
+						}
+					});
+				});
+			}
+
+			@Override
+			public void granted(Grant grant) {
+				if (grant.owner().equals(this.attempt.owner()) && grant.acquired().token() > this.deniedToken) {
+					use(grant.acquired().token(), this.deniedAt + grant.lease().toNanos());
+				}
+			}
+
+			private void use(long granted, long until) {
+				if (this.token != 0 || until <= now()) {
+					return;
+				}
+				this.token = granted;
+				this.validUntil = until;
+				Owner before = History.this.holder;
+				if (before != null && (before.validUntil > now() || before.token >= granted)) {
+					History.this.violations.add(this.attempt.owner() + " after " + before.attempt.owner());
+				}
+				History.this.holder = this;
+				History.this.grants++;
+				later(500, this::work);
+			}
+
+			private void work() {
+				int choice = History.this.world.random.nextInt(10);
+				if (choice < 4) {
+					renew();
+					return;
+				}
+				// Otherwise it dies, and its lease runs out.
+				if (choice < 9) {
+					this.validUntil = Math.min(this.validUntil, now());
+					this.instance.release(KEY, this.attempt.owner(), this.token);
+				}
+				this.subscription.close();
+				new Owner(this.instance).ask();
+			}
+
+			private void renew() {
+				long sentAt = now();
+				Duration lease = millis(4_000);
+				then(this.instance.renew(KEY, this.attempt.owner(), this.token, lease), (renewed) -> {
+					if (Boolean.TRUE.equals(renewed) && this.validUntil > now()) {
+						this.validUntil = Math.max(this.validUntil, sentAt + lease.toNanos());
+					}
+					later(500, this::work);
+				});
+			}
+
+			private <T> void then(CompletionStage<T> answer, Consumer<@Nullable T> next) {
+				CompletionStage<?> ignored = answer.whenComplete((value, failure) -> next.accept(value));
+			}
+
+			private void later(int mostMillis, Runnable task) {
+				History.this.world.after(millis(mostMillis).toNanos(), task);
+			}
+
+			private long now() {
+				return History.this.world.nanos();
+			}
+
+		}
+
+	}
+
+}

@@ -1,9 +1,0 @@
-/**
- * Auto-configuration of the store on Cassandra.
- */
-@Internal
-@NullMarked
-package dev.distributedlock.backend.cassandra.autoconfigure;
-
-import dev.distributedlock.Internal;
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package dev.distributedlock.store.cassandra;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.auth.AuthenticationException;
+import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
+import com.datastax.oss.driver.api.core.connection.HeartbeatException;
+import com.datastax.oss.driver.api.core.servererrors.CASWriteUnknownException;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
+import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.cassandra.CassandraLockBackend.Problem;
+
+/**
+ * Converts exceptions of the driver to exceptions of this library.
+ */
+final class CassandraFailure {
+
+	private CassandraFailure() {
+	}
+
+	static LockBackendException of(Throwable failure, CassandraLockBackendOptions options) {
+		Throwable cause = cause(failure);
+		if (cause instanceof LockBackendException known) {
+			return known;
+		}
+		Problem problem = problem(cause);
+		return new LockBackendException(
+				"Cassandra could not serve locks from the table '" + options.table() + "': "
+						+ ((cause instanceof DriverException) ? cause.getMessage() : cause),
+				cause, problem == Problem.PASSING);
+	}
+
+	static LockBackendException late(Duration timeout) {
+		return new LockBackendException("Cassandra was busy with other requests for " + timeout.toMillis() + "ms", null,
+				/* retryable= */ true);
+	}
+
+	static Problem problem(Throwable failure) {
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof UnsupportedOperationException) {
+				return Problem.UNFIT_SERVER;
+			}
+			if (t instanceof UnauthorizedException || t instanceof AuthenticationException) {
+				return Problem.NO_PERMISSION;
+			}
+			if (t instanceof QueryValidationException) {
+				return ofText(String.valueOf(t.getMessage()));
+			}
+		}
+		return Problem.PASSING;
+	}
+
+	private static Problem ofText(String message) {
+		if (message.contains("No keyspace") || message.matches("(?i).*keyspace \\S+ does not exist.*")) {
+			return Problem.NO_KEYSPACE;
+		}
+		return message.matches("(?i).*(table \\S+ does not exist|unconfigured table).*") ? Problem.NO_TABLE
+				: Problem.OTHER_TABLE;
+	}
+
+	/**
+	 * Returns whether a conditional statement may have been applied despite the failure.
+	 */
+	static boolean isDoubtful(Throwable failure) {
+		Throwable cause = cause(failure);
+		if (cause instanceof LockBackendException && cause.getCause() != null) {
+			cause = cause.getCause();
+		}
+		return cause instanceof WriteTimeoutException || cause instanceof CASWriteUnknownException
+				|| cause instanceof WriteFailureException || cause instanceof ClosedConnectionException
+				|| cause instanceof HeartbeatException;
+	}
+
+	private static Throwable cause(Throwable failure) {
+		Throwable cause = failure;
+		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+				&& cause.getCause() != null) {
+			cause = cause.getCause();
+		}
+		return cause;
+	}
+
+}

@@ -1,0 +1,89 @@
+package dev.distributedlock.store.cassandra;
+
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/**
+ * Limits the number of requests that are under way at the same time, and keeps their
+ * order. The driver rejects requests that exceed the capacity of its connections, which
+ * the application needs, too.
+ */
+final class InFlight {
+
+	private final int limit;
+
+	private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+
+	private final AtomicInteger running = new AtomicInteger();
+
+	private final AtomicInteger calls = new AtomicInteger();
+
+	InFlight(int limit) {
+		this.limit = limit;
+	}
+
+	/** Sends a request in turn; an exception while sending fails the stage. */
+	<T> CompletionStage<T> send(Supplier<CompletionStage<T>> request) {
+		CompletableFuture<T> answer = new CompletableFuture<>();
+		this.waiting.add(() -> start(request, answer));
+		drain();
+		return answer;
+	}
+
+	private <T> void start(Supplier<CompletionStage<T>> request, CompletableFuture<T> answer) {
+		try {
+			request.get().whenComplete((result, failure) -> {
+				this.running.decrementAndGet();
+				try {
+					// Waiting requests are sent before the answer is processed.
+					drain();
+				}
+				finally {
+					if (failure != null) {
+						answer.completeExceptionally(failure);
+					}
+					else {
+						answer.complete(result);
+					}
+				}
+			});
+		}
+		catch (RuntimeException | Error ex) {
+			this.running.decrementAndGet();
+			answer.completeExceptionally(ex);
+		}
+	}
+
+	/**
+	 * Starts waiting requests up to the limit. Only one thread at a time does this, so
+	 * that requests that fail immediately are not nested.
+	 */
+	private void drain() {
+		if (this.calls.getAndIncrement() != 0) {
+			return;
+		}
+		int seen = 1;
+		boolean through = false;
+		try {
+			while (seen != 0) {
+				while (!this.waiting.isEmpty() && this.running.get() < this.limit) {
+					this.running.incrementAndGet();
+					this.waiting.remove().run();
+				}
+				seen = this.calls.addAndGet(-seen);
+			}
+			through = true;
+		}
+		finally {
+			if (!through) {
+				// After an Error, the next call continues. Otherwise, none would.
+				this.calls.set(0);
+			}
+		}
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on Cassandra.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.cassandra.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

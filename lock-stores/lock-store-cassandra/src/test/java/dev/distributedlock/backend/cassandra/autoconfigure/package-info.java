@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on Cassandra.
- */
-@NullMarked
-package dev.distributedlock.backend.cassandra.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

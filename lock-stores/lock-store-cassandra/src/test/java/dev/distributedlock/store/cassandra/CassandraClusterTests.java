@@ -1,0 +1,166 @@
+package dev.distributedlock.store.cassandra;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.testsupport.CassandraCluster;
+import dev.distributedlock.testsupport.ContendedRun;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Three servers with a replica each, of which one or two are away.
+ */
+@Tag("proof")
+class CassandraClusterTests {
+
+	private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+	private static final Duration LEASE = Duration.ofMinutes(10);
+
+	private static CassandraCluster cluster;
+
+	private static CqlSession one;
+
+	private static CqlSession two;
+
+	private static CassandraLockBackend first;
+
+	private static CassandraLockBackend second;
+
+	@BeforeAll
+	static void start() {
+		cluster = new CassandraCluster(3);
+		one = Sessions.open(cluster.urls());
+		first = new CassandraLockBackend(one);
+		first.createTable();
+		two = Sessions.connect(cluster.urls(), Sessions.KEYSPACE);
+		second = new CassandraLockBackend(two);
+	}
+
+	@AfterAll
+	static void stop() {
+		if (two != null) {
+			first.close();
+			second.close();
+			one.close();
+			two.close();
+		}
+		if (cluster != null) {
+			cluster.close();
+		}
+	}
+
+	@Test
+	void serversThatAreKilledOneAfterTheOtherLetNobodyInTwice() throws Exception {
+		runWhile("killed", (member) -> {
+			cluster.kill(member);
+			pause();
+			cluster.start(member);
+		});
+	}
+
+	@Test
+	void serversThatStandStillOneAfterTheOtherLetNobodyInTwice() throws Exception {
+		runWhile("stopped", (member) -> {
+			cluster.signal(member, "-STOP");
+			pause();
+			cluster.signal(member, "-CONT");
+		});
+	}
+
+	private static void runWhile(String what, Fault fault) throws Exception {
+		ContendedRun seen = ContendedRun.of(first, second, () -> {
+			for (int member = 0; member < 3; member++) {
+				pause();
+				fault.happenTo(member);
+				cluster.awaitAll();
+			}
+			pause();
+			return null;
+		});
+		System.out.println("cassandra, one of three servers " + what + ": " + seen);
+		assertThat(seen.overlaps()).as("overlaps in %s", seen).isZero();
+		assertThat(seen.falls()).as("tokens that fell in %s", seen).isZero();
+		assertThat(seen.sections()).as("sections in %s", seen).isGreaterThan(50);
+	}
+
+	private static void pause() {
+		LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(4));
+	}
+
+	@Test
+	void minorityGrantsNothingAndForgetsNothing() {
+		LockKey kept = LockKey.of("minority");
+		long token = Awaitility.await("the first answer of new servers")
+			.atMost(PATIENCE)
+			.ignoreException(LockBackendException.class)
+			.until(() -> (Acquired) await(first.acquire(command(kept, "holder"))), (acquired) -> true)
+			.token();
+		cluster.kill(0);
+		Awaitility.await("two of three go on")
+			.atMost(PATIENCE)
+			.ignoreException(LockBackendException.class)
+			.until(() -> await(first.renew(kept, "holder", token, LEASE)));
+		cluster.kill(1);
+		for (int i = 0; i < 5; i++) {
+			LockKey free = LockKey.of("free", i);
+			assertThatThrownBy(() -> await(first.acquire(command(free, "late"))))
+				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+		}
+		cluster.start(0);
+		cluster.start(1);
+		cluster.awaitAll();
+		AcquireResult other = Awaitility.await("the servers are back")
+			.atMost(PATIENCE)
+			.ignoreException(LockBackendException.class)
+			.until(() -> await(first.acquire(command(kept, "other"))), (result) -> true);
+		assertThat(other).isInstanceOf(Denied.class);
+		// A server that has just started may not know yet that the others are there.
+		Awaitility.await("the release by the holder")
+			.atMost(PATIENCE)
+			.ignoreException(LockBackendException.class)
+			.until(() -> await(first.release(kept, "holder", token)));
+	}
+
+	private static AcquireCommand command(LockKey key, String owner) {
+		return new AcquireCommand(key, owner, "instance", LEASE, false);
+	}
+
+	private static <T> T await(CompletionStage<T> stage) {
+		try {
+			return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
+		}
+		catch (ExecutionException ex) {
+			throw (RuntimeException) ex.getCause();
+		}
+		catch (InterruptedException | TimeoutException ex) {
+			throw new AssertionError(ex);
+		}
+	}
+
+	/** What happens to a server. */
+	private interface Fault {
+
+		void happenTo(int member);
+
+	}
+
+}

@@ -1,0 +1,72 @@
+package dev.distributedlock.store.cassandra;
+
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
+import com.datastax.oss.driver.api.core.connection.ClosedConnectionException;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.servererrors.DefaultWriteType;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
+import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
+import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.cassandra.CassandraLockBackend.Problem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+/**
+ * What the driver throws, and what that means.
+ */
+class CassandraFailureTests {
+
+	private static final Node NODE = mock(Node.class);
+
+	static Stream<Arguments> failures() {
+		return Stream.of(
+				Arguments.of(new InvalidQueryException(NODE, "table shop.distributed_lock does not exist"),
+						Problem.NO_TABLE),
+				Arguments.of(new InvalidQueryException(NODE, "unconfigured table distributed_lock"), Problem.NO_TABLE),
+				Arguments.of(new InvalidQueryException(NODE, "Undefined column name fence in table shop.orders"),
+						Problem.OTHER_TABLE),
+				Arguments.of(new InvalidQueryException(NODE, "No keyspace has been specified."), Problem.NO_KEYSPACE),
+				Arguments.of(new InvalidQueryException(NODE, "keyspace shop does not exist"), Problem.NO_KEYSPACE),
+				Arguments.of(new UnauthorizedException(NODE, "User app has no MODIFY permission"),
+						Problem.NO_PERMISSION),
+				Arguments.of(new UnsupportedOperationException("too old"), Problem.UNFIT_SERVER),
+				Arguments.of(new UnavailableException(NODE, DefaultConsistencyLevel.SERIAL, 2, 1), Problem.PASSING),
+				Arguments.of(new DriverTimeoutException("late"), Problem.PASSING));
+	}
+
+	@ParameterizedTest
+	@MethodSource("failures")
+	void onlyWhatPassesIsRepeated(Throwable failure, Problem problem) {
+		LockBackendException translated = CassandraFailure.of(new CompletionException(failure),
+				CassandraLockBackendOptions.defaults());
+		assertThat(CassandraLockBackend.problem(translated)).isEqualTo(problem);
+		assertThat(translated.isRetryable()).isEqualTo(problem == Problem.PASSING);
+		assertThat(translated).hasMessageContaining("distributed_lock").hasMessageContaining(failure.getMessage());
+	}
+
+	@Test
+	void statementMayHaveBeenAppliedUnlessItNeverBegan() {
+		assertThat(
+				isDoubtful(new WriteTimeoutException(NODE, DefaultConsistencyLevel.SERIAL, 1, 2, DefaultWriteType.CAS)))
+			.isTrue();
+		assertThat(isDoubtful(new ClosedConnectionException("reset"))).isTrue();
+		assertThat(isDoubtful(new UnavailableException(NODE, DefaultConsistencyLevel.SERIAL, 2, 1))).isFalse();
+	}
+
+	private static boolean isDoubtful(Throwable failure) {
+		return CassandraFailure
+			.isDoubtful(new CompletionException(CassandraFailure.of(failure, CassandraLockBackendOptions.defaults())));
+	}
+
+}

@@ -1,9 +1,0 @@
-/**
- * Auto-configuration of the store on Consul.
- */
-@Internal
-@NullMarked
-package dev.distributedlock.backend.consul.autoconfigure;
-
-import dev.distributedlock.Internal;
-import org.jspecify.annotations.NullMarked;

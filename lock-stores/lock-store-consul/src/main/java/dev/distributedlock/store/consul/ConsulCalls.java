@@ -1,0 +1,170 @@
+package dev.distributedlock.store.consul;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.TimerThread;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to an agent, and limits their time and their number.
+ */
+final class ConsulCalls {
+
+	/*-
+	 * An agent accepts 200 connections from an address, and closes others without an answer.
+	 * Each request under way takes one, also that of a watch, which waits for a change. With
+	 * these limits, three instances can share an agent.
+	 */
+
+	private static final int COMMANDS = 14;
+
+	private static final int RENEWALS = 2;
+
+	private static final int WATCHES = 48;
+
+	private static final Duration WATCH = Duration.ofSeconds(20);
+
+	private static final Duration PAUSE = Duration.ofSeconds(1);
+
+	private final URI agent;
+
+	private final String aclToken;
+
+	private final Duration timeout;
+
+	private final TimerThread timer = new TimerThread("distributed-lock-consul-calls");
+
+	private final HttpClient client;
+
+	/** Watches are cancelled, which can break other requests of the same client. */
+	private final HttpClient watcher;
+
+	private final Semaphore watches = new Semaphore(WATCHES);
+
+	private final AtomicInteger count = new AtomicInteger();
+
+	/** The last answer in each lane, in which one command follows another. */
+	private final AtomicReferenceArray<@Nullable CompletionStage<?>> lanes = new AtomicReferenceArray<>(
+			COMMANDS + RENEWALS);
+
+	ConsulCalls(URI agent, String aclToken, HttpClient.Builder http, Duration timeout) {
+		// Neither is shown, because an address may contain a password.
+		if (!agent.toString().matches("https?://[^/?#@]+/?")) {
+			throw new IllegalArgumentException(
+					"The address of the agent must be like http://localhost:8500, without a user and a path");
+		}
+		if (!aclToken.matches("[!-~]*")) {
+			throw new IllegalArgumentException("The ACL token must not contain spaces or line breaks");
+		}
+		this.agent = agent;
+		this.aclToken = aclToken;
+		this.timeout = timeout;
+		this.client = http.connectTimeout(timeout).build();
+		this.watcher = http.build();
+	}
+
+	/**
+	 * Sends a request when there are few others, within the same time limit.
+	 * @param path the path with its query
+	 * @param body the body of a PUT, {@code null} for a GET
+	 */
+	CompletionStage<ConsulAnswer> send(String path, @Nullable String body) {
+		return send(Math.floorMod(this.count.getAndIncrement(), COMMANDS), path, body);
+	}
+
+	/** Sends a request in a lane that other commands do not use. */
+	CompletionStage<ConsulAnswer> sendRenewals(String path, String body) {
+		return send(COMMANDS + Math.floorMod(this.count.getAndIncrement(), RENEWALS), path, body);
+	}
+
+	private CompletionStage<ConsulAnswer> send(int lane, String path, @Nullable String body) {
+		CompletableFuture<ConsulAnswer> answer = limited(this.timeout);
+		CompletionStage<?> before = this.lanes.getAndSet(lane, answer);
+		CompletionStage<?> ignored = Objects.requireNonNullElse(before, CompletableFuture.completedStage(null))
+			.whenComplete((done, failure) -> start(this.client, path, body, answer));
+		return answer;
+	}
+
+	/**
+	 * Watches for a change after an index. Also calls back after 20 seconds without a
+	 * change. If there are too many watches, that is all.
+	 * @param path the path with the beginning of its query
+	 * @param callback receives the answer, {@code null} if there is none
+	 * @return an action that ends the watch
+	 */
+	Runnable watch(String path, long index, Consumer<@Nullable ConsulAnswer> callback) {
+		if (!this.watches.tryAcquire()) {
+			return this.timer.after(WATCH.toNanos(), () -> callback.accept(null));
+		}
+		CompletableFuture<ConsulAnswer> answer = limited(WATCH.plus(WATCH));
+		CompletionStage<?> ignored = answer.whenComplete((changed, failure) -> {
+			this.watches.release();
+			if (!(failure instanceof CancellationException)) {
+				this.timer.after((failure != null) ? PAUSE.toNanos() : 0, () -> callback.accept(changed));
+			}
+		});
+		start(this.watcher, path + "index=" + index + "&wait=" + WATCH.toSeconds() + 's', null, answer);
+		return () -> answer.cancel(false);
+	}
+
+	/** Ends the thread when the requests that are under way have ended. */
+	void close() {
+		this.timer.retire();
+	}
+
+	/** Returns an answer that fails when the time is over. */
+	private CompletableFuture<ConsulAnswer> limited(Duration limit) {
+		CompletableFuture<ConsulAnswer> answer = new CompletableFuture<>();
+		Runnable cancel = this.timer.after(limit.toNanos(),
+				() -> answer.completeExceptionally(new LockBackendException("Consul did not answer in time", null,
+						/* retryable= */ true)));
+		CompletionStage<?> ignored = answer.whenComplete((done, failure) -> cancel.run());
+		return answer;
+	}
+
+	private void start(HttpClient client, String path, @Nullable String body, CompletableFuture<ConsulAnswer> answer) {
+		if (answer.isDone()) {
+			return;
+		}
+		try {
+			HttpRequest.Builder request = HttpRequest.newBuilder(this.agent.resolve(path))
+				.version(HttpClient.Version.HTTP_1_1)
+				.header("X-Consul-Token", this.aclToken);
+			if (body != null) {
+				request.PUT(BodyPublishers.ofString(body));
+			}
+			CompletableFuture<HttpResponse<String>> sent = client.sendAsync(request.build(), BodyHandlers.ofString());
+			CompletionStage<?> ignored = answer.whenComplete((done, failure) -> sent.cancel(true));
+			ignored = sent.thenApply(ConsulAnswer::of)
+				.handle((found, failure) -> (failure != null) ? answer.completeExceptionally(failure(failure))
+						: answer.complete(found));
+		}
+		catch (RuntimeException | Error ex) {
+			answer.completeExceptionally(failure(ex));
+		}
+	}
+
+	private static LockBackendException failure(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
+				: failure;
+		return (cause instanceof LockBackendException known) ? known : new LockBackendException(
+				"Consul cannot be reached (" + cause + ')', cause, /* retryable= */ true);
+	}
+
+}

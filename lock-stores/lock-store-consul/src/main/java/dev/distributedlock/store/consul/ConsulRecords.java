@@ -1,0 +1,199 @@
+package dev.distributedlock.store.consul;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.StoredNames;
+import dev.distributedlock.store.record.WaitingRoom;
+
+/**
+ * One key for each lock. Its modify index is the version.
+ */
+final class ConsulRecords implements RecordStore, WaitingRoom {
+
+	private static final String TRANSACTION = "/v1/txn";
+
+	private static final String KEYS = "/v1/kv/";
+
+	private final ConsulCalls calls;
+
+	private final String root;
+
+	private final String prefix;
+
+	ConsulRecords(ConsulCalls calls, String prefix) {
+		this.calls = calls;
+		this.root = prefix;
+		this.prefix = prefix + "/locks/";
+	}
+
+	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
+		ConsulRoomKeys room = new ConsulRoomKeys(this.root, swap.key());
+		String next = swap.next();
+		List<String> operations = new ArrayList<>(room.conditions(change));
+		operations.addAll(operations(swap));
+		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
+		return this.calls.send(TRANSACTION, Operations.transaction(operations))
+			.thenCompose((answer) -> answer.isDone() ? CompletableFuture.completedStage(written(swap, answer.pairs()))
+					: read(swap.key()).thenApply(Outcome::refused));
+	}
+
+	@Override
+	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		String operations = Operations
+			.transaction(swaps.stream().flatMap((swap) -> operations(swap).stream()).toList());
+		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((answer) -> {
+			Map<String, Stored> pairs = answer.pairs();
+			return answer.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
+		});
+	}
+
+	private Outcome written(Swap swap, Map<String, Stored> pairs) {
+		return swap.written(stored(swap.key(), pairs).version());
+	}
+
+	private List<String> operations(Swap swap) {
+		String name = name(swap.key().value());
+		String next = swap.next();
+		// Not 'delete-cas', which also succeeds if there is no value.
+		return (next != null) ? List.of(Operations.compareAndSet(name, swap.seen().version(), next))
+				: List.of(Operations.check(name, swap.seen().version()), Operations.delete(name));
+	}
+
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		ConsulRoomKeys room = new ConsulRoomKeys(this.root, visit.key());
+		List<String> operations = new ArrayList<>(room.operations(visit));
+		operations.add(Operations.get(name(visit.key().value())));
+		return this.calls.send(TRANSACTION + "?consistent", Operations.transaction(operations))
+			.thenCompose((answer) -> answer.isDone()
+					? CompletableFuture
+						.completedStage(room.view(stored(visit.key(), answer.pairs()), answer, visit.limit()))
+					: read(visit.key()).thenApply((stored) -> room.view(stored, answer, 0)));
+	}
+
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return this.calls.send(KEYS + name(key.value()) + "?consistent", null)
+			.thenApply((answer) -> stored(key, answer.pairs()));
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		Watch watch = new Watch(name(key.value()), (stored, first) -> changed.accept(stored));
+		watch.after(0);
+		return watch;
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		Watch watch = new Watch(new ConsulRoomKeys(this.root, key).notification(address), (stored, first) -> {
+			if (first) {
+				read(key).thenAccept(changed);
+			}
+			else if (stored.exists()) {
+				changed.accept(stored);
+			}
+		});
+		watch.after(0);
+		return watch;
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		return this.calls.send(KEYS + name(start) + "?recurse", null)
+			.thenApply((answer) -> answer.pairs()
+				.entrySet()
+				.stream()
+				.limit(limit)
+				.collect(Collectors.toMap((pair) -> key(pair.getKey()), Map.Entry::getValue, (one, other) -> one)));
+	}
+
+	/** {@inheritDoc} Needs a majority and the permission to write. */
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		// No key of a lock has a period.
+		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(this.prefix + ".probe"))))
+			.thenApply((answer) -> Map.of());
+	}
+
+	@Override
+	public void close() {
+		this.calls.close();
+	}
+
+	private String name(String key) {
+		return this.prefix + ConsulLockBackendOptions.escaped(key);
+	}
+
+	private String key(String name) {
+		return StoredNames.unescape(name.substring(this.prefix.length()).replace(',', ':').replace('=', '%'));
+	}
+
+	private Stored stored(LockKey key, Map<String, Stored> pairs) {
+		return pairs.getOrDefault(name(key.value()), Stored.NONE);
+	}
+
+	/** A series of blocking queries, each of which a change answers. */
+	private final class Watch implements Subscription {
+
+		private final String name;
+
+		/**
+		 * Receives the value, and whether it is the first since the start or a failure.
+		 */
+		private final BiConsumer<Stored, Boolean> changed;
+
+		private Runnable endOfQuery = Timeline.NO_TASK;
+
+		private boolean closed;
+
+		Watch(String name, BiConsumer<Stored, Boolean> changed) {
+			this.name = name;
+			this.changed = changed;
+		}
+
+		synchronized void after(long index) {
+			if (!this.closed) {
+				String path = KEYS + this.name + '?';
+				this.endOfQuery = ConsulRecords.this.calls.watch(path, index, (answer) -> {
+					if (answer != null) {
+						this.changed.accept(answer.pairs().getOrDefault(this.name, Stored.NONE), index == 0);
+					}
+					after((answer != null) ? answer.index() : 0);
+				});
+			}
+		}
+
+		@Override
+		public synchronized void close() {
+			this.closed = true;
+			this.endOfQuery.run();
+		}
+
+	}
+
+}

@@ -1,0 +1,123 @@
+package dev.distributedlock.store.consul;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.StoredNames;
+import dev.distributedlock.store.record.WaitingRoom.Change;
+import dev.distributedlock.store.record.WaitingRoom.Ticket;
+import dev.distributedlock.store.record.WaitingRoom.Transition;
+import dev.distributedlock.store.record.WaitingRoom.View;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
+
+/**
+ * The keys of the waiting room of one lock, and the operations on them.
+ */
+final class ConsulRoomKeys {
+
+	/*-
+	 *   <prefix>/waiters/<key>/open             exists while the room is open
+	 *   <prefix>/waiters/<key>/ticket/<owner>   a ticket; their order is that of creation
+	 *   <prefix>/waiters/<key>/for/<address>    a copy of the value, which one instance watches
+	 *
+	 * Each write of a ticket also writes 'open', whose index then shows whether a ticket was
+	 * added after a view. A transaction fails if it reads a key that does not exist.
+	 */
+
+	private final String room;
+
+	private final String open;
+
+	private final String tickets;
+
+	ConsulRoomKeys(String prefix, LockKey key) {
+		this.room = prefix + "/waiters/" + ConsulLockBackendOptions.escaped(key.value()) + '/';
+		this.open = this.room + "open";
+		this.tickets = this.room + "ticket/";
+	}
+
+	String notification(String address) {
+		return this.room + "for/" + escape(address);
+	}
+
+	private String ticket(String owner) {
+		return this.tickets + escape(owner);
+	}
+
+	private static String escape(String name) {
+		return ConsulLockBackendOptions.escaped(StoredNames.unescape(name));
+	}
+
+	/** Returns the operations of a visit, which fail if the room is closed. */
+	List<String> operations(Visit visit) {
+		List<String> operations = new ArrayList<>(List.of(Operations.get(this.open)));
+		operations.addAll(write(visit.written()));
+		visit.removed().forEach((owner) -> operations.add(Operations.delete(ticket(owner))));
+		if (visit.limit() > 0) {
+			// Consul neither sorts nor limits the result.
+			operations.add(Operations.getTree(this.tickets));
+		}
+		return operations;
+	}
+
+	private List<String> write(Map<String, String> values) {
+		List<String> operations = new ArrayList<>();
+		values.forEach((owner, value) -> operations.add(Operations.set(ticket(owner), value)));
+		if (!values.isEmpty()) {
+			operations.add(Operations.set(this.open, ""));
+		}
+		return operations;
+	}
+
+	View view(Stored stored, ConsulAnswer answer, int limit) {
+		Map<String, Stored> pairs = answer.pairs();
+		Map<String, Long> created = answer.creations();
+		List<Ticket> first = pairs.entrySet()
+			.stream()
+			.filter((pair) -> pair.getKey().startsWith(this.tickets))
+			.sorted(Comparator.comparing((pair) -> created.getOrDefault(pair.getKey(), 0L)))
+			.limit(limit)
+			.map((pair) -> new Ticket(
+					pair.getKey().substring(this.tickets.length()).replace(',', ':').replace('=', '%'),
+					pair.getValue().version(), String.valueOf(pair.getValue().value()), ""))
+			.toList();
+		return new View(stored, first, Long.toString(pairs.getOrDefault(this.open, Stored.NONE).version()));
+	}
+
+	List<String> conditions(Change change) {
+		List<String> conditions = new ArrayList<>();
+		change.admitted().forEach((ticket) -> conditions.add(Operations.get(ticket(ticket.owner()))));
+		if (change.transition() == Transition.CLOSE) {
+			conditions.add(Operations.check(this.open, Long.parseLong(change.viewTag())));
+		}
+		return conditions;
+	}
+
+	String removeAll() {
+		return Operations.deleteTree(this.room);
+	}
+
+	/** Returns the operations of a change that accompanies the write of a value. */
+	List<String> operations(Change change, String value) {
+		List<String> operations = new ArrayList<>();
+		if (change.transition() == Transition.NONE) {
+			change.admitted().forEach((ticket) -> operations.add(Operations.delete(ticket(ticket.owner()))));
+			operations.addAll(write(change.added()));
+		}
+		else {
+			operations.add(Operations.deleteTree(this.tickets));
+			operations.add((change.transition() == Transition.OPEN) ? Operations.set(this.open, "")
+					: Operations.delete(this.open));
+		}
+		if (!change.notified().isEmpty()) {
+			operations.add(Operations.deleteTree(notification("")));
+			change.notified().forEach((address) -> operations.add(Operations.set(notification(address), value)));
+		}
+		return operations;
+	}
+
+}

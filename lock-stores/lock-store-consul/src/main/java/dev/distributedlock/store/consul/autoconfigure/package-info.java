@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on Consul.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.consul.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on Consul.
- */
-@NullMarked
-package dev.distributedlock.backend.consul.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

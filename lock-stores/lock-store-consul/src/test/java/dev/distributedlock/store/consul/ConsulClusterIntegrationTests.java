@@ -1,0 +1,46 @@
+package dev.distributedlock.store.consul;
+
+import java.util.UUID;
+
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.ConsulServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * The contract on a cluster of three, with a store on each of two servers.
+ */
+@Tag("proof")
+class ConsulClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+
+	private static ConsulServer.Cluster cluster;
+
+	private final String prefix = "t-" + UUID.randomUUID();
+
+	@BeforeAll
+	static void start() {
+		// Commands may fail during an election, which a busy machine must not cause.
+		cluster = new ConsulServer.Cluster(3, "performance { raft_multiplier = 5 }");
+	}
+
+	@AfterAll
+	static void stop() {
+		if (cluster != null) {
+			cluster.close();
+		}
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return ConsulLockBackendIntegrationTests.open(cluster.urls().get(instance), this.prefix);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return ConsulLockBackendIntegrationTests.open("http://127.0.0.1:1", this.prefix);
+	}
+
+}

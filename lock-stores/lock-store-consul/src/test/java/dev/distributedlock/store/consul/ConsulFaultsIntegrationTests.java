@@ -1,0 +1,64 @@
+package dev.distributedlock.store.consul;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.Collection;
+import java.util.List;
+
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.FaultsContract;
+import org.junit.jupiter.api.BeforeEach;
+
+/**
+ * Faults of three servers of Consul. Each instance uses another one as its agent.
+ */
+class ConsulFaultsIntegrationTests extends FaultsContract {
+
+	private ConsulServer.Cluster cluster;
+
+	private int opened;
+
+	@BeforeEach
+	void start() {
+		this.cluster = closing(new ConsulServer.Cluster(3));
+	}
+
+	@Override
+	protected List<Integer> ports() {
+		return this.cluster.urls().stream().map((url) -> URI.create(url).getPort()).toList();
+	}
+
+	@Override
+	protected LockBackend open(List<Integer> ports) {
+		URI agent = URI.create("http://127.0.0.1:" + ports.get(this.opened++ % ports.size()));
+		return new ConsulLockBackend(agent, "", HttpClient.newBuilder(), ConsulLockBackendOptions.defaults());
+	}
+
+	@Override
+	protected Collection<String> entries() {
+		return new ConsulKeys(this.cluster.urls().get(leader())).of("distributed-lock/locks");
+	}
+
+	@Override
+	protected int leader() {
+		return this.cluster.leader();
+	}
+
+	@Override
+	protected void kill(int node) {
+		this.cluster.kill(node);
+	}
+
+	@Override
+	protected void restart(int node) {
+		this.cluster.start(node);
+		this.cluster.awaitMember(node);
+	}
+
+	@Override
+	protected void signal(int node, String signal) {
+		this.cluster.signal(node, signal);
+	}
+
+}

@@ -1,0 +1,53 @@
+package dev.distributedlock.store.consul;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The keys in Consul, past the store.
+ *
+ * @param url the address of an agent
+ */
+public record ConsulKeys(String url) {
+
+	private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
+	private static final Pattern TEXT = Pattern.compile("\"([^\"]*)\"");
+
+	/** Returns all keys that start with a prefix. */
+	public Set<String> of(String prefix) {
+		return TEXT.matcher(call("GET", "/v1/kv/" + prefix + "?keys&consistent", "").body())
+			.results()
+			.map((text) -> text.group(1))
+			.collect(Collectors.toSet());
+	}
+
+	/** Deletes all keys that start with a prefix. */
+	public void delete(String prefix) {
+		call("DELETE", "/v1/kv/" + prefix + "?recurse", "");
+	}
+
+	/** Sends a request with a body, which may be empty. */
+	public HttpResponse<String> call(String method, String path, String body) {
+		HttpRequest request = HttpRequest.newBuilder(URI.create(this.url + path))
+			.method(method, HttpRequest.BodyPublishers.ofString(body))
+			.build();
+		try {
+			return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException(ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException(ex);
+		}
+	}
+
+}

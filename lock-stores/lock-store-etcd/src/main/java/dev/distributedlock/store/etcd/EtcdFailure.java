@@ -1,0 +1,111 @@
+package dev.distributedlock.store.etcd;
+
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+import dev.distributedlock.LockBackendException;
+import io.etcd.jetcd.common.exception.EtcdException;
+import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts jetcd exceptions to exceptions of this library.
+ */
+final class EtcdFailure {
+
+	private static final Set<Status.Code> LOST = Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED,
+			Status.Code.CANCELLED);
+
+	private EtcdFailure() {
+	}
+
+	static LockBackendException of(Throwable failure) {
+		Throwable cause = failure;
+		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+				&& cause.getCause() != null) {
+			cause = cause.getCause();
+		}
+		if (cause instanceof LockBackendException known) {
+			return known;
+		}
+		EtcdException answered = find(cause);
+		if (answered == null) {
+			return new LockBackendException("etcd cannot be reached" + root(cause), cause,
+					/* retryable= */ true);
+		}
+		return new LockBackendException("etcd answered " + answered.getErrorCode() + hint(answered), cause,
+				isRetryable(answered));
+	}
+
+	/**
+	 * Finds the error of the server or of the connection. The client may pass on the
+	 * exceptions of gRPC.
+	 */
+	private static @Nullable EtcdException find(Throwable failure) {
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof EtcdException answered) {
+				return answered;
+			}
+			if (t instanceof StatusException || t instanceof StatusRuntimeException) {
+				return EtcdExceptionFactory.toEtcdException(t);
+			}
+		}
+		return null;
+	}
+
+	private static boolean isRetryable(EtcdException answered) {
+		return switch (answered.getErrorCode()) {
+			case PERMISSION_DENIED, INVALID_ARGUMENT, UNIMPLEMENTED, DATA_LOSS -> false;
+			case UNAUTHENTICATED -> isInterrupted(answered);
+			case RESOURCE_EXHAUSTED -> !isFull(answered);
+			default -> true;
+		};
+	}
+
+	/**
+	 * Returns whether the client could not log in because of the connection. It reports
+	 * each failure as wrong credentials.
+	 */
+	private static boolean isInterrupted(EtcdException login) {
+		for (Throwable t = login; t != null; t = t.getCause()) {
+			if (t instanceof StatusRuntimeException failed && LOST.contains(failed.getStatus().getCode())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean isFull(EtcdException answered) {
+		return text(answered).contains("space exceeded");
+	}
+
+	private static String hint(EtcdException answered) {
+		return switch (answered.getErrorCode()) {
+			case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> isRetryable(answered) ? ""
+					: ": check the credentials of the client, and its role for the prefix of the locks";
+			case RESOURCE_EXHAUSTED ->
+				isFull(answered) ? ": its database is full; compact and defragment it, then disarm the alarm" : "";
+			case UNAVAILABLE -> root(answered);
+			default -> "";
+		};
+	}
+
+	/** The client reports a lost connection in general terms; its cause says why. */
+	private static String root(Throwable failure) {
+		Throwable root = failure;
+		while (root.getCause() != null) {
+			root = root.getCause();
+		}
+		return " (" + ((root.getMessage() != null) ? root.getMessage() : root.getClass().getSimpleName()) + ')';
+	}
+
+	private static String text(EtcdException answered) {
+		return String.valueOf(answered.getMessage()).toLowerCase(Locale.ROOT);
+	}
+
+}

@@ -1,0 +1,206 @@
+package dev.distributedlock.store.etcd;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.WaitingRoom;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
+import io.etcd.jetcd.KeyValue;
+import io.etcd.jetcd.Watch;
+import io.etcd.jetcd.kv.GetResponse;
+import io.etcd.jetcd.op.Cmp;
+import io.etcd.jetcd.op.CmpTarget;
+import io.etcd.jetcd.op.Op;
+import io.etcd.jetcd.options.DeleteOption;
+import io.etcd.jetcd.options.GetOption;
+import io.etcd.jetcd.options.OptionsUtil;
+import io.etcd.jetcd.options.PutOption;
+import io.etcd.jetcd.options.WatchOption;
+
+/**
+ * One key for each lock. Its modification revision is the version.
+ */
+final class EtcdRecords implements RecordStore, WaitingRoom {
+
+	private final Client client;
+
+	private final String root;
+
+	private final String prefix;
+
+	EtcdRecords(Client client, String prefix) {
+		this.client = client;
+		this.root = prefix;
+		this.prefix = prefix + "/locks/";
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
+		EtcdRoomKeys room = new EtcdRoomKeys(this.root, swap.key());
+		String next = swap.next();
+		Op[] inRoom = ((next != null) ? room.operations(change, next) : List.of(room.removeAll())).toArray(Op[]::new);
+		return call((values) -> values.txn()
+			.If(unchanged(swap))
+			.If(room.conditions(change).toArray(Cmp[]::new))
+			.Then(write(swap))
+			.Then(inRoom)
+			.Else(get(swap.key()))
+			.commit())
+			.thenApply((answer) -> answer.isSucceeded() ? swap.written(answer.getHeader().getRevision())
+					: Outcome.refused(stored(answer.getGetResponses().get(0))));
+	}
+
+	@Override
+	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		return call((values) -> values.txn()
+			.If(swaps.stream().map(this::unchanged).toArray(Cmp[]::new))
+			.Then(swaps.stream().map(this::write).toArray(Op[]::new))
+			.commit())
+			.thenApply((answer) -> answer.isSucceeded()
+					? swaps.stream().map((swap) -> new Stored(answer.getHeader().getRevision(), swap.next())).toList()
+					: List.of());
+	}
+
+	private Cmp unchanged(Swap swap) {
+		return new Cmp(name(swap.key().value()), Cmp.Op.EQUAL, CmpTarget.modRevision(swap.seen().version()));
+	}
+
+	private Op write(Swap swap) {
+		ByteSequence name = name(swap.key().value());
+		String next = swap.next();
+		return (next != null) ? Op.put(name, ByteSequence.from(next, StandardCharsets.UTF_8), PutOption.DEFAULT)
+				: Op.delete(name, DeleteOption.DEFAULT);
+	}
+
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return call((values) -> values.get(name(key.value()))).thenApply(EtcdRecords::stored);
+	}
+
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		EtcdRoomKeys room = new EtcdRoomKeys(this.root, visit.key());
+		List<Op> operations = new ArrayList<>(room.write(visit.written()));
+		visit.removed().forEach((owner) -> operations.add(room.remove(owner)));
+		operations.add(get(visit.key()));
+		if (visit.limit() > 0) {
+			operations.add(room.first(visit.limit()));
+		}
+		return call((values) -> values.txn()
+			.If(room.isOpen())
+			.Then(operations.toArray(Op[]::new))
+			.Else(get(visit.key()))
+			.commit()).thenApply((answer) -> {
+				List<GetResponse> found = answer.getGetResponses();
+				List<Ticket> first = (found.size() > 1) ? found.get(1).getKvs().stream().map(room::ticket).toList()
+						: List.of();
+				return new View(stored(found.get(0)), first, Long.toString(answer.getHeader().getRevision()));
+			});
+	}
+
+	private Op get(LockKey key) {
+		return Op.get(name(key.value()), GetOption.DEFAULT);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		return watch(key, name(key.value()), WatchOption.builder(), changed);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		return watch(key, new EtcdRoomKeys(this.root, key).notification(address),
+				WatchOption.builder().withNoDelete(true), changed);
+	}
+
+	private Subscription watch(LockKey key, ByteSequence name, WatchOption.Builder options, Consumer<Stored> changed) {
+		// From now on, because etcd serves a watch of past revisions only every 100 ms.
+		WatchOption fromNow = options.withRequireLeader(true).withCreateNotify(true).build();
+		return this.client.getWatchClient().watch(name, fromNow, Watch.listener((response) -> {
+			response.getEvents().forEach((event) -> changed.accept(stored(event.getKeyValue())));
+			if (response.isCreatedNotify()) {
+				read(key).thenAccept(changed);
+			}
+		}))::close;
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		return list(name(start), GetOption.builder().isPrefix(true).withLimit(limit).build());
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		return list(name(after + '\0'),
+				GetOption.builder().withRange(OptionsUtil.prefixEndOf(name(""))).withLimit(limit).build());
+	}
+
+	private CompletionStage<Map<String, Stored>> list(ByteSequence first, GetOption range) {
+		return call((values) -> values.get(first, range)).thenApply((found) -> found.getKvs()
+			.stream()
+			.collect(Collectors.toMap((pair) -> text(pair.getKey()).substring(this.prefix.length()),
+					EtcdRecords::stored)));
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		// No key of a lock is empty.
+		ByteSequence probe = name("");
+		return call((values) -> values.txn()
+			.If(new Cmp(probe, Cmp.Op.EQUAL, CmpTarget.version(0)))
+			.Then(Op.delete(probe, DeleteOption.DEFAULT))
+			// Never runs, but a full etcd refuses only transactions that may write.
+			.Else(Op.put(probe, ByteSequence.EMPTY, PutOption.DEFAULT))
+			.commit())
+			.thenApply((answer) -> Map.of("revision", answer.getHeader().getRevision(), "term",
+					answer.getHeader().getRaftTerm()));
+	}
+
+	private <T> CompletionStage<T> call(Function<KV, CompletionStage<T>> call) {
+		return CompletableFuture.completedStage(this.client)
+			.thenApply(Client::getKVClient)
+			.thenCompose(call)
+			.exceptionallyCompose((failure) -> CompletableFuture.failedStage(EtcdFailure.of(failure)));
+	}
+
+	private ByteSequence name(String key) {
+		return ByteSequence.from(this.prefix + key, StandardCharsets.UTF_8);
+	}
+
+	private static Stored stored(GetResponse found) {
+		return found.getKvs().isEmpty() ? Stored.NONE : stored(found.getKvs().get(0));
+	}
+
+	/** In the event of a removal, the number of writes is zero. */
+	private static Stored stored(KeyValue pair) {
+		return (pair.getVersion() != 0) ? new Stored(pair.getModRevision(), text(pair.getValue())) : Stored.NONE;
+	}
+
+	private static String text(ByteSequence bytes) {
+		return bytes.toString(StandardCharsets.UTF_8);
+	}
+
+}

@@ -1,0 +1,153 @@
+package dev.distributedlock.store.etcd.autoconfigure;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import io.grpc.ConnectivityState;
+import io.grpc.LoadBalancer;
+import io.grpc.LoadBalancerProvider;
+import io.grpc.LoadBalancerRegistry;
+import io.grpc.Status;
+import io.grpc.SynchronizationContext.ScheduledHandle;
+import io.grpc.util.ForwardingLoadBalancerHelper;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Distributes calls like {@code round_robin}, and opens new connections while none works.
+ * The servers of etcd may be away for long, and gRPC tries a broken connection at growing
+ * intervals, at last every two minutes.
+ */
+final class ReconnectingBalancer extends LoadBalancer {
+
+	/*-
+	 * gRPC calls all methods in the synchronization context of the channel, one at a time.
+	 * A pause must be long enough for a slow connection, because its end gives up attempts
+	 * that are still under way.
+	 */
+
+	private static final String POLICY = "distributed_lock_reconnecting";
+
+	private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+
+	static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+
+	private final Helper helper;
+
+	private LoadBalancer connections;
+
+	private @Nullable ResolvedAddresses addresses;
+
+	private @Nullable ScheduledHandle renewal;
+
+	private Duration pause = FIRST_PAUSE;
+
+	ReconnectingBalancer(Helper helper) {
+		this.helper = helper;
+		this.connections = connect();
+	}
+
+	/** Makes the policy known to gRPC, and returns its name. */
+	static String policy() {
+		LoadBalancerRegistry known = LoadBalancerRegistry.getDefaultRegistry();
+		if (known.getProvider(POLICY) == null) {
+			known.register(new Provider());
+		}
+		return POLICY;
+	}
+
+	private LoadBalancer connect() {
+		return Objects.requireNonNull(LoadBalancerRegistry.getDefaultRegistry().getProvider("round_robin"))
+			.newLoadBalancer(new Observer());
+	}
+
+	@Override
+	public Status acceptResolvedAddresses(ResolvedAddresses resolved) {
+		this.addresses = resolved;
+		return this.connections.acceptResolvedAddresses(resolved);
+	}
+
+	@Override
+	public void handleNameResolutionError(Status error) {
+		this.connections.handleNameResolutionError(error);
+	}
+
+	@Override
+	public void requestConnection() {
+		this.connections.requestConnection();
+	}
+
+	@Override
+	public void shutdown() {
+		cancelRenewal();
+		this.connections.shutdown();
+	}
+
+	private void onState(ConnectivityState state) {
+		if (state == ConnectivityState.READY) {
+			this.pause = FIRST_PAUSE;
+			cancelRenewal();
+		}
+		else if (state == ConnectivityState.TRANSIENT_FAILURE && this.renewal == null) {
+			this.renewal = this.helper.getSynchronizationContext()
+				.schedule(this::renew, this.pause, this.helper.getScheduledExecutorService());
+			Duration longer = this.pause.multipliedBy(2);
+			this.pause = (longer.compareTo(LONGEST_PAUSE) < 0) ? longer : LONGEST_PAUSE;
+		}
+	}
+
+	private void renew() {
+		this.renewal = null;
+		this.connections.shutdown();
+		this.connections = connect();
+		if (this.addresses != null) {
+			this.connections.acceptResolvedAddresses(this.addresses);
+		}
+	}
+
+	private void cancelRenewal() {
+		if (this.renewal != null) {
+			this.renewal.cancel();
+			this.renewal = null;
+		}
+	}
+
+	private final class Observer extends ForwardingLoadBalancerHelper {
+
+		@Override
+		protected Helper delegate() {
+			return ReconnectingBalancer.this.helper;
+		}
+
+		@Override
+		public void updateBalancingState(ConnectivityState state, SubchannelPicker picker) {
+			onState(state);
+			super.updateBalancingState(state, picker);
+		}
+
+	}
+
+	private static final class Provider extends LoadBalancerProvider {
+
+		@Override
+		public boolean isAvailable() {
+			return true;
+		}
+
+		@Override
+		public int getPriority() {
+			return 5;
+		}
+
+		@Override
+		public String getPolicyName() {
+			return POLICY;
+		}
+
+		@Override
+		public LoadBalancer newLoadBalancer(Helper helper) {
+			return new ReconnectingBalancer(helper);
+		}
+
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on etcd.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.etcd.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

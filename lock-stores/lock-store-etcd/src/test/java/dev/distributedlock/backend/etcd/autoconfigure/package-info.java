@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on etcd.
- */
-@NullMarked
-package dev.distributedlock.backend.etcd.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

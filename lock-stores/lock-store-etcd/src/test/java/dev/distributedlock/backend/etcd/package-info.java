@@ -1,7 +1,0 @@
-/**
- * Tests of the store on etcd, on real servers.
- */
-@NullMarked
-package dev.distributedlock.backend.etcd;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,53 @@
+package dev.distributedlock.store.etcd;
+
+import java.net.ConnectException;
+import java.util.concurrent.CompletionException;
+
+import dev.distributedlock.LockBackendException;
+import io.grpc.Status;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What the client throws, and what that means.
+ */
+class EtcdFailureTests {
+
+	@ParameterizedTest
+	@CsvSource({ "UNAVAILABLE, no leader, true", "DEADLINE_EXCEEDED, late, true", "UNAUTHENTICATED, wrong, false",
+			"PERMISSION_DENIED, denied, false", "NOT_FOUND, etcdserver: requested lease not found, true",
+			"RESOURCE_EXHAUSTED, etcdserver: too many requests, true",
+			"RESOURCE_EXHAUSTED, etcdserver: mvcc: database space exceeded, false" })
+	void answerSaysWhetherItCanBeRepeated(Status.Code code, String text, boolean retryable) {
+		LockBackendException failure = EtcdFailure
+			.of(new CompletionException(code.toStatus().withDescription(text).asRuntimeException()));
+		assertThat(failure.isRetryable()).isEqualTo(retryable);
+		assertThat(failure).hasMessageContaining(code.name());
+	}
+
+	@Test
+	void lostConnectionIsExplained() {
+		Exception refused = new ConnectException("Connection refused: localhost/127.0.0.1:2379");
+		assertThat(EtcdFailure.of(Status.UNAVAILABLE.withDescription("io exception").withCause(refused).asException()))
+			.hasMessage("etcd answered UNAVAILABLE (Connection refused: localhost/127.0.0.1:2379)");
+		assertThat(EtcdFailure.of(refused))
+			.hasMessage("etcd cannot be reached (Connection refused: localhost/127.0.0.1:2379)");
+	}
+
+	@Test
+	void loginThatFailedForTheConnectionCanBeRepeated() {
+		LockBackendException failure = EtcdFailure
+			.of(Status.UNAUTHENTICATED.withCause(Status.UNAVAILABLE.asRuntimeException()).asRuntimeException());
+		assertThat(failure.isRetryable()).isTrue();
+		assertThat(failure).hasMessageNotContaining("credentials");
+	}
+
+	@Test
+	void whatIsNoAnswerCanBeRepeated() {
+		assertThat(EtcdFailure.of(new IllegalStateException()).isRetryable()).isTrue();
+	}
+
+}

@@ -1,0 +1,106 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Attempts to acquire locks. Callers that share a lock each ask for themselves, again and
+ * again. Their attempts are one call if no worker has begun with it, or hundreds of them
+ * would keep all workers from other locks. Each keeps its own deadline: executed after
+ * it, and after its release, an attempt would leave the lock busy without a holder.
+ */
+final class Attempts {
+
+	private final LockStore store;
+
+	private final Workers workers;
+
+	/** Attempts by lock that no worker has begun with. */
+	private final ConcurrentMap<LockKey, List<Attempt>> queued = new ConcurrentHashMap<>();
+
+	Attempts(LockStore store, Workers workers) {
+		this.store = store;
+		this.workers = workers;
+	}
+
+	/**
+	 * Attempts to acquire a lock.
+	 * @param again whether the owner is already in the queue, as far as this instance
+	 * knows
+	 */
+	CompletionStage<Exchange> acquire(AcquireCommand command, boolean again) {
+		Attempt attempt = new Attempt(command, again, CommandDeadline.current(), new CompletableFuture<>());
+		List<Attempt> batch = this.queued.compute(command.key(), (key, others) -> {
+			List<Attempt> all = (others != null) ? others : new ArrayList<>(1);
+			all.add(attempt);
+			return all;
+		});
+		// Others may add theirs meanwhile, but only behind the first one.
+		if (batch.get(0).equals(attempt)) {
+			send(command.key(), batch);
+		}
+		return attempt.answer;
+	}
+
+	private void send(LockKey key, List<Attempt> batch) {
+		boolean sent = false;
+		try {
+			CommandDeadline.NONE
+				.applyTo(() -> this.workers.call(Urgency.ATTEMPT, (connection) -> execute(connection, key, batch)))
+				.whenComplete((results, failure) -> {
+					this.queued.remove(key, batch);
+					batch.forEach(
+							(attempt) -> attempt.complete((failure != null) ? null : results.get(attempt), failure));
+				});
+			sent = true;
+		}
+		finally {
+			if (!sent) {
+				// After an Error, later attempts must not join these.
+				this.queued.remove(key, batch);
+			}
+		}
+	}
+
+	private Map<Attempt, Exchange> execute(Connection connection, LockKey key, List<Attempt> batch)
+			throws SQLException {
+		this.queued.remove(key, batch);
+		List<Attempt> due = batch.stream().filter((attempt) -> !attempt.deadline.hasPassed()).toList();
+		Map<Attempt, Exchange> results = new HashMap<>();
+		if (!due.isEmpty()) {
+			this.store.acquire(connection, due.stream().map(Attempt::command).toList(), due.get(0).again)
+				.forEach((result) -> results.put(due.get(results.size()), result));
+		}
+		return results;
+	}
+
+	private record Attempt(AcquireCommand command, boolean again, CommandDeadline deadline,
+			CompletableFuture<Exchange> answer) {
+
+		private void complete(@Nullable Exchange result, @Nullable Throwable failure) {
+			if (result != null) {
+				this.answer.complete(result);
+			}
+			else {
+				this.answer.completeExceptionally((failure != null) ? failure : CommandDeadline.exceeded());
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,75 @@
+package dev.distributedlock.store.jdbc;
+
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes rows of unused locks. Each instance walks through the whole table about once an
+ * hour, in ranges of a few rows.
+ */
+final class Housekeeping {
+
+	private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
+
+	private static final int ROWS = 2_000;
+
+	private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+
+	private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
+
+	private final Timeline timeline;
+
+	private final Workers workers;
+
+	private final LockTable table;
+
+	private final Duration purgeAfter;
+
+	/** The last row that was looked at. A failed walk goes on from there. */
+	private volatile String place = LockTable.BEGIN;
+
+	private volatile boolean failed;
+
+	Housekeeping(Timeline timeline, Workers workers, LockTable table, Duration purgeAfter) {
+		this.timeline = timeline;
+		this.workers = workers;
+		this.table = table;
+		this.purgeAfter = purgeAfter;
+	}
+
+	void start() {
+		if (!this.purgeAfter.isZero()) {
+			startLater();
+		}
+	}
+
+	/** At random, which spreads the walks of the instances. */
+	private void startLater() {
+		this.timeline.after(ThreadLocalRandom.current().nextLong(2 * HOUR_NANOS), this::purge);
+	}
+
+	private void purge() {
+		this.workers
+			.call(Urgency.ATTEMPT, (connection) -> this.table.purge(connection, this.purgeAfter, this.place, ROWS))
+			.whenComplete((last, ex) -> {
+				if (ex != null && this.failed) {
+					logger.warn("Rows of unused locks were not deleted, so the table grows. Tried again within 2 hours",
+							ex);
+				}
+				this.failed = ex != null;
+				this.place = (ex != null) ? this.place : last;
+				if (ex == null && !last.equals(LockTable.BEGIN)) {
+					this.timeline.after(PAUSE_NANOS, this::purge);
+				}
+				else {
+					startLater();
+				}
+			});
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.UUID;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether two data sources lead to the same table of locks: a row is written through one,
+ * and read through the other.
+ *
+ * @param locks where the row was written
+ * @param application where it was looked for
+ * @param outcome what was found
+ */
+@Internal
+public record LocationProbe(Location locks, Location application, Outcome outcome) {
+
+	private static final Duration ANSWER = Duration.ofSeconds(10);
+
+	/**
+	 * Runs a probe, and deletes its row.
+	 * @param locks the data source of the store
+	 * @param application the data source of the application
+	 * @param table the table of locks
+	 * @return the result
+	 * @throws SQLException if a statement was refused, or the database failed
+	 */
+	public static LocationProbe run(DataSource locks, DataSource application, String table) throws SQLException {
+		Session reader = Session.open(application, ANSWER);
+		try {
+			if (locks.equals(application)) {
+				// A small pool may not have a second connection to spare.
+				return run(reader.connection(), reader.connection(), table);
+			}
+			Session writer = Session.open(locks, ANSWER);
+			try {
+				return run(writer.connection(), reader.connection(), table);
+			}
+			finally {
+				writer.close(/* usable= */ true);
+			}
+		}
+		finally {
+			reader.close(/* usable= */ true);
+		}
+	}
+
+	private static LocationProbe run(Connection writer, Connection reader, String table) throws SQLException {
+		Location locks = Location.of(writer);
+		Location application = Location.of(reader);
+		JdbcDialect dialect = JdbcDialect.of(writer);
+		String id = "'probe-" + UUID.randomUUID() + "'";
+		try (Statement statement = writer.createStatement()) {
+			// With this token, the row is purged if it is left behind, but not yet.
+			statement.executeUpdate("insert into " + table
+					+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(" + id
+					+ ",'probe',0,0," + dialect.now() + ",0,0)");
+			try {
+				Outcome outcome = read(reader, table, id);
+				// Equal addresses may hide a replica that is not marked as read-only.
+				boolean mayLag = outcome == Outcome.DIFFERENT && locks.equals(application) && dialect != JdbcDialect.H2;
+				return new LocationProbe(locks, application, mayLag ? Outcome.OTHER_SERVER : outcome);
+			}
+			finally {
+				statement.executeUpdate("delete from " + table + " where id=" + id);
+			}
+		}
+	}
+
+	/**
+	 * In a transaction, which proxies that split reads from writes send to the primary.
+	 */
+	private static Outcome read(Connection reader, String table, String id) throws SQLException {
+		reader.setAutoCommit(false);
+		try (Statement statement = reader.createStatement()) {
+			Outcome missing = isReplica(JdbcDialect.of(reader), statement) ? Outcome.REPLICA : Outcome.DIFFERENT;
+			try (ResultSet row = statement.executeQuery("select id from " + table + " where id=" + id)) {
+				return row.next() ? Outcome.SAME : missing;
+			}
+			catch (SQLException ex) {
+				if (SqlProblem.of(ex) != SqlProblem.NO_TABLE) {
+					throw ex;
+				}
+				return missing;
+			}
+		}
+		finally {
+			reader.rollback();
+			reader.setAutoCommit(true);
+		}
+	}
+
+	private static boolean isReplica(JdbcDialect dialect, Statement statement) throws SQLException {
+		String from = (dialect == JdbcDialect.ORACLE) ? " from dual" : "";
+		try (ResultSet replica = statement.executeQuery("select " + dialect.replica() + from)) {
+			return replica.next() && replica.getInt(1) != 0;
+		}
+	}
+
+	/** What the data source of the application shows. */
+	public enum Outcome {
+
+		/** The row. */
+		SAME,
+
+		/** Another table, or none. */
+		DIFFERENT,
+
+		/** A replica that does not have the row yet. */
+		REPLICA,
+
+		/** Another server behind the same address, which may or may not be a replica. */
+		OTHER_SERVER
+
+	}
+
+	/**
+	 * Where a connection leads, as its driver reports it.
+	 *
+	 * @param url the URL, which may contain secrets
+	 * @param catalog the current database
+	 * @param schema the current schema
+	 */
+	public record Location(@Nullable String url, @Nullable String catalog, @Nullable String schema) {
+
+		private static Location of(Connection connection) throws SQLException {
+			String url = connection.getMetaData().getURL();
+			// Drivers may add the properties of the connection, such as its timeouts.
+			return new Location((url != null) ? url.replaceFirst("\\?.*", "") : null, connection.getCatalog(),
+					connection.getSchema());
+		}
+
+	}
+
+}

@@ -1,0 +1,53 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The row of a lock. A single exclusive holder has columns of its own, which the fast
+ * statements check. Everything else is in the state; the fast statements do not apply to
+ * a row with a state.
+ *
+ * @param version changes with each write
+ * @param owner the exclusive holder
+ * @param instance the instance of that owner
+ * @param firstToken the first token of that owner
+ * @param lastToken the last token that was given
+ * @param since when the lock was granted to that owner, in µs
+ * @param until when its lease ends, or the last one of several holders, in µs
+ * @param state the holders that share the lock, and the waiters; {@code null} if there
+ * are none
+ */
+record LockRow(long version, @Nullable String owner, @Nullable String instance, long firstToken, long lastToken,
+		long since, long until, @Nullable String state) {
+
+	/** The column after those of a row: the clock of the database when it was read. */
+	static final int NOW = 9;
+
+	/** The column after the clock, if several rows are read: their id or name. */
+	static final int ID = 10;
+
+	static LockRow of(ResultSet row) throws SQLException {
+		return new LockRow(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4), row.getLong(5),
+				row.getLong(6), row.getLong(7), row.getString(8));
+	}
+
+	/**
+	 * Sets the parameters of the statement that replaces the version that was read.
+	 */
+	void bind(PreparedStatement statement, String id) throws SQLException {
+		statement.setString(1, this.owner);
+		statement.setString(2, this.instance);
+		statement.setLong(3, this.firstToken);
+		statement.setLong(4, this.lastToken);
+		statement.setLong(5, this.since);
+		statement.setLong(6, this.until);
+		statement.setString(7, this.state);
+		statement.setString(8, id);
+		statement.setLong(9, this.version);
+	}
+
+}

@@ -1,0 +1,120 @@
+package dev.distributedlock.store.jdbc;
+
+import java.util.Collections;
+
+/**
+ * The statements for one table in one dialect, each of them atomic in auto-commit mode.
+ */
+final class LockStatements {
+
+	static final String COLUMNS = "version,owner,instance,first_token,last_token,held_since,held_until,state";
+
+	private final JdbcDialect dialect;
+
+	private final String table;
+
+	final String grant;
+
+	final String grantNew;
+
+	final String insertFree;
+
+	/** Parameters: id, owner, and the token twice. */
+	final String release;
+
+	/** Parameters: lease twice, id, owner, and the token twice. */
+	final String renew;
+
+	/** Parameter: id. */
+	final String read;
+
+	/** Parameters: the columns from owner to state, id, version. */
+	final String write;
+
+	/** No parameters; fails where a lock could not be granted. */
+	final String probe;
+
+	LockStatements(JdbcDialect dialect, String table) {
+		String now = dialect.now();
+		String grantOfOwner = " where id=? and owner=? and (?=0 or first_token=?) and held_until>" + now;
+		this.dialect = dialect;
+		this.table = table;
+		this.grant = dialect.grant(table);
+		this.grantNew = dialect.grantNew(table);
+		this.insertFree = dialect.insertFree(table);
+		this.release = "update " + table + " set owner=null,held_until=0,version=version+1" + grantOfOwner
+				+ " and state is null";
+		this.renew = "update " + table + " set held_until=case when held_until<" + now + "+? then " + now
+				+ "+? else held_until end,version=version+1" + grantOfOwner;
+		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
+		this.write = "update " + table
+				+ " set owner=?,instance=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"
+				+ ",version=version+1 where id=? and version=?";
+		this.probe = "update " + table + " set version=version+1,lock_name=lock_name,owner=owner,instance=instance"
+				+ ",first_token=first_token,last_token=last_token,held_since=held_since"
+				+ ",held_until=held_until,state=state where id='probe'";
+	}
+
+	/** Returns the statement that reads several locks. Parameters: their ids. */
+	String readAll(int locks) {
+		return "select " + COLUMNS + "," + this.dialect.now() + ",id from " + this.table + " where id in ("
+				+ String.join(",", Collections.nCopies(locks, "?")) + ")";
+	}
+
+	/**
+	 * Returns the statement that reads locks that may be held or waited for. Parameters:
+	 * a name and the pattern of the names that continue it, unless it reads all locks.
+	 */
+	String list(boolean all, int locks) {
+		String now = this.dialect.now();
+		return this.dialect.limited("select " + COLUMNS + "," + now + ",lock_name from " + this.table
+				+ " where (state is not null or owner is not null and held_until>" + now + ")"
+				+ (all ? "" : " and (lock_name=? or lock_name like ? escape '!')"), locks);
+	}
+
+	/**
+	 * Returns the text as a pattern, which only matches names that begin with it.
+	 */
+	String beginning(String text) {
+		StringBuilder pattern = new StringBuilder();
+		text.chars().forEach((c) -> {
+			if (c == '!' || this.dialect.wildcards().indexOf(c) >= 0) {
+				pattern.append('!');
+			}
+			pattern.append((char) c);
+		});
+		return pattern.append('%').toString();
+	}
+
+	/**
+	 * Returns the statement that finds the end of a range of rows. Parameter: the id
+	 * before the first one.
+	 */
+	String rangeEnd(int rows) {
+		return "select max(id) from ("
+				+ this.dialect.limited("select id from " + this.table + " where id>? order by id", rows) + ") t";
+	}
+
+	/**
+	 * Returns the statement that deletes rows unused for some time, which is in µs. Their
+	 * state may still contain holders and waiters that have crashed. Parameters: the id
+	 * before the first one, and the last id.
+	 */
+	String purge(long idle) {
+		String before = this.dialect.now() + "-" + idle;
+		// Earlier versions write 0 while several holders share the lock.
+		return "delete from " + this.table + " where id>? and id<=? and (state is null or held_until>0) and held_until<"
+				+ before + " and last_token<" + before;
+	}
+
+	/**
+	 * Returns the statement that writes as {@link #write} does and notifies instances
+	 * atomically (PostgreSQL). Parameters: those of {@link #write}, then channel and text
+	 * of each message.
+	 */
+	String writeAndTell(int messages) {
+		return "with w as (" + this.write + " returning 1) select pg_notify(c,p) from w,(values "
+				+ String.join(",", Collections.nCopies(messages, "(?,?)")) + ") m(c,p)";
+	}
+
+}

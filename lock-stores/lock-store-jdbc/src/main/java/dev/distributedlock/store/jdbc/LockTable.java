@@ -1,0 +1,360 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.CallableStatement;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.sql.Types;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.RenewCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the statements for the table of locks. Contains no decisions.
+ */
+final class LockTable {
+
+	/** Begins the address of an instance that receives no messages. */
+	static final String NOWHERE = "-";
+
+	/** Sorts before all ids, also in Oracle, where an empty text is null. */
+	static final String BEGIN = " ";
+
+	private static final int MOST_IDS = 256;
+
+	private final JdbcDialect dialect;
+
+	private final String name;
+
+	private final LockStatements statements;
+
+	private final int limitSeconds;
+
+	LockTable(JdbcDialect dialect, String table, Duration limit) {
+		this.dialect = dialect;
+		this.name = table;
+		this.statements = new LockStatements(dialect, table);
+		this.limitSeconds = (int) Math.max(1, limit.plusMillis(999).toSeconds());
+	}
+
+	JdbcDialect dialect() {
+		return this.dialect;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	/** Grants a lock to one owner if it has no holder and no waiter. */
+	OptionalLong grant(Connection connection, AcquireCommand command, String id) throws SQLException {
+		return grant(connection, this.statements.grant, command, id);
+	}
+
+	/** Grants a lock without a row; has no effect if the row was created meanwhile. */
+	OptionalLong grantNew(Connection connection, AcquireCommand command, String id) throws SQLException {
+		try {
+			return grant(connection, this.statements.grantNew, command, id);
+		}
+		catch (SQLException ex) {
+			return ignoreDuplicate(ex, OptionalLong.empty());
+		}
+	}
+
+	private static <T> T ignoreDuplicate(SQLException failure, T result) throws SQLException {
+		if (failure.getSQLState() == null || !failure.getSQLState().startsWith("23")) {
+			throw failure;
+		}
+		return result;
+	}
+
+	private OptionalLong grant(Connection connection, String sql, AcquireCommand command, String id)
+			throws SQLException {
+		return switch (this.dialect.answer()) {
+			case ROW -> {
+				try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
+					bindGrant(statement, sql, command, id);
+					try (ResultSet row = statement.executeQuery()) {
+						this.dialect.requireWrite(statement);
+						OptionalLong first = row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
+						if (first.isPresent()) {
+							// SQL Server sends the token before the statement ends,
+							// and a failure after it.
+							row.next();
+						}
+						yield first;
+					}
+				}
+			}
+			case GENERATED_KEY -> {
+				try (PreparedStatement statement = limited(
+						connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
+					bindGrant(statement, sql, command, id);
+					if (statement.executeUpdate() != 1) {
+						yield OptionalLong.empty();
+					}
+					try (ResultSet key = statement.getGeneratedKeys()) {
+						if (!key.next()) {
+							throw new SQLException("The database granted a lock but returned no token");
+						}
+						yield OptionalLong.of(key.getLong(1));
+					}
+				}
+			}
+			case OUT_PARAMETER -> {
+				try (CallableStatement statement = limited(connection.prepareCall(sql))) {
+					int last = bindGrant(statement, sql, command, id) + 1;
+					statement.registerOutParameter(last, Types.BIGINT);
+					statement.execute();
+					long token = statement.getLong(last);
+					yield statement.wasNull() ? OptionalLong.empty() : OptionalLong.of(token);
+				}
+			}
+		};
+	}
+
+	private int bindGrant(PreparedStatement statement, String sql, AcquireCommand command, String id)
+			throws SQLException {
+		statement.setString(1, command.owner());
+		statement.setString(2, RowCodec.instance(command.instance()));
+		statement.setLong(3, command.tokens() - 1L);
+		statement.setLong(4, RowCodec.micros(command.lease()));
+		statement.setString(5, id);
+		// In PostgreSQL, both statements are the same and create a missing row.
+		if (sql.equals(this.statements.grantNew)) {
+			statement.setString(6, Names.name(command.key()));
+			return 6;
+		}
+		return 5;
+	}
+
+	/** Creates the row of a lock if there is none. */
+	void insertFree(Connection connection, AcquireCommand command, String id) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.insertFree))) {
+			statement.setString(1, id);
+			statement.setString(2, Names.name(command.key()));
+			statement.executeUpdate();
+		}
+		catch (SQLException ex) {
+			ignoreDuplicate(ex, "");
+		}
+	}
+
+	/** Ends an exclusive grant of a lock without waiters. */
+	boolean release(Connection connection, String id, String owner, long token) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.release))) {
+			bindGrant(statement, 1, id, owner, token);
+			return statement.executeUpdate() == 1;
+		}
+	}
+
+	/**
+	 * Renews exclusive grants, and returns for each whether it was renewed.
+	 */
+	List<Boolean> renew(Connection connection, List<RenewCommand> commands) throws SQLException {
+		int[] counts;
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.renew))) {
+			for (RenewCommand command : commands) {
+				bindRenewal(statement, command);
+				if (commands.size() > 1) {
+					statement.addBatch();
+				}
+			}
+			counts = (commands.size() > 1) ? statement.executeBatch() : new int[] { statement.executeUpdate() };
+			this.dialect.requireWrite(statement);
+		}
+		List<Boolean> renewed = new ArrayList<>(counts.length);
+		for (int count : counts) {
+			renewed.add(count == 1);
+		}
+		return renewed;
+	}
+
+	private static void bindRenewal(PreparedStatement statement, RenewCommand command) throws SQLException {
+		long lease = RowCodec.micros(command.lease());
+		statement.setLong(1, lease);
+		statement.setLong(2, lease);
+		bindGrant(statement, 3, Names.id(command.key()), command.owner(), command.token());
+	}
+
+	private static void bindGrant(PreparedStatement statement, int first, String id, String owner, long token)
+			throws SQLException {
+		statement.setString(first, id);
+		statement.setString(first + 1, owner);
+		statement.setLong(first + 2, token);
+		statement.setLong(first + 3, token);
+	}
+
+	@Nullable Reading read(Connection connection, String id) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.read))) {
+			statement.setString(1, id);
+			try (ResultSet row = statement.executeQuery()) {
+				return row.next() ? new Reading(LockRow.of(row), row.getLong(LockRow.NOW)) : null;
+			}
+		}
+	}
+
+	/** Reads several locks; the result does not contain locks without a row. */
+	Map<String, Reading> readAll(Connection connection, List<String> ids) throws SQLException {
+		Map<String, Reading> found = new HashMap<>();
+		for (int from = 0; from < ids.size(); from += MOST_IDS) {
+			List<String> some = new ArrayList<>(ids.subList(from, Math.min(from + MOST_IDS, ids.size())));
+			// Limits the number of different statements, so that drivers and databases
+			// can keep them prepared.
+			int size = Math.max(1, Integer.highestOneBit(2 * some.size() - 1));
+			some.addAll(Collections.nCopies(size - some.size(), some.get(0)));
+			try (PreparedStatement statement = limited(
+					connection.prepareStatement(this.statements.readAll(some.size())))) {
+				for (int i = 0; i < some.size(); i++) {
+					statement.setString(i + 1, some.get(i));
+				}
+				read(statement, found);
+			}
+		}
+		return found;
+	}
+
+	/**
+	 * Reads locks that may be held or waited for, by their names: all, or one and those
+	 * whose names continue it.
+	 */
+	Map<String, Reading> list(Connection connection, @Nullable String within, int limit) throws SQLException {
+		Map<String, Reading> found = new HashMap<>();
+		try (PreparedStatement statement = limited(
+				connection.prepareStatement(this.statements.list(within == null, limit)))) {
+			if (within != null) {
+				statement.setString(1, within);
+				statement.setString(2, this.statements.beginning(within + ':'));
+			}
+			read(statement, found);
+		}
+		return found;
+	}
+
+	private static void read(PreparedStatement statement, Map<String, Reading> found) throws SQLException {
+		try (ResultSet row = statement.executeQuery()) {
+			while (row.next()) {
+				found.put(row.getString(LockRow.ID), new Reading(LockRow.of(row), row.getLong(LockRow.NOW)));
+			}
+		}
+	}
+
+	/**
+	 * Writes a row if it still has the version that was read.
+	 * @return whether the row was written
+	 */
+	boolean write(Connection connection, String id, LockRow row, List<Message> messages) throws SQLException {
+		List<Message> heard = messages.stream().filter(this::isHeard).toList();
+		if (heard.isEmpty()) {
+			try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.write))) {
+				row.bind(statement, id);
+				boolean written = statement.executeUpdate() == 1;
+				this.dialect.requireWrite(statement);
+				return written;
+			}
+		}
+		String sql = this.statements.writeAndTell(heard.size());
+		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
+			row.bind(statement, id);
+			int parameter = 10;
+			for (Message message : heard) {
+				statement.setString(parameter++, message.channel());
+				statement.setString(parameter++, message.text());
+			}
+			try (ResultSet told = statement.executeQuery()) {
+				this.dialect.requireWrite(statement);
+				return told.next();
+			}
+		}
+	}
+
+	/**
+	 * Returns whether an instance can receive a message. In PostgreSQL, commits of
+	 * transactions with notifications wait for each other.
+	 */
+	private boolean isHeard(Message message) {
+		return this.dialect.canNotify() && !message.channel().startsWith(NOWHERE);
+	}
+
+	/** Sends a message, if an instance can receive it. */
+	void tell(Connection connection, Message message) throws SQLException {
+		if (!isHeard(message)) {
+			return;
+		}
+		try (PreparedStatement statement = limited(connection.prepareStatement("select pg_notify(?,?)"))) {
+			statement.setString(1, message.channel());
+			statement.setString(2, message.text());
+			statement.execute();
+		}
+	}
+
+	/**
+	 * Deletes rows that have been unused for the given time. Looks at a range of the
+	 * table only, which a command can do in its time however many rows there are.
+	 * @param after the id before the range
+	 * @param rows the number of rows in the range
+	 * @return the last id of the range, {@link #BEGIN} if there were no rows
+	 */
+	String purge(Connection connection, Duration idle, String after, int rows) throws SQLException {
+		String last;
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.rangeEnd(rows)))) {
+			statement.setString(1, after);
+			try (ResultSet row = statement.executeQuery()) {
+				row.next();
+				last = row.getString(1);
+			}
+		}
+		if (last == null) {
+			return BEGIN;
+		}
+		try (PreparedStatement statement = limited(
+				connection.prepareStatement(this.statements.purge(RowCodec.micros(idle))))) {
+			statement.setString(1, after);
+			statement.setString(2, last);
+			statement.executeUpdate();
+			return last;
+		}
+	}
+
+	/** Checks the permissions that a grant needs, without changing anything. */
+	void probe(Connection connection) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.probe))) {
+			statement.executeUpdate();
+		}
+	}
+
+	<S extends Statement> S limited(S statement) throws SQLException {
+		if (this.dialect.limitsStatements()) {
+			statement.setQueryTimeout(this.limitSeconds);
+		}
+		return statement;
+	}
+
+	/**
+	 * A row, and the clock of the database when it was read.
+	 *
+	 * @param row the row
+	 * @param now the clock in µs
+	 */
+	record Reading(LockRow row, long now) {
+	}
+
+	/**
+	 * A message to another instance.
+	 *
+	 * @param channel the channel of the other instance
+	 * @param text the text, in ASCII
+	 */
+	record Message(String channel, String text) {
+	}
+
+}

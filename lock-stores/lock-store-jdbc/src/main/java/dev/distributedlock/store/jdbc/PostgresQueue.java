@@ -1,0 +1,248 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.record.LockRecord;
+import dev.distributedlock.store.record.RecordWaiter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the queue of an exclusively held lock in PostgreSQL with single statements,
+ * which do not conflict with each other. Thread-safe.
+ */
+final class PostgresQueue {
+
+	/*-
+	 * A read followed by a conditional write takes two round trips, and fails if the row changes
+	 * in between. The row of a contended lock changes twice in each section, so the release that
+	 * all instances wait for would fail most of the time. Two statements avoid that:
+	 *
+	 * EDIT adds, refreshes and removes waiters, and keeps all other lines. It applies only while
+	 * another owner holds the lock exclusively, so that no change of the queue can lead to a
+	 * grant. LockRecord decides what to change, and what to answer.
+	 *
+	 * PASS_ON ends an exclusive grant, and grants the lock to the first waiter. This repeats a
+	 * rule of LockRecord, but only for a waiter that is exclusive and has asked recently. Deciding
+	 * in Java would add a round trip to each section, because the previous holder joins the queue
+	 * again while the next one works. PostgresQueueIntegrationTests compares both.
+	 *
+	 * A statement that does not apply returns the row, so that it replaces the read that LockRecord
+	 * needs. Neither leaves anything in the session, which may belong to a pooler.
+	 */
+
+	private static final String EDIT = """
+			update {table} set version=version+1,state=(
+			 select E'1\\n'||string_agg(coalesce(n.line||{now},o.line)||E'\\n','' order by o.place,n.place)
+			 from unnest(string_to_array(state,E'\\n')) with ordinality o(line,place)
+			 full join unnest(string_to_array(?,E'\\n')) with ordinality n(line,place)
+			 on split_part(o.line,E'\\t',2)=split_part(n.line,E'\\t',2)
+			 where n.line is not null or o.line like 'W%'
+			 and split_part(o.line,E'\\t',2)||' '||split_part(o.line,E'\\t',8)<>all(string_to_array(?,E'\\n')))
+			where id=? and owner is not null and owner<>all(string_to_array(?,E'\\n')) and held_until>{now}
+			 and (state is null or state like E'1\\nW%')
+			returning {columns}""";
+
+	/*-
+	 * The row is locked first, because an update cannot return the address of the waiter that it
+	 * removes. If there is no waiter, its fields are null, and the lock becomes free.
+	 *
+	 * The clock is that of the start of the statement, which may then wait for the row while the
+	 * waiter asks again. The waiter counts its lease from that attempt, so the lease must not
+	 * begin earlier.
+	 */
+	private static final String NEXT = """
+			select id,{waiter.owner} next_owner,{waiter.instance} next_instance,{waiter.address} address
+			 ,{waiter.tokens}::int tokens,least({waiter.lease}::bigint,{claim}) lease
+			 ,greatest({now},{waiter.seen}::bigint) since,greatest(last_token+1,{now}) token
+			 ,substr(state,length({waiter})+4) others
+			from {table} where id=? and owner=? and (?=0 or first_token=?) and held_until>{now} and case
+			 when state is null then ?::text is null
+			 when state like E'1\\nW%' then {waiter.maxHolders}='1' and {now}-{waiter.seen}::bigint<{claim}
+			  and {waiter.address} like ? and strpos(state,E'\\nW\\t'||coalesce(?::text,'')||E'\\t')=0 end
+			for update""";
+
+	private static final String PASS_ON = """
+			update {table} l set version=version+1,owner=next_owner,instance=next_instance
+			 ,first_token=case when next_owner is null then first_token else token end
+			 ,last_token=coalesce(token+tokens-1,last_token),held_since=since
+			 ,held_until=case when next_owner is null then 0 else since+lease end
+			 ,state=nullif(E'1\\n'||others||coalesce(?::text||{now}||E'\\n',''),E'1\\n')
+			from n where l.id=n.id returning {columns}""";
+
+	private static final String NOTIFY = """
+			,case when address not like '{nowhere}%' then pg_notify(address
+			 ,format(?::text,owner,first_token,last_token,(state is not null)::text,lease*1000))::text end told""";
+
+	/** Follows a statement {@code w}. The last column is whether that has written. */
+	private static final String OR_READ = """
+			select {columns},{now},true from w
+			union all select {columns},{now},false from {table} where id=? and not exists (select 1 from w)""";
+
+	/** The fields of a waiter's line, as {@link RowCodec} writes them. */
+	private static final List<String> FIELDS = List.of("kind", "owner", "instance", "address", "lease", "tokens",
+			"maxHolders", "seen");
+
+	private static final int MOST_CONTENDED = 10_000;
+
+	private final LockTable table;
+
+	private final String address;
+
+	/** Without notifications, the database may not even have their function. */
+	private final boolean notifies;
+
+	private final String edit;
+
+	private final String passOn;
+
+	private final Set<String> contended = ConcurrentHashMap.newKeySet();
+
+	PostgresQueue(LockTable table, String address) {
+		this.table = table;
+		this.address = address;
+		this.notifies = !address.startsWith(LockTable.NOWHERE);
+		this.edit = resolve("with w as (" + EDIT + ") " + OR_READ, table.name());
+		this.passOn = resolve(
+				"with n as (" + NEXT + "),w as (" + PASS_ON + (this.notifies ? NOTIFY : "") + ") " + OR_READ,
+				table.name());
+	}
+
+	private static String resolve(String template, String table) {
+		String sql = template;
+		for (int i = 0; i < FIELDS.size(); i++) {
+			sql = sql.replace("{waiter." + FIELDS.get(i) + "}", "split_part({waiter},E'\\t'," + (i + 1) + ")");
+		}
+		return sql.replace("{waiter}", "split_part(state,E'\\n',2)")
+			.replace("{claim}", Long.toString(LockRecord.CLAIM))
+			.replace("{nowhere}", LockTable.NOWHERE)
+			.replace("{columns}", LockStatements.COLUMNS)
+			.replace("{now}", JdbcDialect.POSTGRESQL.now())
+			.replace("{table}", table);
+	}
+
+	/**
+	 * Returns whether the statements for uncontended locks would probably fail. A wrong
+	 * result costs one more statement.
+	 */
+	boolean isContended(String id) {
+		return this.contended.contains(id);
+	}
+
+	/** Remembers whether several owners wanted a lock when it was last seen. */
+	void remember(String id, boolean contended) {
+		if (!contended) {
+			this.contended.remove(id);
+		}
+		else if (this.contended.add(id) && this.contended.size() > MOST_CONTENDED) {
+			this.contended.clear();
+		}
+	}
+
+	/**
+	 * Adds a waiter if another owner holds the lock exclusively.
+	 * @return the row afterwards in either case, {@code null} if there is none
+	 */
+	@Nullable Reading join(Connection connection, String id, AcquireCommand command) throws SQLException {
+		return execute(connection, this.edit, line(command), "", id, command.owner(), id).reading();
+	}
+
+	/**
+	 * Writes the difference between two queues, and keeps what others have changed in the
+	 * meantime.
+	 * @param stored the waiters in the row
+	 * @param before the same waiters as they were decided on, with possibly later times
+	 * @param after the waiters after the decision
+	 * @return whether it was written, for which an owner that it does not concern must
+	 * hold the lock exclusively
+	 */
+	boolean merge(Connection connection, String id, List<RecordWaiter> stored, List<RecordWaiter> before,
+			List<RecordWaiter> after) throws SQLException {
+		Map<String, RecordWaiter> gone = new HashMap<>();
+		before.forEach((waiter) -> gone.put(waiter.owner(), waiter));
+		List<String> owners = new ArrayList<>();
+		List<String> lines = new ArrayList<>();
+		for (RecordWaiter waiter : after) {
+			if (!waiter.equals(gone.remove(waiter.owner()))) {
+				owners.add(waiter.owner());
+				lines.add(RowCodec.lineWithoutTime(waiter));
+			}
+		}
+		owners.addAll(gone.keySet());
+		// With the time, so that a silent waiter stays if it has asked in the meantime.
+		List<String> removed = stored.stream()
+			.filter((waiter) -> gone.containsKey(waiter.owner()))
+			.map((waiter) -> waiter.owner() + ' ' + waiter.seen())
+			.toList();
+		return execute(connection, this.edit, String.join("\n", lines), String.join("\n", removed), id,
+				String.join("\n", owners), id)
+			.written();
+	}
+
+	/**
+	 * Ends an exclusive grant, grants the lock to the first waiter if there is one, and
+	 * notifies its instance.
+	 * @param token the first token of the grant, or any
+	 * @param next an owner that joins the queue behind at least one other, or
+	 * {@code null}
+	 */
+	Outcome passOn(Connection connection, String id, LockKey key, String owner, long token,
+			@Nullable AcquireCommand next) throws SQLException {
+		String joining = (next != null) ? next.owner() : null;
+		List<@Nullable Object> parameters = new ArrayList<>(List.of(id, owner, token, token));
+		parameters.add(joining);
+		parameters.add(this.notifies ? "%" : LockTable.NOWHERE + '%');
+		parameters.add(joining);
+		parameters.add((next != null) ? line(next) : null);
+		if (this.notifies) {
+			parameters.add(GrantMessage.grantedFormat(key));
+		}
+		parameters.add(id);
+		return execute(connection, this.passOn, parameters.toArray());
+	}
+
+	private String line(AcquireCommand command) {
+		return RowCodec.lineWithoutTime(
+				new RecordWaiter(command.owner(), command.instance(), this.address, RowCodec.micros(command.lease()),
+						command.tokens(), command.maxHolders(), /* seen= */ 0));
+	}
+
+	private Outcome execute(Connection connection, String sql, @Nullable Object... parameters) throws SQLException {
+		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(sql))) {
+			for (int i = 0; i < parameters.length; i++) {
+				if (parameters[i] instanceof Long number) {
+					statement.setLong(i + 1, number);
+				}
+				else {
+					statement.setString(i + 1, (String) parameters[i]);
+				}
+			}
+			try (ResultSet row = statement.executeQuery()) {
+				JdbcDialect.POSTGRESQL.requireWrite(statement);
+				return row.next() ? new Outcome(row.getBoolean(LockRow.NOW + 1),
+						new Reading(LockRow.of(row), row.getLong(LockRow.NOW))) : new Outcome(false, null);
+			}
+		}
+	}
+
+	/**
+	 * The outcome of a statement.
+	 *
+	 * @param written whether it has changed the row
+	 * @param reading the row afterwards, {@code null} if there is none
+	 */
+	record Outcome(boolean written, @Nullable Reading reading) {
+	}
+
+}

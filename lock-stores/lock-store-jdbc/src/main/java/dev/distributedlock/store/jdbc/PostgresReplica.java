@@ -1,0 +1,38 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.SQLException;
+import java.sql.SQLTransientException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+
+import org.postgresql.util.PSQLWarning;
+import org.postgresql.util.ServerErrorMessage;
+
+/**
+ * Detects writes that PostgreSQL has not replicated although it is configured to. If the
+ * time limit of a statement ends the wait for a synchronous replica, the server keeps the
+ * write, reports success and adds a warning.
+ */
+final class PostgresReplica {
+
+	/** The function of the server that waits. The text of the warning is translated. */
+	private static final String WAIT = "SyncRepWaitForLSN";
+
+	private PostgresReplica() {
+	}
+
+	static void requireWrite(Statement statement) throws SQLException {
+		for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+			// The class does not exist if the application uses another driver.
+			if (warning.getClass().getName().startsWith("org.postgresql.") && isUnconfirmed(warning)) {
+				throw new SQLTransientException("No synchronous replica has confirmed the write in time", warning);
+			}
+		}
+	}
+
+	private static boolean isUnconfirmed(SQLWarning warning) {
+		ServerErrorMessage message = (warning instanceof PSQLWarning ex) ? ex.getServerErrorMessage() : null;
+		return message != null && WAIT.equals(message.getRoutine());
+	}
+
+}

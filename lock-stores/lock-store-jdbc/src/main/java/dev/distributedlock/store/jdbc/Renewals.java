@@ -1,0 +1,104 @@
+package dev.distributedlock.store.jdbc;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+
+/**
+ * Renews locks in batches, and one by one if a batch fails: a row that an operator has
+ * locked, or that a later version has written, must not cause the loss of all other
+ * locks.
+ */
+final class Renewals {
+
+	private static final int MOST = 500;
+
+	private final LockStore store;
+
+	private final Workers workers;
+
+	/** Renewals by owner that no worker has begun with. */
+	private final ConcurrentMap<String, Renewal> queued = new ConcurrentHashMap<>();
+
+	Renewals(LockStore store, Workers workers) {
+		this.store = store;
+		this.workers = workers;
+	}
+
+	/**
+	 * Renews several locks; the answers are in the order of the commands. A repeated
+	 * renewal joins the first one if that is still queued. Otherwise, a slow database
+	 * would get more of them the slower it is.
+	 */
+	List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		List<CompletionStage<Boolean>> answers = new ArrayList<>(commands.size());
+		List<Renewal> fresh = new ArrayList<>(commands.size());
+		boolean sent = false;
+		try {
+			for (RenewCommand command : commands) {
+				Renewal same = this.queued.get(command.owner());
+				if (same == null || !same.includes(command)) {
+					same = new Renewal(command, new CompletableFuture<>());
+					fresh.add(same);
+					this.queued.put(command.owner(), same);
+				}
+				answers.add(same.answer);
+			}
+			// Always in the same order, so that two instances do not deadlock.
+			fresh.sort(Comparator.comparing((renewal) -> Names.id(renewal.command.key())));
+			for (int from = 0; from < fresh.size(); from += MOST) {
+				renew(fresh.subList(from, Math.min(from + MOST, fresh.size())));
+			}
+			sent = true;
+			return answers;
+		}
+		finally {
+			if (!sent) {
+				// After an Error, later renewals must not join these.
+				fresh.forEach(this::begin);
+			}
+		}
+	}
+
+	private void renew(List<Renewal> batch) {
+		List<RenewCommand> commands = batch.stream().map(Renewal::command).toList();
+		this.workers.call(Urgency.RENEWAL, (connection) -> {
+			batch.forEach(this::begin);
+			return this.store.renew(connection, commands);
+		}).whenComplete((renewed, ex) -> {
+			batch.forEach(this::begin);
+			if (ex == null) {
+				for (int i = 0; i < batch.size(); i++) {
+					batch.get(i).answer.complete(renewed.get(i));
+				}
+			}
+			else if (batch.size() == 1) {
+				batch.get(0).answer.completeExceptionally(ex);
+			}
+			else {
+				batch.forEach((renewal) -> renew(List.of(renewal)));
+			}
+		});
+	}
+
+	private void begin(Renewal renewal) {
+		this.queued.remove(renewal.command.owner(), renewal);
+	}
+
+	private record Renewal(RenewCommand command, CompletableFuture<Boolean> answer) {
+
+		private boolean includes(RenewCommand other) {
+			return this.command.key().equals(other.key()) && this.command.token() == other.token()
+					&& this.command.lease().compareTo(other.lease()) >= 0;
+		}
+
+	}
+
+}

@@ -1,0 +1,131 @@
+package dev.distributedlock.store.jdbc;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.record.LockRecord;
+import dev.distributedlock.store.record.RecordHolder;
+import dev.distributedlock.store.record.RecordWaiter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between the record of a lock and its row. The state is text: a line with the
+ * version of the format, then one line for each owner. {@link PostgresQueue} reads and
+ * writes the lines of waiters, too.
+ */
+final class RowCodec {
+
+	private static final String VERSION = "1";
+
+	private static final char HOLDER = 'H';
+
+	private static final char WAITER = 'W';
+
+	private static final String SEPARATOR = "\t";
+
+	private static final int LONGEST_INSTANCE = 255;
+
+	private static final long LONGEST_MICROS = TimeUnit.DAYS.toMicros(100_000);
+
+	private RowCodec() {
+	}
+
+	static LockRecord record(LockRow row) {
+		List<RecordHolder> holders = new ArrayList<>(1);
+		List<RecordWaiter> waiters = new ArrayList<>(0);
+		if (row.owner() != null) {
+			holders.add(new RecordHolder(row.owner(), Names.unescape(text(row.instance())),
+					/* address= */ "", row.firstToken(), row.lastToken(), row.since(), row.until(), 1));
+		}
+		if (row.state() != null) {
+			parse(row.state(), holders, waiters);
+		}
+		return new LockRecord(holders, waiters, row.lastToken());
+	}
+
+	private static void parse(String state, List<RecordHolder> holders, List<RecordWaiter> waiters) {
+		String[] lines = state.split("\n");
+		if (!lines[0].equals(VERSION)) {
+			throw new IllegalStateException(
+					"The state of a lock was written by another version of this library (format "
+							+ Names.escape(lines[0], 10) + ", this version reads " + VERSION + ')');
+		}
+		for (int i = 1; i < lines.length; i++) {
+			String[] parts = lines[i].split(SEPARATOR, -1);
+			String instance = Names.unescape(parts[2]);
+			if (parts[0].charAt(0) == HOLDER) {
+				holders.add(new RecordHolder(parts[1], instance, parts[3], number(parts[4]), number(parts[5]),
+						number(parts[6]), number(parts[7]), (int) number(parts[8])));
+			}
+			else {
+				waiters.add(new RecordWaiter(parts[1], instance, parts[3], number(parts[4]), (int) number(parts[5]),
+						(int) number(parts[6]), number(parts[7])));
+			}
+		}
+	}
+
+	/** Returns the row of a record, which replaces the version that was read. */
+	static LockRow row(LockRecord record, long version) {
+		List<RecordHolder> holders = record.holders();
+		RecordHolder alone = (holders.size() == 1 && holders.get(0).maxHolders() == 1) ? holders.get(0) : null;
+		String state = state((alone != null) ? List.of() : holders, record.waiters());
+		if (alone == null) {
+			long until = holders.stream().mapToLong(RecordHolder::until).max().orElse(0);
+			return new LockRow(version, null, null, record.lastToken(), record.lastToken(), 0, until, state);
+		}
+		return new LockRow(version, alone.owner(), instance(alone.instance()), alone.first(), record.lastToken(),
+				alone.since(), alone.until(), state);
+	}
+
+	private static @Nullable String state(List<RecordHolder> holders, List<RecordWaiter> waiters) {
+		if (holders.isEmpty() && waiters.isEmpty()) {
+			return null;
+		}
+		StringBuilder state = new StringBuilder(VERSION).append('\n');
+		for (RecordHolder holder : holders) {
+			state.append(fields(HOLDER, holder.owner(), holder.instance(), holder.address(), holder.first(),
+					holder.last(), holder.since(), holder.until()));
+			state.append(holder.maxHolders()).append('\n');
+		}
+		for (RecordWaiter waiter : waiters) {
+			state.append(lineWithoutTime(waiter)).append(waiter.seen()).append('\n');
+		}
+		return state.toString();
+	}
+
+	/** Returns the line of a waiter up to its last field, the time of its attempt. */
+	static String lineWithoutTime(RecordWaiter waiter) {
+		return fields(WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),
+				waiter.maxHolders());
+	}
+
+	/** Returns fields of a line, each followed by a separator. */
+	private static String fields(char kind, String owner, String instance, String address, long... numbers) {
+		StringBuilder line = new StringBuilder().append(kind).append(SEPARATOR).append(owner).append(SEPARATOR);
+		line.append(instance(instance)).append(SEPARATOR).append(address).append(SEPARATOR);
+		for (long number : numbers) {
+			line.append(number).append(SEPARATOR);
+		}
+		return line.toString();
+	}
+
+	private static long number(String text) {
+		return Long.parseLong(text);
+	}
+
+	private static String text(@Nullable String text) {
+		return (text != null) ? text : "";
+	}
+
+	/** Returns the name of an instance as it is stored. */
+	static String instance(String instance) {
+		return Names.escape(instance, LONGEST_INSTANCE);
+	}
+
+	static long micros(Duration duration) {
+		return (duration.toDays() > 99_999) ? LONGEST_MICROS : TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
+	}
+
+}

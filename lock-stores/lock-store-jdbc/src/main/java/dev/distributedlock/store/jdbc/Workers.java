@@ -1,0 +1,396 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+import javax.sql.DataSource;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The threads and the connections of a store: each worker has a connection of its own for
+ * as long as it lives. Thread-safe.
+ */
+final class Workers implements AutoCloseable {
+
+	/*-
+	 * Calls wait in one queue, the most urgent first, and only workers that have a connection
+	 * take them. So no call waits for a connection while another one is idle, and a database
+	 * that refuses further connections, or takes seconds to open one, costs throughput and
+	 * nothing else.
+	 *
+	 * One worker at a time opens its connection. If that fails while others have one, they do
+	 * the work alone for a while. If no other has one, all waiting calls fail with the reason.
+	 *
+	 * The last worker stays, and checks its connection every minute: the first call after a
+	 * quiet night does not wait for a new one.
+	 */
+
+	private static final int MOST_CALLS = 10_000;
+
+	private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
+
+	private static final long CHECK_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
+
+	private static final long REFUSAL_NANOS = Duration.ofSeconds(1).toNanos();
+
+	private static final long CLOSE_NANOS = Duration.ofMillis(500).toNanos();
+
+	private final DataSource dataSource;
+
+	private final int most;
+
+	private final Duration answerLimit;
+
+	private final String table;
+
+	private final Ticker ticker;
+
+	private final AtomicLong numbers = new AtomicLong();
+
+	@GuardedBy("this")
+	private final Queue<Call<?>> calls = new PriorityQueue<>(
+			Comparator.<Call<?>, Urgency>comparing(Call::urgency).thenComparing(Call::number));
+
+	/** The workers that have a connection. */
+	@GuardedBy("this")
+	private final Set<Worker> workers = new HashSet<>();
+
+	/** Those without a call, the most recently used one first. */
+	@GuardedBy("this")
+	private final Deque<Worker> idle = new ArrayDeque<>();
+
+	@GuardedBy("this")
+	private @Nullable Thread opening;
+
+	@GuardedBy("this")
+	private long refusedUntil;
+
+	private volatile boolean closed;
+
+	private volatile boolean suspended;
+
+	/** When a call failed: connections that were not used since must be checked. */
+	private volatile long failedAt;
+
+	/** When a check failed: after a failover, it would fail for all others, too. */
+	private volatile long brokenAt;
+
+	/**
+	 * Creates the workers, of which none has started yet.
+	 * @param most the maximum number of workers
+	 * @param answerLimit the time limit for each answer of the database
+	 * @param table the table of locks, for messages
+	 */
+	Workers(DataSource dataSource, int most, Duration answerLimit, String table, Ticker ticker) {
+		this.dataSource = dataSource;
+		this.most = most;
+		this.answerLimit = answerLimit;
+		this.table = table;
+		this.ticker = ticker;
+		this.refusedUntil = ticker.nanos();
+		this.failedAt = this.refusedUntil;
+		this.brokenAt = this.refusedUntil;
+	}
+
+	/**
+	 * Runs work on the connection of a worker, and repeats it if another transaction was
+	 * faster.
+	 * @return a stage that completes with the result, or with a
+	 * {@link LockBackendException}
+	 */
+	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
+		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
+				new CompletableFuture<>());
+		add(call);
+		return call.answer;
+	}
+
+	private void add(Call<?> call) {
+		boolean added;
+		synchronized (this) {
+			added = !this.closed && this.calls.size() < MOST_CALLS && this.calls.add(call);
+			distribute();
+		}
+		if (!added) {
+			call.fail(this.closed ? "The store was closed" : MOST_CALLS + " calls are waiting for the database");
+		}
+	}
+
+	/** Gives calls to idle workers, and starts another worker if some are left over. */
+	@GuardedBy("this")
+	private void distribute() {
+		while (!this.idle.isEmpty() && mayBegin(this.calls.peek())) {
+			this.idle.pop().take(this.calls.remove());
+		}
+		boolean allowed = this.workers.isEmpty() || (this.workers.size() < this.most && !isRefused());
+		if (!this.calls.isEmpty() && this.idle.isEmpty() && allowed) {
+			start();
+		}
+	}
+
+	@GuardedBy("this")
+	private boolean mayBegin(@Nullable Call<?> call) {
+		int busy = this.workers.size() - this.idle.size();
+		return call != null && busy < Math.max(1, this.most - call.urgency.spared);
+	}
+
+	@GuardedBy("this")
+	private boolean isRefused() {
+		return this.ticker.nanos() - this.refusedUntil < 0;
+	}
+
+	/** Returns whether the database has refused the only connection. */
+	synchronized boolean isStarving() {
+		return this.workers.isEmpty() && isRefused();
+	}
+
+	@GuardedBy("this")
+	private void start() {
+		if (this.opening == null && !this.closed) {
+			// A data source may choose its database by a tenant that threads inherit.
+			Thread thread = new Thread(null, this::run, "distributed-lock-jdbc",
+					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
+			// Otherwise, newer JDKs set the system class loader.
+			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+			thread.setDaemon(true);
+			thread.start();
+			this.opening = thread;
+		}
+	}
+
+	private void run() {
+		Session session;
+		try {
+			session = Session.open(this.dataSource, this.answerLimit);
+		}
+		// Code in Kotlin need not declare its exceptions.
+		catch (Throwable ex) {
+			refused(ex);
+			return;
+		}
+		Worker worker = new Worker(session);
+		boolean usable = false;
+		try {
+			begin(worker);
+			usable = worker.work();
+		}
+		finally {
+			session.close(usable);
+			end(worker);
+		}
+	}
+
+	private void refused(Throwable failure) {
+		List<Call<?>> lost;
+		synchronized (this) {
+			this.opening = null;
+			this.refusedUntil = this.ticker.nanos() + REFUSAL_NANOS;
+			lost = this.workers.isEmpty() ? removeCalls() : List.of();
+		}
+		lost.forEach((call) -> call.answer.completeExceptionally(SqlProblem.exception(failure, this.table)));
+	}
+
+	@GuardedBy("this")
+	private List<Call<?>> removeCalls() {
+		List<Call<?>> removed = List.copyOf(this.calls);
+		this.calls.clear();
+		return removed;
+	}
+
+	private synchronized void begin(Worker worker) {
+		this.opening = null;
+		this.workers.add(worker);
+		rest(worker);
+	}
+
+	private synchronized void rest(Worker worker) {
+		worker.call = null;
+		this.idle.push(worker);
+		distribute();
+	}
+
+	/** Dismisses an idle worker, unless it is the last one or has just got a call. */
+	private synchronized boolean dismiss(Worker worker) {
+		return (this.closed || this.suspended || this.workers.size() > 1) && this.idle.remove(worker)
+				&& this.workers.remove(worker);
+	}
+
+	private void end(Worker worker) {
+		Call<?> call;
+		synchronized (this) {
+			this.idle.remove(worker);
+			this.workers.remove(worker);
+			call = worker.call;
+			if (this.workers.isEmpty() && !(this.suspended && this.calls.isEmpty())) {
+				start();
+			}
+		}
+		if (call != null && !call.answer.isDone()) {
+			// It has not begun.
+			add(call);
+		}
+	}
+
+	/**
+	 * Waits briefly until idle workers have closed their connections. Waiting calls fail.
+	 */
+	@Override
+	public void close() {
+		List<Call<?>> lost;
+		List<Worker> left;
+		synchronized (this) {
+			this.closed = true;
+			lost = removeCalls();
+			left = List.copyOf(this.workers);
+			if (this.opening != null) {
+				// A pool that is closed, too, may let it wait for a long time.
+				this.opening.interrupt();
+			}
+		}
+		lost.forEach((call) -> call.fail("The store was closed"));
+		awaitEnd(left);
+	}
+
+	/** While suspended, calls are still served, but no worker stays without work. */
+	void setSuspended(boolean suspended) {
+		List<Worker> left;
+		synchronized (this) {
+			this.suspended = suspended;
+			left = suspended ? List.copyOf(this.workers) : List.of();
+		}
+		awaitEnd(left);
+	}
+
+	private void awaitEnd(List<Worker> left) {
+		left.forEach((worker) -> LockSupport.unpark(worker.thread));
+		long end = this.ticker.nanos() + CLOSE_NANOS;
+		try {
+			for (Worker worker : left) {
+				TimeUnit.NANOSECONDS.timedJoin(worker.thread, end - this.ticker.nanos());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/** How urgent a call is. Less urgent calls spare workers for the others. */
+	enum Urgency {
+
+		RENEWAL(0), RELEASE(1), LOOK(1), ATTEMPT(2);
+
+		private final int spared;
+
+		Urgency(int spared) {
+			this.spared = spared;
+		}
+
+	}
+
+	/** Work on a connection, which can be repeated if it fails. */
+	@FunctionalInterface
+	interface Work<T> {
+
+		T run(Connection connection) throws SQLException;
+
+	}
+
+	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
+			CompletableFuture<T> answer) {
+
+		private void fail(String reason) {
+			this.answer.completeExceptionally(
+					new LockBackendException(reason, null, /* retryable= */ true));
+		}
+
+	}
+
+	private final class Worker {
+
+		private final Thread thread = Thread.currentThread();
+
+		private final Session session;
+
+		private volatile @Nullable Call<?> call;
+
+		private long usedAt = Workers.this.ticker.nanos();
+
+		Worker(Session session) {
+			this.session = session;
+		}
+
+		private void take(Call<?> call) {
+			this.call = call;
+			LockSupport.unpark(this.thread);
+		}
+
+		/** Works until it is dismissed, or returns {@code false} if a call has failed. */
+		private boolean work() {
+			while (true) {
+				long rested = Workers.this.ticker.nanos() - this.usedAt;
+				Call<?> next = this.call;
+				long longest = Workers.this.suspended ? CLOSE_NANOS / 2 : IDLE_NANOS;
+				if (next == null && rested < longest && !Workers.this.closed) {
+					LockSupport.parkNanos(this, longest - rested);
+				}
+				else if (next == null && dismiss(this)) {
+					return true;
+				}
+				else if (!isUsable(rested) || (next != null && !run(next))) {
+					return false;
+				}
+				else {
+					this.usedAt = Workers.this.ticker.nanos();
+				}
+			}
+		}
+
+		private boolean isUsable(long rested) {
+			long start = Workers.this.ticker.nanos();
+			if (this.usedAt - Workers.this.brokenAt < 0) {
+				return false;
+			}
+			if ((rested < CHECK_AFTER_NANOS && this.usedAt - Workers.this.failedAt >= 0) || this.session.isAlive()) {
+				return true;
+			}
+			Workers.this.brokenAt = start;
+			return false;
+		}
+
+		private <T> boolean run(Call<T> next) {
+			try {
+				var ignored = next.deadline.hasPassed() ? next.answer.completeExceptionally(CommandDeadline.exceeded())
+						: next.answer.complete(this.session.run(next.work));
+				rest(this);
+				return true;
+			}
+			// After an Error, too, the caller must not be left waiting.
+			catch (Throwable ex) {
+				Workers.this.failedAt = Workers.this.ticker.nanos();
+				next.answer.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
+				return false;
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,182 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.DaemonThreads;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+
+/**
+ * Finds the data source of the application whose database holds the locks.
+ */
+public final class ApplicationDataSource {
+
+	private static final Logger logger = LoggerFactory.getLogger(ApplicationDataSource.class);
+
+	private ApplicationDataSource() {
+	}
+
+	/**
+	 * Returns the data source that is configured by name, or else the only or primary
+	 * one.
+	 * @param dataSources the data sources of the application
+	 * @param beans finds the one that is configured by name
+	 * @param properties have that name
+	 * @return the data source as transaction managers know it; its connections do not
+	 * belong to the transaction of the caller
+	 */
+	static DataSource of(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
+			JdbcLockBackendProperties properties) {
+		return withoutTransactionProxy(declared(dataSources, beans, properties.dataSource()));
+	}
+
+	/**
+	 * Returns the data source for locks in transactions and for idempotent calls. This is
+	 * the one that is configured by name, unless only the primary one has a transaction
+	 * manager: then the name is meant for the store alone.
+	 * @param dataSources the data sources of the application
+	 * @param beans finds the one that is configured by name
+	 * @param properties have that name
+	 * @return the data source as transaction managers know it
+	 */
+	public static DataSource ofTransactions(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
+			JdbcLockBackendProperties properties) {
+		DataSource configured = of(dataSources, beans, properties);
+		DataSource primary = (properties.dataSource() != null) ? dataSources.getIfUnique() : null;
+		if (primary == null || hasTransactionManager(configured, beans)) {
+			return configured;
+		}
+		DataSource target = withoutTransactionProxy(primary);
+		return hasTransactionManager(target, beans) ? target : configured;
+	}
+
+	/**
+	 * The managers for JDBC, JPA and Hibernate have no common type with this property.
+	 */
+	private static boolean hasTransactionManager(DataSource source, ListableBeanFactory beans) {
+		return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, PlatformTransactionManager.class)
+			.values()
+			.stream()
+			.map(BeanWrapperImpl::new)
+			.anyMatch((manager) -> manager.isReadableProperty("dataSource")
+					&& source.equals(manager.getPropertyValue("dataSource")));
+	}
+
+	/**
+	 * Returns whether a data source leads to a database at startup, and logs if it does
+	 * not. A routing data source may need a tenant.
+	 * @param source the data source
+	 * @param feature what cannot be checked otherwise
+	 * @return {@code true} also if that database is unavailable
+	 */
+	public static boolean hasDefault(DataSource source, String feature) {
+		try (Connection connection = source.getConnection()) {
+			// A lazy connection chooses its target only now.
+			connection.getMetaData();
+			return true;
+		}
+		catch (SQLException | RuntimeException ex) {
+			if (isOfDatabase(ex)) {
+				return true;
+			}
+			logger.info("The data source has no default database ({}), so tables for {} are neither created nor "
+					+ "checked at startup", ex.getMessage(), feature);
+			return false;
+		}
+	}
+
+	/** Drivers set an SQLSTATE, and pools use a subclass for their timeouts. */
+	private static boolean isOfDatabase(Exception failure) {
+		SQLException sql = StoreProbe.find(failure, SQLException.class);
+		return sql != null
+				&& (sql.getSQLState() != null || sql.getCause() != null || sql.getClass() != SQLException.class);
+	}
+
+	/**
+	 * Returns whether a data source is known to choose its database for each connection.
+	 * @param source the data source
+	 * @return whether it is an {@link AbstractRoutingDataSource}, possibly behind proxies
+	 */
+	public static boolean isRouting(DataSource source) {
+		return source instanceof AbstractRoutingDataSource || (source instanceof DelegatingDataSource proxy
+				&& proxy.getTargetDataSource() != null && isRouting(proxy.getTargetDataSource()));
+	}
+
+	/**
+	 * Uses a data source as the threads of the store would. A routing data source is used
+	 * on a new thread, as this one may have a tenant that differs between instances.
+	 * @throws ExecutionException if the work failed or took too long
+	 */
+	static <T> T withoutTenant(DataSource source, Callable<T> work) throws ExecutionException {
+		FutureTask<T> task = new FutureTask<>(work);
+		if (isRouting(source)) {
+			new DaemonThreads("distributed-lock-jdbc-startup").newThread(task).start();
+		}
+		else {
+			task.run();
+		}
+		try {
+			return task.get(LockDataSource.FIRST_ANSWER.toSeconds(), TimeUnit.SECONDS);
+		}
+		catch (TimeoutException ex) {
+			throw new ExecutionException(ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new ExecutionException(ex);
+		}
+	}
+
+	private static DataSource withoutTransactionProxy(DataSource declared) {
+		DataSource source = declared;
+		while (source instanceof TransactionAwareDataSourceProxy proxy && proxy.getTargetDataSource() != null) {
+			source = proxy.getTargetDataSource();
+		}
+		return source;
+	}
+
+	private static DataSource declared(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
+			@Nullable String name) {
+		if (name != null) {
+			return named(beans, name);
+		}
+		try {
+			return dataSources.getIfAvailable(() -> {
+				throw JdbcDiagnosis.unconfigured();
+			});
+		}
+		catch (NoUniqueBeanDefinitionException ex) {
+			throw JdbcDiagnosis.severalDataSources(ex);
+		}
+	}
+
+	private static DataSource named(ListableBeanFactory beans, String name) {
+		List<String> names = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class));
+		if (!names.contains(name)) {
+			throw JdbcDiagnosis.unknownDataSource(name, names);
+		}
+		return beans.getBean(name, DataSource.class);
+	}
+
+}

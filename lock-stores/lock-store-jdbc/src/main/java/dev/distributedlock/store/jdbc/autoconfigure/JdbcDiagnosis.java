@@ -1,0 +1,112 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.util.Collection;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import dev.distributedlock.store.jdbc.TransactionLocks;
+
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
+import org.springframework.util.StringUtils;
+
+/**
+ * Describes why the database cannot be used.
+ */
+final class JdbcDiagnosis {
+
+	private static final String WAY_OUT = StoreStartupException.wayOut("the database", "jdbc");
+
+	private static final String TRANSACTION_TABLE = "Create or correct the table '" + TransactionLocks.DEFAULT_TABLE
+			+ "' as docs/transactions.md shows. If it is missing, you can also set "
+			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it when it starts. "
+			+ "If it is in another schema, set 'distributed-lock.jdbc.schema'. "
+			+ "If the database refuses the statement, use a later version (MariaDB has such locks from 10.6 on), or "
+			+ "remove inTransaction = true.";
+
+	private JdbcDiagnosis() {
+	}
+
+	static StoreStartupException unavailable(LockDataSource connections, Throwable failure) {
+		String nextStep = JdbcLockBackend.nextStep(failure);
+		String reason = String.valueOf(failure.getMessage()).replace(" Next step: " + nextStep, "");
+		return new StoreStartupException(
+				"Cannot use the database as the store for distributed locks: " + connections.description() + "."
+						+ System.lineSeparator() + reason,
+				StringUtils.capitalize(nextStep) + "." + otherDataSource(connections, failure) + WAY_OUT, failure);
+	}
+
+	private static String otherDataSource(LockDataSource connections, Throwable failure) {
+		DataSource application = connections.application();
+		if (application == null) {
+			return "";
+		}
+		// A data source without a URL may route as well.
+		if (ApplicationDataSource.isRouting(application) || connections.url() == null) {
+			return " With a routing data source, the store uses the database that is selected without a tenant or "
+					+ "transaction. To use another one, set 'distributed-lock.jdbc.data-source' to the name of a "
+					+ "DataSource bean that always leads to the same primary, or set 'distributed-lock.jdbc.url'.";
+		}
+		boolean mayLackSettings = !connections.source().equals(application) && StoreProbe.isPermanent(failure);
+		return mayLackSettings ? " If the application's data source has settings that the store's own connections "
+				+ "lack, set 'distributed-lock.jdbc.connections' to 'application'." : "";
+	}
+
+	static StoreStartupException elsewhere(String table, String locks, String application) {
+		return new StoreStartupException(
+				"Locks would not be stored with the data of the application: the lock store uses the table '" + table
+						+ "' in " + locks + ", but the application's data source leads to " + application
+						+ ", and does not see its rows.",
+				"Set 'distributed-lock.jdbc.connections' to 'application', so that locks use the connections of the "
+						+ "application. To choose the location yourself, set 'distributed-lock.jdbc.schema' for a schema "
+						+ "of the same database, or 'distributed-lock.jdbc.url' for another database.",
+				null);
+	}
+
+	static StoreStartupException severalDataSources(NoUniqueBeanDefinitionException failure) {
+		StoreStartupException ambiguous = StoreStartupException.ambiguous(failure);
+		return new StoreStartupException(String.valueOf(ambiguous.getMessage()),
+				"Set 'distributed-lock.jdbc.data-source' to the name of the right one. Or: " + ambiguous.action(),
+				failure);
+	}
+
+	static StoreStartupException unknownDataSource(String name, Collection<String> names) {
+		return new StoreStartupException(
+				"'distributed-lock.jdbc.data-source' is '" + name + "', but no DataSource bean has that name. "
+						+ "Available: " + names + ".",
+				"Correct the name, or remove the property if there is only one DataSource bean.", null);
+	}
+
+	static StoreStartupException noTransactionLocks(Throwable failure) {
+		String description = "Locks with inTransaction = true cannot be taken in the application's database: "
+				+ failure.getMessage();
+		return new StoreStartupException(description, TRANSACTION_TABLE, failure);
+	}
+
+	static StoreStartupException notAJdbcUrl() {
+		return new StoreStartupException(
+				"'distributed-lock.jdbc.url' does not begin with 'jdbc:'. It is not shown, as it may contain a password.",
+				"Set it to a JDBC URL such as 'jdbc:postgresql://db/shop', also if the application uses R2DBC.", null);
+	}
+
+	static StoreStartupException credentialsWithoutUrl() {
+		return new StoreStartupException(
+				"'distributed-lock.jdbc.username' or '.password' is set, but 'distributed-lock.jdbc.url' is not.",
+				"Set 'distributed-lock.jdbc.url' as well, or remove them to use the application's data source.", null);
+	}
+
+	static StoreStartupException unconfigured() {
+		return new StoreStartupException(
+				"The store for distributed locks is a relational database ('distributed-lock.backend' is 'jdbc'), "
+						+ "but the application has no DataSource bean.",
+				"Set 'distributed-lock.jdbc.url', '.username' and '.password', and add the JDBC driver of the database. "
+						+ "This is the way for applications that use R2DBC, in which Spring Boot ignores "
+						+ "'spring.datasource.*'. Otherwise, add a dependency on "
+						+ "'org.springframework.boot:spring-boot-starter-jdbc' and set 'spring.datasource.*', or define a "
+						+ "DataSource bean, or set 'distributed-lock.backend' to another store.",
+				null);
+	}
+
+}

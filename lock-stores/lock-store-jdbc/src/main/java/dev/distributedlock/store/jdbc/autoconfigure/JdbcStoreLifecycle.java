@@ -1,0 +1,60 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Closes the idle connections of the store while the context is stopped. An open socket
+ * prevents a checkpoint of the JVM.
+ */
+final class JdbcStoreLifecycle implements SmartLifecycle {
+
+	private final ConfigurableApplicationContext context;
+
+	private final String storeName;
+
+	private volatile @Nullable JdbcLockBackend suspended;
+
+	private volatile boolean running;
+
+	JdbcStoreLifecycle(ConfigurableApplicationContext context, String storeName) {
+		this.context = context;
+		this.storeName = storeName;
+	}
+
+	@Override
+	public void start() {
+		this.running = true;
+		JdbcLockBackend store = this.suspended;
+		if (store != null) {
+			this.suspended = null;
+			store.resume();
+		}
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+		// At shutdown, the registry still needs the connections for its releases.
+		if (!this.context.isClosed()
+				&& this.context.getBeanFactory().getSingleton(this.storeName) instanceof JdbcLockBackend store) {
+			this.suspended = store;
+			store.suspend();
+		}
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public int getPhase() {
+		// Stops before the pool, which waits for the connections that it has lent.
+		return 1;
+	}
+
+}

@@ -1,0 +1,346 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.regex.Pattern;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariConfigMXBean;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import com.zaxxer.hikari.util.DriverDataSource;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendProperties.Connections;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.jdbc.DataSourceUnwrapper;
+import org.springframework.boot.jdbc.DatabaseDriver;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.jdbc.datasource.AbstractDataSource;
+import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Supplies the connections of the store, which keeps them: the store is a pool itself.
+ */
+final class LockDataSource {
+
+	/*-
+	 * All connections of a pool may be in use by threads that wait for a lock. Releasing
+	 * that lock needs a connection as well, so the store has its own connections, opened
+	 * in the same way as those of the application: with the address, credentials, driver
+	 * properties, schema and initial statement of a Hikari pool, or with the address and
+	 * credentials of another data source. One that exposes neither (from JNDI, or a custom
+	 * one) lends at most a third of its connections.
+	 *
+	 * Proxies that take part in transactions are unwrapped: a statement of the store must
+	 * not be rolled back with the caller's transaction. Other proxies may select a schema,
+	 * so they stay if the user asks for the application's connections. LocationCheck detects
+	 * a setting that was lost here.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LockDataSource.class);
+
+	/** The time limit for the first answer of a database, which may have to wake up. */
+	static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
+
+	/** The smallest default of the common pools. */
+	private static final int UNKNOWN_SIZE = 8;
+
+	/**
+	 * The parts of a URL that may contain credentials: anything after the address or
+	 * before a host.
+	 */
+	private static final Pattern SECRETS = Pattern.compile(
+			"(?<=//)[^/?;@:\\[(]*:(?!\\d+(?:[/?;,]|$))[^@]*@|[?;].*$|(?<=[/:])[^/@?;]*@|(?<=thin:)[^@]*(?=@)|(?<=@)[^/@,]*@|(?i:password)\\s*=[^,)]*");
+
+	private static final boolean HIKARI = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+			LockDataSource.class.getClassLoader());
+
+	private final DataSource source;
+
+	private final @Nullable String url;
+
+	private final int most;
+
+	private final @Nullable DataSource application;
+
+	private LockDataSource(DataSource source, @Nullable String url, int most, @Nullable DataSource application) {
+		this.source = source;
+		this.url = url;
+		this.most = most;
+		this.application = application;
+	}
+
+	static LockDataSource of(DataSource application, Connections connections, DataSourcePoolMetadataProvider pools) {
+		DataSource target = target(application);
+		Opener opener = opener(target);
+		if (opener != null && connections == Connections.OWN) {
+			return new LockDataSource(new Own(opener), opener.url(), Integer.MAX_VALUE, application);
+		}
+		DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(target);
+		Integer size = (pool != null) ? pool.getMax() : null;
+		int most = Math.max(1, ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3);
+		if (opener == null) {
+			logger.info("The data source does not say how to open connections: the lock store uses up to {} of its "
+					+ "connections. Allow for them in the size of its pool", most);
+		}
+		return new LockDataSource((connections == Connections.APPLICATION) ? application : target,
+				(opener != null) ? opener.url() : null, most, application);
+	}
+
+	/** Returns the connections to a database that is configured for locks. */
+	static LockDataSource at(String url, @Nullable String username, @Nullable String password) {
+		return new LockDataSource(new Own(new Address(url, username, password)), url, Integer.MAX_VALUE,
+				/* application= */ null);
+	}
+
+	private static DataSource target(DataSource application) {
+		DataSource target = application;
+		while (target instanceof DelegatingDataSource proxy && proxy.getTargetDataSource() != null) {
+			target = proxy.getTargetDataSource();
+		}
+		return target;
+	}
+
+	private static @Nullable Opener opener(DataSource target) {
+		try {
+			return ApplicationDataSource.<Optional<Opener>>withoutTenant(target, () -> {
+				Opener hikari = HIKARI ? Hikari.of(target) : null;
+				return (hikari != null) ? Optional.of(hikari)
+						: Optional.<Opener>of(new Derived(target)).filter((derived) -> derived.url() != null);
+			}).orElse(null);
+		}
+		catch (ExecutionException ex) {
+			// Without its settings, the store borrows connections.
+			logger.debug("The lock store has no connections of its own", ex);
+			return null;
+		}
+	}
+
+	DataSource source() {
+		return this.source;
+	}
+
+	/**
+	 * Returns the URL of the database, or {@code null} if the data source does not expose
+	 * it.
+	 */
+	@Nullable String url() {
+		return this.url;
+	}
+
+	/**
+	 * Returns the data source whose database is meant, or {@code null} if locks have a
+	 * URL of their own.
+	 */
+	@Nullable DataSource application() {
+		return this.application;
+	}
+
+	/** Returns the maximum number of connections that the store may use. */
+	int most() {
+		return this.most;
+	}
+
+	/** Describes the location of the database, without secrets. */
+	String description() {
+		return (this.url != null) ? withoutSecrets(this.url) : "the application's data source";
+	}
+
+	static String withoutSecrets(String url) {
+		return SECRETS.matcher(url).replaceAll("");
+	}
+
+	/** Opens a connection with the present credentials, which may change. */
+	private interface Opener {
+
+		@Nullable String url();
+
+		Connection open(Properties limits) throws SQLException;
+
+	}
+
+	/** Limits the time for opening a connection. */
+	private static final class Own extends AbstractDataSource {
+
+		/** Otherwise, a host that is down could block the store for minutes. */
+		private static final Duration ANSWER = Duration.ofSeconds(5);
+
+		private final Opener opener;
+
+		private volatile boolean awake;
+
+		Own(Opener opener) {
+			this.opener = opener;
+		}
+
+		@Override
+		public Connection getConnection() throws SQLException {
+			Connection connection = this.opener.open(limits(this.awake ? ANSWER : FIRST_ANSWER));
+			this.awake = true;
+			return connection;
+		}
+
+		@Override
+		public Connection getConnection(String username, String password) throws SQLException {
+			return getConnection();
+		}
+
+		/** The login timeout of JDBC would apply to all drivers of the JVM. */
+		private Properties limits(Duration answer) {
+			String url = Objects.requireNonNullElse(this.opener.url(), "");
+			String seconds = Long.toString(answer.toSeconds());
+			String millis = Long.toString(answer.toMillis());
+			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
+				case POSTGRESQL ->
+					Map.of("connectTimeout", Long.toString(ANSWER.toSeconds()), "socketTimeout", seconds);
+				case MYSQL, MARIADB -> Map.of("connectTimeout", millis, "socketTimeout", millis);
+				case SQLSERVER -> Map.of("loginTimeout", seconds);
+				case ORACLE -> Map.of("oracle.net.CONNECT_TIMEOUT", millis, "oracle.jdbc.ReadTimeout", millis);
+				default -> Map.of();
+			};
+			Properties properties = new Properties();
+			limits.forEach((name, limit) -> {
+				// Some drivers prefer these properties to those of the URL.
+				if (!url.contains(name)) {
+					properties.setProperty(name, limit);
+				}
+			});
+			return properties;
+		}
+
+	}
+
+	private record Address(String url, @Nullable String username, @Nullable String password) implements Opener {
+
+		@Override
+		public Connection open(Properties limits) throws SQLException {
+			Driver driver = driver();
+			if (!driver.acceptsURL(this.url)) {
+				throw new SQLException("No suitable driver");
+			}
+			SimpleDriverDataSource source = new SimpleDriverDataSource(driver, this.url, limits);
+			source.setUsername(this.username);
+			source.setPassword(this.password);
+			return source.getConnection();
+		}
+
+		/**
+		 * Unlike DriverManager.getConnection(), this does not report the URL with its
+		 * secrets.
+		 */
+		private Driver driver() throws SQLException {
+			String name = DatabaseDriver.fromJdbcUrl(this.url).getDriverClassName();
+			return (name != null && ClassUtils.isPresent(name, null))
+					? (Driver) BeanUtils.instantiateClass(ClassUtils.resolveClassName(name, null))
+					: DriverManager.getDriver(this.url);
+		}
+
+	}
+
+	private record Derived(DataSource target) implements Opener {
+
+		@Override
+		public @Nullable String url() {
+			return derive().getUrl();
+		}
+
+		@Override
+		public Connection open(Properties limits) throws SQLException {
+			SimpleDriverDataSource source = derive();
+			if (this.target instanceof AbstractDriverBasedDataSource original) {
+				source.setCatalog(original.getCatalog());
+				source.setSchema(original.getSchema());
+				limits.putAll(Objects.requireNonNullElseGet(original.getConnectionProperties(), Properties::new));
+			}
+			source.setConnectionProperties(limits);
+			return source.getConnection();
+		}
+
+		private SimpleDriverDataSource derive() {
+			return DataSourceBuilder.derivedFrom(this.target).type(SimpleDriverDataSource.class).build();
+		}
+
+	}
+
+	/** Connects as the pool does. Loaded only if Hikari is present. */
+	private record Hikari(HikariDataSource pool) implements Opener {
+
+		/** They came with HikariCP 7, and Spring Boot 3.5 has version 6. */
+		private static final boolean CREDENTIALS_PROVIDERS = ClassUtils.hasMethod(HikariDataSource.class,
+				"getCredentialsProvider");
+
+		static @Nullable Hikari of(DataSource target) {
+			HikariDataSource pool = DataSourceUnwrapper.unwrap(target, HikariConfigMXBean.class,
+					HikariDataSource.class);
+			return (pool != null && pool.getDataSourceJNDI() == null) ? new Hikari(pool) : null;
+		}
+
+		@Override
+		public @Nullable String url() {
+			return this.pool.getJdbcUrl();
+		}
+
+		@Override
+		public Connection open(Properties limits) throws SQLException {
+			Credentials user = (CREDENTIALS_PROVIDERS && this.pool.getCredentialsProvider() != null)
+					? this.pool.getCredentialsProvider().getCredentials() : this.pool.getCredentials();
+			DataSource source = source(limits);
+			Connection connection = (user.getUsername() != null)
+					? source.getConnection(user.getUsername(), user.getPassword()) : source.getConnection();
+			try (Statement statement = connection.createStatement()) {
+				if (this.pool.getCatalog() != null) {
+					connection.setCatalog(this.pool.getCatalog());
+				}
+				if (this.pool.getSchema() != null) {
+					connection.setSchema(this.pool.getSchema());
+				}
+				if (this.pool.getConnectionInitSql() != null) {
+					statement.execute(this.pool.getConnectionInitSql());
+				}
+				return connection;
+			}
+			catch (SQLException ex) {
+				connection.close();
+				throw ex;
+			}
+		}
+
+		private DataSource source(Properties limits) {
+			if (this.pool.getDataSource() != null) {
+				return this.pool.getDataSource();
+			}
+			Properties properties = new Properties();
+			properties.putAll(limits);
+			properties.putAll(this.pool.getDataSourceProperties());
+			if (this.pool.getDataSourceClassName() == null) {
+				return new DriverDataSource(this.pool.getJdbcUrl(), this.pool.getDriverClassName(), properties, null,
+						null);
+			}
+			BeanWrapperImpl source = new BeanWrapperImpl(
+					ClassUtils.resolveClassName(this.pool.getDataSourceClassName(), null));
+			source.setPropertyValues(this.pool.getDataSourceProperties());
+			return (DataSource) source.getWrappedInstance();
+		}
+
+	}
+
+}

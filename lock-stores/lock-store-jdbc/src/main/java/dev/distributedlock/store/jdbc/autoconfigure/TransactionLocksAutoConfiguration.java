@@ -1,0 +1,57 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.sql.SQLException;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.interceptor.call.TransactionLocking;
+import dev.distributedlock.store.jdbc.TransactionLocks;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/**
+ * Auto-configuration of the locks that live in the application's transactions,
+ * independent of the store for other locks. Created only if the application has such a
+ * lock.
+ */
+@AutoConfiguration(afterName = { "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+		"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration" })
+@ConditionalOnClass({ DistributedLockProperties.class, TransactionLocks.class, JdbcTemplate.class,
+		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
+@ConditionalOnBean(DataSource.class)
+@EnableConfigurationProperties(JdbcLockBackendProperties.class)
+public final class TransactionLocksAutoConfiguration {
+
+	@Bean("dev.distributedlock.transactionLocking")
+	@Lazy
+	@DependsOnDatabaseInitialization
+	@ConditionalOnMissingBean(TransactionLocking.class)
+	JdbcTransactionLocking distributedLockTransactionLocking(ObjectProvider<DataSource> dataSources,
+			ListableBeanFactory beans, JdbcLockBackendProperties properties) {
+		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
+		JdbcTransactionLocking locking = new JdbcTransactionLocking(dataSource,
+				properties.qualified(TransactionLocks.DEFAULT_TABLE));
+		try {
+			if (ApplicationDataSource.hasDefault(dataSource, "locks with inTransaction = true")) {
+				locking.checkDefaultDatabase(properties.createsTables(dataSource));
+			}
+			return locking;
+		}
+		catch (SQLException ex) {
+			throw JdbcDiagnosis.noTransactionLocks(ex);
+		}
+	}
+
+}

@@ -1,0 +1,48 @@
+/**
+ * The store in a relational database, through JDBC: a table with a row for each lock.
+ * <ul>
+ * <li><b>Exclusion</b>: the row is written by compare-and-set. An exclusive lock takes
+ * one statement, which applies only if the lock has no holder and no waiter. Everything
+ * else (sharing, permits, the queue) is decided by
+ * {@link dev.distributedlock.store.record.LockRecord} from the row that was read, and
+ * written only if the version of the row has not changed. In PostgreSQL, two more
+ * statements check their conditions themselves while a lock is held exclusively: one
+ * changes the queue, and one passes the lock to an exclusive waiter.</li>
+ * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
+ * and every statement compares it with that clock. The clocks and time zones of the JVMs
+ * do not matter.</li>
+ * <li><b>Token</b>: {@code max(last + 1, clock of the database in µs)}, computed by the
+ * statement that grants. Rows stay after a release, so tokens rise even if the clock goes
+ * back. A row that has not been used for a day is deleted; after that the clock makes the
+ * next token larger.</li>
+ * <li><b>Identity</b>: renewal and release identify a grant by owner and first
+ * token.</li>
+ * <li><b>Queue</b>: waiters are kept in the row of the lock, and a release grants the
+ * lock to the first waiter in the same write. PostgreSQL notifies the instance of the new
+ * holder with {@code NOTIFY}, in the same statement. With other databases, and where a
+ * pooler drops notifications, each instance with waiters polls for grants, with one query
+ * for all of them every 25 ms.</li>
+ * </ul>
+ * A statement is never part of a transaction of the application: it runs in auto-commit
+ * mode on a connection of the store, on a thread of the store.
+ * <p>
+ * <b>Not guaranteed:</b> a database that replicates asynchronously can lose the newest
+ * grants in a failover. So can a database that does not flush its log at each commit, if
+ * it crashes (PostgreSQL with {@code synchronous_commit=off}, MySQL and MariaDB with
+ * {@code innodb_flush_log_at_trx_commit} other than 1). Then two holders exist until the
+ * first one's next renewal, and only the token tells them apart. The tokens of the lost
+ * grants may be repeated, unless the clock has advanced by at least a microsecond. Leases
+ * end early if the clock of the database jumps ahead, as it may in a failover. The data
+ * source must lead to the primary, not to a replica that lags behind. A lock with
+ * thousands of waiters has a large row, which their instances read many times a second.
+ * <p>
+ * <b>Needs</b> PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016 or Oracle
+ * 12.2. The contract is tested on PostgreSQL, MariaDB and H2. The statements for MySQL
+ * are those for MariaDB; those for SQL Server and Oracle have not been run. The database
+ * user needs select, insert, update and delete on the table. Scripts that create it are
+ * in this package: {@code schema-<database>.sql}.
+ */
+@NullMarked
+package dev.distributedlock.store.jdbc;
+
+import org.jspecify.annotations.NullMarked;

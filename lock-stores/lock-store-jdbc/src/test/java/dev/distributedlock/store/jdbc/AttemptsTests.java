@@ -1,0 +1,83 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.LockBackend.Exchange;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class AttemptsTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private final AtomicLong now = new AtomicLong();
+
+	@Test
+	void attemptThatExpiredWhileTheConnectionWasOpenedDoesNotTakeTheLockFromTheNextOne() {
+		DataSource database = new DriverManagerDataSource(Database.H2.url());
+		String table = Database.newTable();
+		Database.execute(database, SchemaScript.statement(JdbcDialect.H2, table));
+		CountDownLatch connected = new CountDownLatch(1);
+		DataSource slow = new DelegatingDataSource(database) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				Database.await(connected);
+				return super.getConnection();
+			}
+
+		};
+		try (Workers workers = new Workers(slow, 1, TIMEOUT, table, this.now::get)) {
+			Attempts attempts = new Attempts(
+					new LockStore(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
+			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));
+			CompletableFuture<Boolean> other = deadline()
+				.applyTo(() -> workers.call(Workers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
+			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
+			CompletableFuture<Exchange> next = deadline().applyTo(() -> acquire(attempts, "next"));
+			connected.countDown();
+			assertThat(next.join().next()).isInstanceOf(Acquired.class);
+			assertThat(other).as("any other call after its deadline").isCompletedExceptionally();
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(first::join)
+				.havingCause()
+				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+		}
+	}
+
+	private CommandDeadline deadline() {
+		long end = this.now.get() + TIMEOUT.toNanos();
+		return new CommandDeadline() {
+
+			@Override
+			public boolean hasPassed() {
+				return AttemptsTests.this.now.get() >= end;
+			}
+
+		};
+	}
+
+	private static CompletableFuture<Exchange> acquire(Attempts attempts, String owner) {
+		AcquireCommand command = new AcquireCommand(LockKey.of("orders"), owner, "instance", Duration.ofMinutes(1),
+				false);
+		return attempts.acquire(command, /* again= */ false).toCompletableFuture();
+	}
+
+}

@@ -1,0 +1,132 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.testsupport.DatabaseServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The databases that the store is tested on, and tables in them.
+ */
+enum Database {
+
+	POSTGRESQL(DatabaseServer.POSTGRESQL, "jdbc:postgresql://127.0.0.1:%d/postgres"),
+
+	MARIADB(DatabaseServer.MARIADB, "jdbc:mariadb://127.0.0.1:%d/test"),
+
+	H2(null, "jdbc:h2:tcp://127.0.0.1:%d/none"),
+
+	MYSQL(DatabaseServer.MYSQL, "jdbc:mysql://127.0.0.1:%d/test"),
+
+	SQLSERVER(DatabaseServer.SQLSERVER, "jdbc:sqlserver://127.0.0.1:%d"),
+
+	ORACLE(DatabaseServer.ORACLE, "jdbc:oracle:thin:@//127.0.0.1:%d/test");
+
+	private final @Nullable DatabaseServer server;
+
+	private final String address;
+
+	Database(@Nullable DatabaseServer server, String address) {
+		this.server = server;
+		this.address = address;
+	}
+
+	/** The databases to run a test on. */
+	static Stream<Database> tested() {
+		return Stream.of(values()).filter(Database::isTested);
+	}
+
+	/**
+	 * Tests for SQL Server and Oracle, which few machines have, only exist if there is a
+	 * server. Tests for the others are reported as skipped without one.
+	 */
+	boolean isTested() {
+		return (this != SQLSERVER && this != ORACLE) || server().isExpected();
+	}
+
+	/** A pool of connections to the database; skips the test if that is not there. */
+	HikariDataSource pool(int connections) {
+		return pool(connections, (config) -> {
+		});
+	}
+
+	/** A pool of connections with a configuration of its own. */
+	HikariDataSource pool(int connections, Consumer<HikariConfig> further) {
+		HikariConfig config = new HikariConfig();
+		config.setMaximumPoolSize(connections);
+		// Older versions of Hikari are reported to leave a caller without a connection if
+		// this is 0. Stores keep their connections, so none would be returned to it.
+		config.setMinimumIdle(Math.min(connections, 2));
+		config.setJdbcUrl(url());
+		if (this.server != null && !this.server.user().isEmpty()) {
+			config.setUsername(this.server.user());
+		}
+		further.accept(config);
+		return new HikariDataSource(config);
+	}
+
+	DatabaseServer server() {
+		return Objects.requireNonNull(this.server);
+	}
+
+	String url() {
+		if (this.server == null) {
+			return "jdbc:h2:mem:locks;DB_CLOSE_DELAY=-1";
+		}
+		this.server.assumePresent();
+		return this.server.url();
+	}
+
+	/** The address if the server, or a proxy, listens on a port of this machine. */
+	String url(int port) {
+		return this.address.formatted(port);
+	}
+
+	/** A pool of connections to an address where nobody listens. */
+	HikariDataSource nowhere() {
+		HikariConfig config = new HikariConfig();
+		// A pool that tries by itself is closed only when H2 has given up, after a
+		// second.
+		config.setMinimumIdle(0);
+		config.setJdbcUrl(url(1));
+		config.setUsername("nobody");
+		config.setConnectionTimeout(300);
+		config.setInitializationFailTimeout(-1);
+		return new HikariDataSource(config);
+	}
+
+	static String newTable() {
+		return "dl_" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
+	}
+
+	/** For work on a connection, which may not be interrupted. */
+	static void await(CountDownLatch latch) {
+		try {
+			latch.await();
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	static void execute(DataSource dataSource, String sql) {
+		try (Connection connection = dataSource.getConnection(); Statement statement = connection.createStatement()) {
+			statement.execute(sql);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(sql, ex);
+		}
+	}
+
+}

@@ -1,0 +1,83 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class HousekeepingTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private final Time time = new Time();
+
+	@Test
+	void rowsAreDeletedWhereverTheyAreInALargeTable() throws SQLException {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setURL("jdbc:h2:mem:housekeeping");
+		try (Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
+			statement.execute(SchemaScript.statement(JdbcDialect.H2, "locks"));
+			// Every hundredth of them was last used in 1970.
+			String usedAt = "case when mod(x,100)=0 then 1 else " + JdbcDialect.H2.now() + " end";
+			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
+					+ " select lpad(x,64,'0'),'orders:'||x,1,1," + usedAt + ",0," + usedAt
+					+ " from system_range(1,10000)");
+			try (Workers workers = new Workers(database, 1, TIMEOUT, "locks", this.time)) {
+				LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
+				new Housekeeping(this.time, workers, table, Duration.ofDays(1)).start();
+				this.time.advance(Duration.ofHours(3), workers);
+			}
+			try (ResultSet left = statement.executeQuery("select count(*) from locks")) {
+				left.next();
+				assertThat(left.getInt(1)).isEqualTo(9_900);
+			}
+		}
+	}
+
+	private static final class Time implements Timeline {
+
+		private final ConcurrentNavigableMap<Long, Runnable> tasks = new ConcurrentSkipListMap<>();
+
+		private volatile long now;
+
+		@Override
+		public long nanos() {
+			return this.now;
+		}
+
+		@Override
+		public Runnable after(long delayNanos, Runnable task) {
+			long due = this.now + delayNanos;
+			while (this.tasks.putIfAbsent(due, task) != null) {
+				due++;
+			}
+			return NO_TASK;
+		}
+
+		private void advance(Duration duration, Workers workers) {
+			long end = this.now + duration.toNanos();
+			Map.Entry<Long, Runnable> next = this.tasks.firstEntry();
+			while (next != null && next.getKey() <= end) {
+				this.tasks.remove(next.getKey());
+				this.now = next.getKey();
+				next.getValue().run();
+				// Runs after what the task has begun.
+				workers.call(Urgency.ATTEMPT, (connection) -> true).toCompletableFuture().join();
+				next = this.tasks.firstEntry();
+			}
+		}
+
+	}
+
+}

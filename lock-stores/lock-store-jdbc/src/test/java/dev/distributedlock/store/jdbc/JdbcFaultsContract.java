@@ -1,0 +1,112 @@
+package dev.distributedlock.store.jdbc;
+
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.FaultsContract;
+import org.junit.jupiter.api.BeforeEach;
+
+/**
+ * Faults of a database and its connections.
+ */
+abstract class JdbcFaultsContract extends FaultsContract {
+
+	private static final String TABLE = "dl_faults";
+
+	private final Database database;
+
+	/** Selects the sessions of the stores, and ends one. */
+	private final String sessions;
+
+	private final String kill;
+
+	private HikariDataSource operator;
+
+	private JdbcStoreView view;
+
+	private boolean byServer;
+
+	JdbcFaultsContract(Database database, String sessions, String kill) {
+		this.database = database;
+		this.sessions = sessions;
+		this.kill = kill;
+	}
+
+	@BeforeEach
+	void start() {
+		this.operator = closing(this.database.pool(8));
+		JdbcLockBackend store = closing(store(this.operator));
+		store.createTable();
+		this.view = new JdbcStoreView(this.operator, TABLE, store.table());
+	}
+
+	private static JdbcLockBackend store(HikariDataSource pool) {
+		return new JdbcLockBackend(pool, JdbcLockBackendOptions.builder().table(TABLE).workers(4).build());
+	}
+
+	@Override
+	protected List<Integer> ports() {
+		return List.of(URI.create(this.database.url().substring("jdbc:".length())).getPort());
+	}
+
+	@Override
+	protected LockBackend open(List<Integer> ports) {
+		return store(closing(this.database.pool(30, (config) -> config.setJdbcUrl(this.database.url(ports.get(0))))));
+	}
+
+	@Override
+	protected Collection<String> entries() {
+		return this.view.entries();
+	}
+
+	/** By the network and by the server, in turn. */
+	@Override
+	protected void killConnections() throws Exception {
+		this.byServer = !this.byServer;
+		if (!this.byServer) {
+			super.killConnections();
+			return;
+		}
+		try (Connection connection = this.operator.getConnection();
+				Statement statement = connection.createStatement()) {
+			List<Long> found = new ArrayList<>();
+			try (ResultSet session = statement.executeQuery(this.sessions)) {
+				while (session.next()) {
+					found.add(session.getLong(1));
+				}
+			}
+			for (long session : found) {
+				try {
+					statement.execute(this.kill.formatted(session));
+				}
+				catch (SQLException ex) {
+					// It has ended by itself.
+				}
+			}
+		}
+	}
+
+	@Override
+	protected void kill(int node) {
+		this.database.server().signal("-QUIT");
+	}
+
+	@Override
+	protected void restart(int node) {
+		this.database.server().restart();
+	}
+
+	@Override
+	protected void signal(int node, String signal) {
+		this.database.server().signal(signal);
+	}
+
+}

@@ -1,0 +1,141 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@Tag("proof")
+class JdbcFaultsIntegrationTests {
+
+	private final String table = Database.newTable();
+
+	private final List<AutoCloseable> opened = new ArrayList<>();
+
+	private HikariDataSource pool(Database database, int connections) {
+		HikariDataSource pool = database.pool(connections);
+		this.opened.add(0, pool);
+		return pool;
+	}
+
+	private JdbcLockBackend store(HikariDataSource pool, int workers) {
+		JdbcLockBackend store = new JdbcLockBackend(pool,
+				JdbcLockBackendOptions.builder().table(this.table).workers(workers).build());
+		store.createTable();
+		this.opened.add(0, store);
+		return store;
+	}
+
+	@AfterEach
+	void closeAll() throws Exception {
+		for (AutoCloseable one : this.opened) {
+			one.close();
+		}
+	}
+
+	private void assertNothingHeld(HikariDataSource pool, JdbcLockBackend store) {
+		JdbcStoreView view = new JdbcStoreView(pool, this.table, store.table());
+		Awaitility.await("nothing is left in the table")
+			.atMost(Duration.ofSeconds(30))
+			.untilAsserted(() -> assertThat(view.entries()).isEmpty());
+	}
+
+	@Test
+	void waiterGetsItsLockAlthoughTheConnectionThatHearsOfItWasKilled() throws Exception {
+		HikariDataSource pool = pool(Database.POSTGRESQL, 30);
+		JdbcLockBackend one = store(pool, 2);
+		JdbcLockBackend other = store(pool, 2);
+		try (DefaultLockRegistry here = DefaultLockRegistry.builder(one).build();
+				DefaultLockRegistry there = DefaultLockRegistry.builder(other).build()) {
+			LockRequest request = LockRequest.of("messages", 1).waitTime(Duration.ofSeconds(20));
+			LockLease held = here.acquire(request);
+			CompletableFuture<LockLease> waiter = there.acquireAsync(request).toCompletableFuture();
+			Awaitility.await("the waiter stands in the queue")
+				.atMost(Duration.ofSeconds(10))
+				.until(() -> there.waiting().size() == 1 && listeners(pool) > 0);
+			Database.execute(pool, "select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen%'");
+			held.close();
+			waiter.get(10, TimeUnit.SECONDS).close();
+		}
+	}
+
+	private static int listeners(HikariDataSource pool) throws SQLException {
+		try (Connection connection = pool.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement
+					.executeQuery("select count(*) from pg_stat_activity where query like 'listen%'")) {
+			row.next();
+			return row.getInt(1);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void applicationThatHasTakenAllConnectionsStopsNoRenewalAndNoRelease(Database database) throws Exception {
+		HikariDataSource pool = pool(database, 8);
+		pool.setConnectionTimeout(1_000);
+		JdbcLockBackend store = store(pool, 1);
+		DefaultLockRegistry locks = DefaultLockRegistry.builder(store).build();
+		this.opened.add(0, locks);
+		LockRequest request = LockRequest.of("pool", 1)
+			.leaseTime(Duration.ofSeconds(10))
+			.waitTime(Duration.ofSeconds(30));
+		try (LockLease lease = locks.acquire(request)) {
+			// Each of its threads has worked once.
+			AtomicReference<Duration> left = new AtomicReference<>(lease.remaining());
+			Awaitility.await("a renewal").atMost(Duration.ofSeconds(30)).until(() -> {
+				Duration now = lease.remaining();
+				return now.compareTo(left.getAndSet(now)) > 0;
+			});
+			locks.acquire(LockRequest.of("pool", 2)).close();
+			List<Connection> taken = new ArrayList<>();
+			try {
+				takeAll(pool, taken);
+				long start = System.nanoTime();
+				Awaitility.await("more than a lease")
+					.atMost(Duration.ofSeconds(40))
+					.until(() -> System.nanoTime() - start > Duration.ofSeconds(14).toNanos());
+				assertThat(lease.isValid()).isTrue();
+				lease.close();
+				locks.acquire(request).close();
+			}
+			finally {
+				for (Connection connection : taken) {
+					connection.close();
+				}
+			}
+		}
+		assertNothingHeld(pool, store);
+	}
+
+	private static void takeAll(HikariDataSource pool, List<Connection> taken) {
+		try {
+			while (true) {
+				taken.add(pool.getConnection());
+			}
+		}
+		catch (SQLException ex) {
+			// That was the last one.
+		}
+	}
+
+}

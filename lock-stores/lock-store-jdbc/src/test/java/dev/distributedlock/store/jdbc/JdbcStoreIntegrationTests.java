@@ -1,0 +1,388 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TimeZone;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+@Tag("merge")
+class JdbcStoreIntegrationTests {
+
+	private static final LockKey KEY = LockKey.of("orders", 42);
+
+	private final String table = Database.newTable();
+
+	private final List<AutoCloseable> opened = new ArrayList<>();
+
+	private JdbcLockBackend store(HikariDataSource pool) {
+		return store(pool, Duration.ofSeconds(15));
+	}
+
+	private JdbcLockBackend store(HikariDataSource pool, Duration commandTimeout) {
+		this.opened.add(0, pool);
+		JdbcLockBackend store = new JdbcLockBackend(pool,
+				JdbcLockBackendOptions.builder().table(this.table).commandTimeout(commandTimeout).build());
+		this.opened.add(0, store);
+		return store;
+	}
+
+	private JdbcLockBackend storeWithTable(HikariDataSource pool) {
+		JdbcLockBackend store = store(pool);
+		store.createTable();
+		return store;
+	}
+
+	@AfterEach
+	void close() throws Exception {
+		for (AutoCloseable one : this.opened) {
+			one.close();
+		}
+	}
+
+	private static AcquireCommand command(String owner) {
+		return command(KEY, owner);
+	}
+
+	private static AcquireCommand command(LockKey key, String owner) {
+		return new AcquireCommand(key, owner, "instance", Duration.ofSeconds(60), false);
+	}
+
+	private static long acquire(LockBackend store, String owner) {
+		return ((Acquired) await(store.acquire(command(owner)))).token();
+	}
+
+	private static <T> T await(CompletionStage<T> stage) {
+		try {
+			return stage.toCompletableFuture().join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+		}
+	}
+
+	private static long clock(HikariDataSource pool, JdbcDialect dialect) throws SQLException {
+		try (Connection connection = pool.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement
+					.executeQuery("select " + dialect.now() + ((dialect == JdbcDialect.ORACLE) ? " from dual" : ""))) {
+			row.next();
+			return row.getLong(1);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void tokensAndTimesAreThoseOfTheDatabaseWhateverTheTimeZone(Database database) throws Exception {
+		HikariDataSource pool = database.pool(10);
+		JdbcLockBackend here = storeWithTable(pool);
+		long before = clock(pool, JdbcDialect.valueOf(database.name()));
+		long first = acquire(here, "one");
+		assertThat(first).isBetween(before, clock(pool, JdbcDialect.valueOf(database.name())));
+		await(here.release(KEY, "one"));
+		TimeZone usual = TimeZone.getDefault();
+		TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+		try {
+			String statement = switch (database) {
+				case MARIADB, MYSQL -> "set time_zone='+09:00'";
+				case POSTGRESQL, H2 -> "set time zone 'Asia/Tokyo'";
+				case ORACLE -> "alter session set time_zone='Asia/Tokyo'";
+				// It has none.
+				case SQLSERVER -> "select 1";
+			};
+			JdbcLockBackend there = store(database.pool(10, (config) -> config.setConnectionInitSql(statement)));
+			long second = acquire(there, "two");
+			assertThat(second - first).isBetween(1L, Duration.ofMinutes(5).toNanos() / 1_000);
+			LockHolder holder = await(here.holder(KEY)).orElseThrow();
+			assertThat(holder.token()).isEqualTo(second);
+			assertThat(holder.remaining()).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(60));
+			await(there.release(KEY, "two"));
+		}
+		finally {
+			TimeZone.setDefault(usual);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void tokensRiseAlthoughTheClockIsBehindThem(Database database) {
+		HikariDataSource pool = database.pool(10);
+		JdbcLockBackend store = storeWithTable(pool);
+		long first = acquire(store, "one");
+		await(store.release(KEY, "one"));
+		long future = first + Duration.ofHours(1).toNanos() / 1_000;
+		Database.execute(pool, "update " + this.table + " set last_token=" + future);
+		assertThat(acquire(store, "two")).isEqualTo(future + 1);
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void sharedLocksThatHaveEndedDoNotHideOthersFromAList(Database database) {
+		JdbcLockBackend store = storeWithTable(database.pool(10));
+		for (int i = 0; i < 20; i++) {
+			await(store.acquire(new AcquireCommand(LockKey.of("reports", i), "reader", "instance", Duration.ofMillis(1),
+					/* waiting= */ false, 1, LockRequest.SHARED)));
+		}
+		acquire(store, "one");
+		Awaitility.await("the end of the other leases")
+			.atMost(Duration.ofSeconds(30))
+			.untilAsserted(
+					() -> assertThat(await(store.list(null, 1))).extracting(StoredLock::key).containsExactly(KEY));
+		await(store.release(KEY, "one"));
+	}
+
+	@Test
+	void rowOfALaterVersionDoesNotPreventTheRenewalOfOtherLocks() {
+		HikariDataSource pool = Database.H2.pool(10);
+		JdbcLockBackend store = storeWithTable(pool);
+		LockKey shared = LockKey.of("reports");
+		Duration lease = Duration.ofSeconds(60);
+		acquire(store, "one");
+		await(store.acquire(
+				new AcquireCommand(shared, "reader", "instance", lease, /* waiting= */ false, 1, LockRequest.SHARED)));
+		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(shared) + "'");
+		List<CompletionStage<Boolean>> renewed = store
+			.renewAll(List.of(new RenewCommand(shared, "reader", LockBackend.ANY_GRANT, lease),
+					new RenewCommand(KEY, "one", LockBackend.ANY_GRANT, lease)));
+		assertThat(await(renewed.get(1))).isTrue();
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(renewed.get(0)))
+			.withMessageContaining("another version");
+	}
+
+	@Test
+	void rowOfALaterVersionDoesNotHideTheGrantsOfOtherLocks() {
+		HikariDataSource pool = Database.H2.pool(10);
+		JdbcLockBackend store = storeWithTable(pool);
+		Set<LockKey> granted = ConcurrentHashMap.newKeySet();
+		store.subscribe(new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				granted.add(grant.key());
+			}
+
+		}, Ticker.system());
+		LockKey unknown = LockKey.of("stock");
+		// The poll reads one of them before that row, and one after it.
+		List<LockKey> others = List.of(KEY, LockKey.of("reports"));
+		for (LockKey key : List.of(unknown, others.get(0), others.get(1))) {
+			for (String owner : List.of("holder of ", "waiter for ")) {
+				await(store.acquire(new AcquireCommand(key, owner + key.value(), "instance", Duration.ofSeconds(60),
+						/* waiting= */ true)));
+			}
+		}
+		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(unknown) + "'");
+		others.forEach((key) -> await(store.release(key, "holder of " + key.value())));
+		Awaitility.await("both grants").untilAsserted(() -> assertThat(granted).containsAll(others));
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void rowsThatNobodyUsesAreDeletedAndTokensGoOnRising(Database database) throws Exception {
+		HikariDataSource pool = database.pool(10);
+		JdbcLockBackend store = storeWithTable(pool);
+		long first = acquire(store, "one");
+		LockKey held = LockKey.of("held");
+		await(store.acquire(command(held, "holder")));
+		try (Connection connection = pool.getConnection()) {
+			assertThat(purges(store, connection, Duration.ofMillis(1))).as("held").isFalse();
+			await(store.release(KEY, "one"));
+			assertThat(purges(store, connection, Duration.ofHours(1))).as("used just now").isFalse();
+			Database.execute(pool, "update " + this.table
+					+ " set last_token=last_token-7200000000,first_token=1 where id='" + Names.id(KEY) + "'");
+			assertThat(purges(store, connection, Duration.ofHours(1))).isTrue();
+			assertThat(store.table().read(connection, Names.id(held))).isNotNull();
+		}
+		assertThat(acquire(store, "two")).isGreaterThan(first);
+	}
+
+	/** Deletes what is unused, and returns whether the row of the lock is gone. */
+	private static boolean purges(JdbcLockBackend store, Connection connection, Duration idle) throws SQLException {
+		store.table().purge(connection, idle, LockTable.BEGIN, 10);
+		return store.table().read(connection, Names.id(KEY)) == null;
+	}
+
+	@Test
+	void rowOfReadersThatHaveCrashedIsDeleted() throws Exception {
+		HikariDataSource pool = Database.H2.pool(10);
+		JdbcLockBackend store = storeWithTable(pool);
+		for (String reader : List.of("one", "two")) {
+			await(store.acquire(new AcquireCommand(KEY, reader, "instance", Duration.ofSeconds(60),
+					/* waiting= */ false, 1, LockRequest.SHARED)));
+		}
+		try (Connection connection = pool.getConnection()) {
+			Database.execute(pool, "update " + this.table + " set last_token=last_token-7200000000,held_until=0");
+			assertThat(purges(store, connection, Duration.ofHours(1))).as("of an earlier version").isFalse();
+			assertThat(await(store.renew(KEY, "one", LockBackend.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
+			assertThat(purges(store, connection, Duration.ofHours(1))).as("held for two hours").isFalse();
+			Database.execute(pool, "update " + this.table + " set held_until=held_until-7200000000");
+			assertThat(purges(store, connection, Duration.ofHours(1))).as("not renewed since").isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void missingTableIsToldWithTheNextStep(Database database) {
+		JdbcLockBackend store = store(database.pool(10));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+			.withMessageContaining(this.table)
+			.withMessageContaining("Next step: create the table")
+			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
+			.satisfies((ex) -> assertThat(SqlProblem.of(ex)).isEqualTo(SqlProblem.NO_TABLE));
+		store.createTable();
+		store.createTable();
+		assertThat(await(store.probe())).containsKeys("database", "dialect", "table", "messages");
+	}
+
+	@Test
+	void databaseThatTakesNoWritesIsWorthATry() {
+		storeWithTable(Database.POSTGRESQL.pool(10));
+		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10,
+				(config) -> config.setConnectionInitSql("set default_transaction_read_only=on")));
+		for (CompletionStage<?> command : List.of(store.probe(), store.acquire(command("one")))) {
+			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(command))
+				.withMessageContaining("read-only")
+				.satisfies((ex) -> assertThat(ex.isRetryable()).isTrue())
+				.satisfies((ex) -> assertThat(SqlProblem.of(ex)).isEqualTo(SqlProblem.READ_ONLY));
+		}
+	}
+
+	/** PostgreSQL only warns if the time limit ends its wait for a replica. */
+	@Test
+	void grantThatNoSynchronousReplicaHasConfirmedFails() {
+		HikariDataSource operator = Database.POSTGRESQL.pool(10);
+		storeWithTable(operator);
+		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10), Duration.ofSeconds(1));
+		// Skips the test on an external server, whose configuration must not change.
+		Database.POSTGRESQL.server().signal("-CONT");
+		Database.execute(operator, "alter system set synchronous_standby_names='absent'");
+		try {
+			Database.execute(operator, "select pg_reload_conf()");
+			// Another lock each time, as a row stays locked if its attempt was not
+			// cancelled in time.
+			Awaitility.await("the new configuration")
+				.atMost(Duration.ofSeconds(30))
+				.untilAsserted(() -> assertThatExceptionOfType(LockBackendException.class)
+					.isThrownBy(() -> await(store.acquire(command(LockKey.of("orders", System.nanoTime()), "one"))))
+					.withMessageContaining("replica")
+					.satisfies((ex) -> assertThat(ex.isRetryable()).isTrue()));
+		}
+		finally {
+			Database.execute(operator, "alter system reset synchronous_standby_names");
+			Database.execute(operator, "select pg_reload_conf()");
+		}
+		Awaitility.await("the old configuration")
+			.atMost(Duration.ofSeconds(30))
+			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.until(() -> acquire(store, "one") > 0);
+	}
+
+	@Test
+	void poolOfReadOnlyConnectionsIsUsedForWritesAllTheSame() {
+		JdbcLockBackend store = storeWithTable(Database.POSTGRESQL.pool(10, (config) -> config.setReadOnly(true)));
+		assertThat(acquire(store, "one")).isPositive();
+	}
+
+	@Test
+	void missingRightsAreToldWithTheNextStep() {
+		HikariDataSource operator = Database.POSTGRESQL.pool(10);
+		storeWithTable(operator);
+		String visitor = "v" + this.table;
+		Database.execute(operator, "create role " + visitor + " login");
+		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10, (config) -> config.setUsername(visitor)));
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+			.withMessageContaining("Next step: grant the user")
+			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse());
+	}
+
+	/** As CockroachDB, which has the protocol of PostgreSQL. */
+	@Test
+	void databaseWithoutNotificationsNeedsTheOptionThatSaysSo() {
+		HikariDataSource operator = Database.POSTGRESQL.pool(10);
+		storeWithTable(operator);
+		String schema = "s" + this.table;
+		Database.execute(operator, "create schema " + schema);
+		String function = schema + ".pg_notify(text, text) returns void language plpgsql";
+		String failure = "raise 'unknown function: pg_notify()' using errcode = '42883'";
+		Database.execute(operator, "create function " + function + " as $$ begin " + failure + "; end $$");
+		HikariDataSource pool = Database.POSTGRESQL.pool(10,
+				(config) -> config.setConnectionInitSql("set search_path to " + schema + ", pg_catalog, public"));
+		JdbcLockBackend store = store(pool);
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+			.withMessageContaining("pg_notify");
+		JdbcLockBackend silent = new JdbcLockBackend(pool,
+				JdbcLockBackendOptions.builder().table(this.table).notifications(false).build());
+		this.opened.add(0, silent);
+		assertThat(await(silent.probe())).containsEntry("messages", "poll");
+		assertThat(await(silent.revoke(KEY, acquire(silent, "one")))).isTrue();
+	}
+
+	/** Each of them asks for itself, about once a second. */
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) {
+		JdbcLockBackend store = storeWithTable(database.pool(10));
+		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).shutdownTimeout(Duration.ZERO).build();
+		this.opened.add(0, registry);
+		LockRequest seats = LockRequest.of("seats")
+			.permits(2)
+			.withOptions(LockOptions.builder().waitTime(Duration.ofMinutes(5)).maxWaiting(0).build());
+		List<LockLease> held = List.of(registry.acquire(seats).detach(), registry.acquire(seats).detach());
+		List<CompletableFuture<LockLease>> waits = Stream
+			.generate(() -> registry.acquireAsync(seats).toCompletableFuture())
+			.limit(1000)
+			.toList();
+		for (int i = 0; i < 100; i++) {
+			registry.acquire(LockRequest.of("orders", i)).close();
+		}
+		assertThat(waits).noneMatch(CompletableFuture::isDone);
+		held.forEach(LockLease::close);
+		CompletableFuture.anyOf(waits.toArray(CompletableFuture[]::new)).join();
+	}
+
+	@ParameterizedTest
+	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
+	void instancesThatCreateTheTableAtTheSameTimeAllSucceed(Database database) {
+		List<JdbcLockBackend> stores = new ArrayList<>();
+		for (int i = 0; i < 4; i++) {
+			stores.add(store(database.pool(3)));
+		}
+		stores.parallelStream().forEach(JdbcLockBackend::createTable);
+		stores.forEach((store) -> assertThat(await(store.probe())).isNotEmpty());
+	}
+
+}

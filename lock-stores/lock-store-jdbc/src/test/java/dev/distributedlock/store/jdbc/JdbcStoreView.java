@@ -1,0 +1,74 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.record.RecordHolder;
+import dev.distributedlock.store.tck.StoreView;
+
+/**
+ * The rows of a table.
+ */
+final class JdbcStoreView implements StoreView {
+
+	private final DataSource dataSource;
+
+	private final String table;
+
+	private final LockTable locks;
+
+	JdbcStoreView(DataSource dataSource, String table, LockTable locks) {
+		this.dataSource = dataSource;
+		this.table = table;
+		this.locks = locks;
+	}
+
+	@Override
+	public Optional<Duration> remaining(LockKey key) {
+		try (Connection connection = this.dataSource.getConnection()) {
+			Reading reading = this.locks.read(connection, Names.id(key));
+			return (reading != null)
+					? RowCodec.record(reading.row())
+						.holders()
+						.stream()
+						.map(RecordHolder::until)
+						.filter((until) -> until > reading.now())
+						.max(Comparator.naturalOrder())
+						.map((until) -> Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(until - reading.now())))
+					: Optional.empty();
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	@Override
+	public Set<String> entries() {
+		Set<String> found = new TreeSet<>();
+		try (Connection connection = this.dataSource.getConnection();
+				Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery(
+						"select lock_name from " + this.table + " where owner is not null or state is not null")) {
+			while (row.next()) {
+				found.add(row.getString(1));
+			}
+			return found;
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+}

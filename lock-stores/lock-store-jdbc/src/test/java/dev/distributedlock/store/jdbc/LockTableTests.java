@@ -1,0 +1,60 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.jdbc.LockTable.Message;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+
+class LockTableTests {
+
+	private static final Duration LEASE = Duration.ofSeconds(10);
+
+	/**
+	 * An OUTPUT clause "will return rows to the client even if the statement encounters
+	 * errors and is rolled back".
+	 */
+	@Test
+	void grantThatSqlServerHasRolledBackFails() throws SQLException {
+		ResultSet token = mock(ResultSet.class);
+		given(token.next()).willReturn(true).willThrow(new SQLException("The transaction log is full"));
+		PreparedStatement statement = mock(PreparedStatement.class);
+		given(statement.executeQuery()).willReturn(token);
+		Connection connection = mock(Connection.class);
+		given(connection.prepareStatement(anyString())).willReturn(statement);
+		LockTable table = new LockTable(JdbcDialect.SQLSERVER, "locks", LEASE);
+		AcquireCommand command = new AcquireCommand(LockKey.of("orders", 42), "owner", "instance", LEASE, false);
+		assertThatExceptionOfType(SQLException.class)
+			.isThrownBy(() -> table.grant(connection, command, Names.id(command.key())))
+			.withMessageContaining("log is full");
+	}
+
+	/** Each notification delays the commits of all other sessions that notify. */
+	@Test
+	void instanceWithoutNotificationsIsSentNone() throws SQLException {
+		PreparedStatement statement = mock(PreparedStatement.class);
+		Connection connection = mock(Connection.class);
+		given(connection.prepareStatement(anyString())).willReturn(statement);
+		LockTable table = new LockTable(JdbcDialect.POSTGRESQL, "locks", LEASE);
+		Message message = new Message(LockTable.NOWHERE, "granted");
+		table.write(connection, "id", new LockRow(1, null, null, 0, 0, 0, 0, null), List.of(message));
+		table.tell(connection, message);
+		then(statement).should(never()).executeQuery();
+		then(statement).should(never()).execute();
+		then(statement).should().executeUpdate();
+	}
+
+}

@@ -1,0 +1,102 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.testsupport.PgBouncerServer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The store behind a pooler that passes the sessions of the store on to the application.
+ */
+@Tag("merge")
+class PgBouncerIntegrationTests {
+
+	private final String database = Database.newTable();
+
+	private HikariDataSource operator;
+
+	private HikariDataSource application;
+
+	@BeforeEach
+	void createDatabase() {
+		PgBouncerServer.SHARED.assumePresent();
+		this.operator = Database.POSTGRESQL.pool(1);
+		Database.execute(this.operator, "create database " + this.database);
+		Database.execute(this.operator,
+				"alter database " + this.database + " set default_transaction_isolation = 'serializable'");
+		String url = PgBouncerServer.SHARED.url().replace("/postgres", "/" + this.database);
+		this.application = Database.POSTGRESQL.pool(20, (config) -> config.setJdbcUrl(url));
+	}
+
+	@AfterEach
+	void dropDatabase() {
+		if (this.operator != null) {
+			this.application.close();
+			Database.execute(this.operator, "drop database " + this.database + " with (force)");
+			this.operator.close();
+		}
+	}
+
+	@Test
+	void sessionsOfTheApplicationStayAsTheyAre() throws SQLException {
+		try (JdbcLockBackend one = new JdbcLockBackend(this.application);
+				JdbcLockBackend other = new JdbcLockBackend(this.application)) {
+			one.createTable();
+			try (DefaultLockRegistry here = DefaultLockRegistry.builder(one).build();
+					DefaultLockRegistry there = DefaultLockRegistry.builder(other).build()) {
+				CompletableFuture
+					.allOf(IntStream.range(0, 8)
+						.mapToObj((thread) -> CompletableFuture.runAsync(() -> lock((thread % 2 == 0) ? here : there)))
+						.toArray(CompletableFuture[]::new))
+					.join();
+				assertThat(sessions()).containsExactly("serializable, listening to nothing");
+			}
+		}
+	}
+
+	private static void lock(DefaultLockRegistry locks) {
+		for (int i = 0; i < 50; i++) {
+			locks.acquire(LockRequest.of("orders", i % 3).waitTime(Duration.ofSeconds(60))).close();
+		}
+	}
+
+	/** Looks at all sessions at the same time, as each transaction keeps its own. */
+	private Set<String> sessions() throws SQLException {
+		Set<String> found = new TreeSet<>();
+		look(5, found);
+		return found;
+	}
+
+	private void look(int sessions, Set<String> found) throws SQLException {
+		try (Connection connection = this.application.getConnection();
+				Statement statement = connection.createStatement()) {
+			connection.setAutoCommit(false);
+			try (ResultSet row = statement.executeQuery("select current_setting('transaction_isolation') || "
+					+ "', listening to ' || coalesce((select min(c) from pg_listening_channels() c), 'nothing')")) {
+				row.next();
+				found.add(row.getString(1));
+			}
+			if (sessions > 1) {
+				look(sessions - 1, found);
+			}
+			connection.rollback();
+		}
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.record.Subscribers;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+class PostgresChannelTests {
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private final AtomicInteger opened = new AtomicInteger();
+
+	private final AtomicInteger resumed = new AtomicInteger();
+
+	private final Queue<LockKey> revoked = new ConcurrentLinkedQueue<>();
+
+	private final AtomicBoolean starving = new AtomicBoolean();
+
+	private PostgresChannel channel(PostgresChannel.Opener connections) {
+		Subscribers subscribers = new Subscribers(Ticker.system());
+		subscribers.add(counting(this.resumed), Ticker.system());
+		subscribers.add(new StoreListener() {
+
+			@Override
+			public void revoked(LockKey key, String owner) {
+				PostgresChannelTests.this.revoked.add(key);
+			}
+
+		}, Ticker.system());
+		return new PostgresChannel(() -> {
+			this.opened.incrementAndGet();
+			return connections.open();
+		}, this.starving::get, Ticker.system(), subscribers, () -> {
+			throw new OutOfMemoryError("planned by test");
+		});
+	}
+
+	private static StoreListener counting(AtomicInteger calls) {
+		return new StoreListener() {
+
+			@Override
+			public void resumed() {
+				calls.incrementAndGet();
+			}
+
+		};
+	}
+
+	private static void awaitMoreThan(int least, AtomicInteger number) {
+		Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> number.get() > least);
+	}
+
+	@Test
+	void connectionIsLeftToLocksThatHaveNoneAndTakenAgainDespiteALackOfMemory() {
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(1);
+				PostgresChannel channel = channel(() -> Session.open(pool, TIMEOUT))) {
+			channel.open();
+			awaitMoreThan(0, this.resumed);
+			this.starving.set(true);
+			Awaitility.await("the connection is back")
+				.atMost(Duration.ofSeconds(60))
+				.until(() -> !channel.isAlive() && pool.getHikariPoolMXBean().getActiveConnections() == 0);
+			this.starving.set(false);
+			awaitMoreThan(1, this.resumed);
+		}
+	}
+
+	/** Any role of the database can send it. */
+	@Test
+	void textThatIsNoMessageIsIgnored() throws SQLException {
+		LockKey key = LockKey.of("orders", 42);
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
+				PostgresChannel channel = channel(() -> Session.open(pool, TIMEOUT))) {
+			channel.open();
+			awaitMoreThan(0, this.resumed);
+			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
+				for (String text : List.of("revoked", "revoked\n?\nme", "revoked\nYQ==", "granted\nYQ==\nme\none\ntwo",
+						GrantMessage.revoked(key, "me"))) {
+					statement.execute("notify " + PostgresChannel.REVOCATIONS + ", '" + text + "'");
+				}
+			}
+			Awaitility.await("the message").atMost(Duration.ofSeconds(60)).until(() -> this.revoked.contains(key));
+		}
+		assertThat(this.revoked).containsExactly(key);
+		assertThat(this.opened).hasValue(1);
+	}
+
+	/** As in an application server whose driver has another class loader. */
+	@Test
+	void dataSourceWithoutASuitableConnectionIsAskedLessAndLess() {
+		try (PostgresChannel channel = channel(() -> {
+			throw new SQLException("Not a connection of PostgreSQL");
+		})) {
+			long start = Ticker.system().nanos();
+			channel.open();
+			awaitMoreThan(3, this.opened);
+			assertThat(Duration.ofNanos(Ticker.system().nanos() - start)).isGreaterThan(Duration.ofSeconds(1));
+		}
+	}
+
+	/** The engine then subscribes again, and must hear each message once. */
+	@Test
+	void subscriptionThatFailsForLackOfThreadsLeavesNoListener() {
+		JdbcLockBackendOptions options = JdbcLockBackendOptions.builder().dialect("postgresql").build();
+		AtomicInteger left = new AtomicInteger();
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
+				JdbcLockBackend store = new JdbcLockBackend(pool, options)) {
+			FutureTask<Subscription> first = new FutureTask<>(() -> store.subscribe(counting(left), Ticker.system()));
+			new Thread(first) {
+
+				@Override
+				public ClassLoader getContextClassLoader() {
+					throw new OutOfMemoryError("unable to create native thread (planned by test)");
+				}
+
+			}.start();
+			assertThatThrownBy(first::get).hasCauseInstanceOf(OutOfMemoryError.class);
+			store.subscribe(counting(this.resumed), Ticker.system());
+			awaitMoreThan(0, this.resumed);
+		}
+		assertThat(left).hasValue(0);
+	}
+
+}

@@ -1,0 +1,494 @@
+package dev.distributedlock.store.jdbc;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
+import dev.distributedlock.store.record.LockRecord;
+import dev.distributedlock.store.record.RecordDecision;
+import dev.distributedlock.store.record.RecordDecision.Ended;
+import dev.distributedlock.store.record.RecordDecision.Granted;
+import dev.distributedlock.store.record.RecordHolder;
+import dev.distributedlock.store.record.RecordTime;
+import dev.distributedlock.store.record.RecordWaiter;
+import org.awaitility.Awaitility;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.postgresql.PGConnection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * Tests for {@link PostgresQueue}: its statements write what {@link LockRecord} would,
+ * and a contended lock needs few of them.
+ */
+@Tag("merge")
+class PostgresQueueIntegrationTests {
+
+	private static final LockKey KEY = LockKey.of("orders", "50% größer");
+
+	private static final String ID = Names.id(KEY);
+
+	private static final long SECOND = 1_000_000;
+
+	private static final long HOUR = 3_600 * SECOND;
+
+	private static final int SEEDS = 500;
+
+	private static final List<String> INSTANCES = List.of("shop", "", "a\tb\nW\\ %s 'ü' {now}", "ß".repeat(300));
+
+	private static final List<String> ADDRESSES = List.of("dl_one", "dl_two", LockTable.NOWHERE + "polls");
+
+	private final String name = Database.newTable();
+
+	private final LockTable table = new LockTable(JdbcDialect.POSTGRESQL, this.name, Duration.ofMinutes(2));
+
+	private final LockStore store = new LockStore(this.table, "dl_one");
+
+	private final LockStore other = new LockStore(this.table, "dl_two");
+
+	private HikariDataSource pool;
+
+	private Connection connection;
+
+	private int statements;
+
+	@BeforeEach
+	void createTable() throws SQLException {
+		this.pool = Database.POSTGRESQL.pool(4, (config) -> config.setConnectionInitSql("set synchronous_commit=off"));
+		Database.execute(this.pool, SchemaScript.statement(JdbcDialect.POSTGRESQL, this.name));
+		this.connection = this.pool.getConnection();
+		this.table.insertFree(this.connection, waiting("nobody"), ID);
+		try (Statement statement = this.connection.createStatement()) {
+			statement.execute("listen dl_one; listen dl_two; listen \"" + ADDRESSES.get(2) + '"');
+		}
+	}
+
+	@AfterEach
+	void dropTable() throws SQLException {
+		if (this.pool != null) {
+			this.connection.close();
+			Database.execute(this.pool, "drop table " + this.name);
+			this.pool.close();
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "dl_one", LockTable.NOWHERE + "polls" })
+	void contendedSectionTakesTwoStatements(String address) throws SQLException {
+		List<LockStore> instances = IntStream.range(0, 16).mapToObj((i) -> new LockStore(this.table, address)).toList();
+		for (int i = 0; i < instances.size(); i++) {
+			acquire(instances.get(i), this.connection, waiting(i + "-first"), false);
+		}
+		Connection counted = before(() -> null);
+		int sections = 160;
+		for (int section = 0; section < sections; section++) {
+			LockRow row = read().row();
+			int instance = Integer.parseInt(row.owner().substring(0, row.owner().indexOf('-')));
+			instances.get(instance).release(counted, KEY, row.owner(), row.firstToken());
+			acquire(instances.get(instance), counted, waiting(instance + "-" + section), false);
+		}
+		// A pause of this JVM makes waiters look dead, which takes further statements.
+		assertThat(this.statements).isBetween(2 * sections, 2 * sections + sections / 4);
+	}
+
+	@Test
+	void releaseWithTheNextAttemptTakesOneStatement() throws SQLException {
+		put(heldWith("first"));
+		assertThat(this.store.exchange(before(() -> null), "holder", 1, waiting("next")).released()).isTrue();
+		assertThat(this.statements).isOne();
+		assertThat(owners()).containsExactly("first", "next");
+	}
+
+	@Test
+	void lockThatIsNoLongerContendedTakesOneStatementForEachCommand() throws SQLException {
+		put(heldWith());
+		acquire(this.store, this.connection, waiting("waiter"), false);
+		put(heldWith());
+		Connection counted = before(() -> null);
+		assertThat(this.store.release(counted, KEY, "holder", 1)).isTrue();
+		assertThat(acquire(this.store, counted, waiting("next"), false)).isInstanceOf(Acquired.class);
+		assertThat(this.store.release(counted, KEY, "next", LockBackend.ANY_GRANT)).isTrue();
+		assertThat(this.statements).isEqualTo(3);
+	}
+
+	@Test
+	void waitersJoinAskAgainAndLeaveAlthoughTheRowChangesBeforeEachStatement() throws SQLException {
+		put(heldWith("first"));
+		Connection busy = before(() -> this.connection.createStatement()
+			.executeUpdate("update " + this.name + " set version=version+1"));
+		this.store.acquire(busy, List.of(reading("reader"), reading("second-reader"), waiting("writer")), false);
+		assertThat(acquire(this.store, busy, waiting("forgotten"), true)).isInstanceOf(Denied.class);
+		assertThat(this.store.release(busy, KEY, "second-reader", LockBackend.ANY_GRANT)).isFalse();
+		assertThat(owners()).containsExactly("holder", "first", "reader", "writer", "forgotten");
+		assertThat(this.statements).isEqualTo(6);
+	}
+
+	@Test
+	void waiterThatIsGrantedTheLockWhileItLeavesPassesItOn() throws SQLException {
+		put(heldWith("first", "second"));
+		Connection racing = before(
+				() -> (this.statements == 3) && this.other.release(this.connection, KEY, "holder", 1));
+		assertThat(this.store.release(racing, KEY, "first", LockBackend.ANY_GRANT)).isTrue();
+		assertThat(owners()).doesNotContain("holder", "first");
+	}
+
+	@Test
+	void waiterThatIsGrantedTheLockWhileItAsksAgainDoesNotJoinAgain() throws SQLException {
+		put(held(waiter("first", "dl_one", read().now() - 2 * SECOND)));
+		Connection racing = before(
+				() -> (this.statements == 2) && this.other.release(this.connection, KEY, "holder", 1));
+		assertThat(acquire(this.store, racing, waiting("first"), true)).isInstanceOf(Acquired.class);
+		assertThat(owners()).containsExactly("first");
+	}
+
+	@Test
+	void waitersBehindALongHolderKeepTheirPlacesWithoutWriting() throws SQLException {
+		put(heldForAnHourUntil(HOUR));
+		long version = read().row().version();
+
+		acquire(this.store, this.connection, waiting("second"), true);
+		assertThat(read().row().version()).isEqualTo(version);
+
+		assertThat(this.store.release(this.connection, KEY, "holder", 1)).isTrue();
+		assertThat(owners()).containsExactly("first", "second");
+	}
+
+	/**
+	 * The engine counts a lease from the last denial whose token is below the grant's.
+	 */
+	@Test
+	void leaseDoesNotCountFromADenialBetweenTheDecisionOfAGrantAndItsCommit() throws SQLException {
+		put(heldForAnHourUntil(HOUR));
+		List<AcquireResult> denials = new ArrayList<>();
+		Connection paused = before(() -> (this.statements == 3)
+				&& denials.add(acquire(this.other, this.connection, waiting("first"), true)));
+
+		this.store.release(paused, KEY, "holder", 1);
+
+		assertThat(read().row().owner()).isEqualTo("first");
+		assertThat(((Denied) denials.get(0)).lastToken()).isGreaterThan(read().row().firstToken());
+	}
+
+	@Test
+	void leaseCountsFromTheDenialThatHasJoinedTheQueue() throws SQLException {
+		put(heldWith());
+
+		assertThat(((Denied) acquire(this.store, this.connection, waiting("first"), false)).lastToken()).isOne();
+	}
+
+	@Test
+	void waiterThatStaysSilentAtTheEndOfALongLeaseLosesItsPlace() throws SQLException {
+		put(heldForAnHourUntil(-1));
+
+		assertThat(acquire(this.store, this.connection, waiting("second"), true)).isInstanceOf(Acquired.class);
+	}
+
+	private LockRecord heldForAnHourUntil(long left) throws SQLException {
+		long now = read().now();
+		return new LockRecord(List.of(new RecordHolder("holder", "shop", "", 1, 1, now - HOUR, now + left, 1)),
+				List.of(waiter("first", "dl_two", now - HOUR), waiter("second", "dl_one", now - HOUR)), 1);
+	}
+
+	@Test
+	void silentWaitersAreRemovedUnlessTheyAskInTheMeantime() throws SQLException {
+		long now = read().now();
+		put(held(waiter("late", "dl_two", now - HOUR), waiter("dead", "dl_dead", now - HOUR)));
+		PostgresQueue queue = new PostgresQueue(this.table, "dl_two");
+		Connection racing = before(
+				() -> (this.statements == 2) ? queue.join(this.connection, ID, waiting("late")) : null);
+		acquire(this.store, racing, waiting("new"), true);
+		assertThat(owners()).containsExactly("holder", "late", "new");
+	}
+
+	@Test
+	void releaseThatWaitsForTheRowKeepsTheWaiterThatHasJoined() throws Exception {
+		put(heldWith("first"));
+		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
+		Outcome outcome = behind((first) -> queue.join(first, ID, waiting("second")),
+				(second) -> queue.passOn(second, ID, KEY, "holder", 1, null));
+		assertThat(outcome.written()).isTrue();
+		assertThat(owners()).containsExactly("first", "second");
+	}
+
+	@Test
+	void releaseThatWaitsForTheRowSkipsTheWaiterThatHasLeft() throws Exception {
+		put(heldWith("first", "second"));
+		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
+		behind((first) -> this.other.release(first, KEY, "first", LockBackend.ANY_GRANT),
+				(second) -> queue.passOn(second, ID, KEY, "holder", 1, null));
+		assertThat(owners()).containsExactly("second");
+	}
+
+	@Test
+	void releaseThatWaitsForTheRowDoesNotEndTheGrantOfAnotherOwner() throws Exception {
+		put(heldWith("first", "second"));
+		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
+		Outcome outcome = behind((first) -> this.other.revoke(first, KEY, 1),
+				(second) -> queue.passOn(second, ID, KEY, "holder", 1, null));
+		assertThat(outcome.written()).isFalse();
+		assertThat(owners()).containsExactly("first", "second");
+	}
+
+	@Test
+	void attemptThatWaitsForTheRowDoesNotRestoreTheWaiterThatWasGranted() throws Exception {
+		put(heldWith("first", "second"));
+		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
+		behind((first) -> this.other.release(first, KEY, "holder", 1),
+				(second) -> queue.join(second, ID, waiting("third")));
+		assertThat(owners()).containsExactly("first", "second", "third");
+	}
+
+	/** The waiter counts its lease from that attempt. */
+	@Test
+	void leaseDoesNotBeginBeforeTheLastAttemptOfTheWaiter() throws SQLException {
+		long seen = read().now() + HOUR;
+		put(held(waiter("first", "dl_two", seen)));
+		this.store.release(this.connection, KEY, "holder", 1);
+		assertThat(read().row().until()).isEqualTo(seen + LockRecord.CLAIM);
+	}
+
+	@Test
+	void rowOfALaterVersionIsNotChanged() throws SQLException {
+		put(heldWith());
+		Database.execute(this.pool, "update " + this.name + " set state=E'2\\nW\\ta\\tb\\tc\\td\\te\\t1\\tg\\n'");
+		LockRow before = read().row();
+		assertThatIllegalStateException().isThrownBy(() -> this.store.release(this.connection, KEY, "holder", 1))
+			.withMessageContaining("another version");
+		assertThatIllegalStateException().isThrownBy(() -> acquire(this.store, this.connection, waiting("new"), false))
+			.withMessageContaining("another version");
+		assertThat(read().row()).isEqualTo(before);
+	}
+
+	@Test
+	void releaseWritesAndSendsWhatTheRecordDecides() throws SQLException {
+		int written = 0;
+		for (int seed = 0; seed < SEEDS; seed++) {
+			RandomGenerator random = new SplittableRandom(seed);
+			LockRow before = put(anyLock(random));
+			String address = any(random, ADDRESSES);
+			String owner = any(random, List.of("holder", "holder", "holder", "holder", "holder", "w0", "hold"));
+			long token = any(random, List.of(before.firstToken(), before.firstToken(), LockBackend.ANY_GRANT, 7L));
+			AcquireCommand next = (random.nextInt(3) == 0) ? anyAttempt(random) : null;
+			Outcome outcome = new PostgresQueue(this.table, address).passOn(this.connection, ID, KEY, owner, token,
+					next);
+			Reading after = Objects.requireNonNull(outcome.reading());
+			List<String> sent = notifications();
+			assertThat(after.row()).as("seed %d", seed).isEqualTo(read().row());
+			if (!outcome.written()) {
+				assertThat(after.row()).as("seed %d", seed).isEqualTo(before);
+				assertThat(sent).as("seed %d", seed).isEmpty();
+				continue;
+			}
+			written++;
+			LockRecord expected = RowCodec.record(before);
+			List<Granted> granted = release(expected, owner, token, next, address, after, seed);
+			assertSameLock(after, expected, before, seed);
+			// The statement does not know whether the remaining waiters are alive.
+			boolean contested = after.row().state() != null;
+			assertThat(sent).as("seed %d", seed)
+				.isEqualTo(granted.stream()
+					.filter((grant) -> !grant.holder().address().startsWith(LockTable.NOWHERE))
+					.map((grant) -> grant.holder().address() + ' '
+							+ GrantMessage.granted(KEY, new Granted(grant.holder(), grant.lease(), contested)))
+					.toList());
+		}
+		assertThat(written).isBetween(SEEDS / 10, SEEDS / 2);
+	}
+
+	private static List<Granted> release(LockRecord lock, String owner, long token, @Nullable AcquireCommand next,
+			String address, Reading after, int seed) {
+		RecordTime time = new RecordTime(after.now());
+		if (next == null) {
+			Ended ended = lock.release(owner, token, time);
+			assertThat(ended.released()).as("seed %d", seed).isTrue();
+			return ended.granted();
+		}
+		RecordDecision decision = lock.exchange(owner, token, next, address, time);
+		assertThat(decision.released()).as("seed %d", seed).isTrue();
+		assertThat(decision.result()).as("seed %d", seed).isInstanceOf(Denied.class);
+		return decision.granted();
+	}
+
+	@Test
+	void joiningWritesWhatTheRecordDecides() throws SQLException {
+		int written = 0;
+		for (int seed = 0; seed < SEEDS; seed++) {
+			RandomGenerator random = new SplittableRandom(seed);
+			LockRow before = put(anyLock(random));
+			String address = any(random, ADDRESSES);
+			AcquireCommand attempt = anyAttempt(random);
+			Reading after = Objects
+				.requireNonNull(new PostgresQueue(this.table, address).join(this.connection, ID, attempt));
+			assertThat(after.row()).as("seed %d", seed).isEqualTo(read().row());
+			if (!after.row().equals(before)) {
+				written++;
+				LockRecord expected = RowCodec.record(before);
+				assertThat(expected.acquire(attempt, address, new RecordTime(after.now())).result()).as("seed %d", seed)
+					.isInstanceOf(Denied.class);
+				assertSameLock(after, expected, before, seed);
+			}
+		}
+		assertThat(written).isBetween(SEEDS / 2, SEEDS * 9 / 10);
+	}
+
+	/** The statements leave dead waiters to the next decision of the record. */
+	private static void assertSameLock(Reading after, LockRecord expected, LockRow before, int seed) {
+		LockRecord actual = RowCodec.record(after.row());
+		assertThat(after.row().version()).as("seed %d", seed).isGreaterThan(before.version());
+		assertThat(after.row().state()).as("format, seed %d", seed).isEqualTo(RowCodec.row(actual, 0).state());
+		assertThat(actual.expire(new RecordTime(after.now()))).as("seed %d", seed).isEqualTo(Ended.NOTHING);
+		assertThat(RowCodec.row(actual, 0)).as("seed %d", seed).isEqualTo(RowCodec.row(expected, 0));
+	}
+
+	private LockRecord anyLock(RandomGenerator random) throws SQLException {
+		long now = read().now();
+		long last = now + any(random, List.of(-HOUR, HOUR));
+		long until = now + ((random.nextInt(10) == 0) ? -1 : HOUR);
+		List<RecordHolder> holders = (random.nextInt(10) == 0) ? List.of() : List.of(new RecordHolder("holder",
+				any(random, INSTANCES), "dl_one", last - 3, last, now - SECOND, until, anyLimit(random)));
+		List<RecordWaiter> waiters = new ArrayList<>();
+		for (int i = random.nextInt(5) - 1; i >= 0; i--) {
+			long age = any(random, List.of(0L, 0L, 0L, 0L, 0L, 2 * SECOND, LockRecord.CLAIM, 11 * SECOND));
+			waiters.add(new RecordWaiter("w" + i, any(random, INSTANCES), any(random, ADDRESSES),
+					any(random, List.of(SECOND, HOUR)), 1 + random.nextInt(3), anyLimit(random), now - age));
+		}
+		return new LockRecord(holders, waiters, last);
+	}
+
+	private static AcquireCommand anyAttempt(RandomGenerator random) {
+		return new AcquireCommand(KEY, any(random, List.of("new", "w", "%_\\'\",{}", "w0", "w1", "holder")),
+				any(random, INSTANCES), Duration.ofMillis(1 + random.nextInt(10_000)),
+				/* waiting= */ true, 1 + random.nextInt(3), anyLimit(random));
+	}
+
+	private static int anyLimit(RandomGenerator random) {
+		return any(random, List.of(1, 1, 1, 1, 1, 1, 10, LockRequest.SHARED));
+	}
+
+	private static <T> T any(RandomGenerator random, List<T> values) {
+		return values.get(random.nextInt(values.size()));
+	}
+
+	/** Returns a held lock whose waiters do not look dead, however slow the test is. */
+	private LockRecord heldWith(String... waiters) throws SQLException {
+		long seen = read().now() + HOUR;
+		return held(Arrays.stream(waiters).map((owner) -> waiter(owner, "dl_two", seen)).toArray(RecordWaiter[]::new));
+	}
+
+	private LockRecord held(RecordWaiter... waiters) throws SQLException {
+		long now = read().now();
+		return new LockRecord(List.of(new RecordHolder("holder", "shop", "", 1, 1, now, now + HOUR, 1)),
+				List.of(waiters), 1);
+	}
+
+	private static RecordWaiter waiter(String owner, String address, long seen) {
+		return new RecordWaiter(owner, "shop", address, HOUR, 1, 1, seen);
+	}
+
+	private static AcquireCommand waiting(String owner) {
+		return new AcquireCommand(KEY, owner, "shop", Duration.ofHours(1), /* waiting= */ true);
+	}
+
+	private static AcquireCommand reading(String owner) {
+		return new AcquireCommand(KEY, owner, "shop", Duration.ofHours(1), /* waiting= */ true, 1, LockRequest.SHARED);
+	}
+
+	private static AcquireResult acquire(LockStore store, Connection connection, AcquireCommand command, boolean again)
+			throws SQLException {
+		return store.acquire(connection, List.of(command), again).get(0).next();
+	}
+
+	private Reading read() throws SQLException {
+		return Objects.requireNonNull(this.table.read(this.connection, ID));
+	}
+
+	private LockRow put(LockRecord lock) throws SQLException {
+		this.table.write(this.connection, ID, RowCodec.row(lock, read().row().version()), List.of());
+		return read().row();
+	}
+
+	/** Returns the holders, followed by the waiters. */
+	private List<String> owners() throws SQLException {
+		LockRecord lock = RowCodec.record(read().row());
+		List<String> owners = new ArrayList<>();
+		lock.holders().forEach((holder) -> owners.add(holder.owner()));
+		lock.waiters().forEach((waiter) -> owners.add(waiter.owner()));
+		return owners;
+	}
+
+	private List<String> notifications() throws SQLException {
+		return Arrays.stream(this.connection.unwrap(PGConnection.class).getNotifications())
+			.map((message) -> message.getName() + ' ' + message.getParameter())
+			.toList();
+	}
+
+	/** Returns a connection that counts each statement, and runs an action before it. */
+	private Connection before(Callable<?> action) {
+		return (Connection) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { Connection.class },
+				(proxy, method, arguments) -> {
+					if (method.getName().endsWith("Statement")) {
+						this.statements++;
+						action.call();
+					}
+					try {
+						return method.invoke(this.connection, arguments);
+					}
+					catch (InvocationTargetException ex) {
+						throw ex.getCause();
+					}
+				});
+	}
+
+	/** Begins the second piece of work before the first one is committed. */
+	private <T> T behind(Workers.Work<?> first, Workers.Work<T> second) throws Exception {
+		try (Connection ahead = this.pool.getConnection(); Connection blocked = this.pool.getConnection()) {
+			ahead.setAutoCommit(false);
+			first.run(ahead);
+			int process = blocked.unwrap(PGConnection.class).getBackendPID();
+			FutureTask<T> result = new FutureTask<>(() -> second.run(blocked));
+			new Thread(result).start();
+			Awaitility.await("the wait for the row").atMost(1, TimeUnit.MINUTES).until(() -> isBlocked(process));
+			ahead.commit();
+			return result.get(1, TimeUnit.MINUTES);
+		}
+	}
+
+	private boolean isBlocked(int process) throws SQLException {
+		try (Statement statement = this.connection.createStatement();
+				ResultSet row = statement.executeQuery("select 1 from pg_locks where not granted and pid=" + process)) {
+			return row.next();
+		}
+	}
+
+}

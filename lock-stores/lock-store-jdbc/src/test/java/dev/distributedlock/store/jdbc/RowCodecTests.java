@@ -1,0 +1,102 @@
+package dev.distributedlock.store.jdbc;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.record.LockRecord;
+import dev.distributedlock.store.record.RecordTime;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+class RowCodecTests {
+
+	private static final String ODD = "tab\there, line\nthere, 100%, \uD83D\uDD12";
+
+	private final LockRecord lock = new LockRecord();
+
+	private void attempt(String owner, int maxHolders) {
+		this.lock.acquire(new AcquireCommand(LockKey.of("a"), owner, ODD, Duration.ofSeconds(5), true, 3, maxHolders),
+				"channel", new RecordTime(1_000));
+	}
+
+	private void assertReadBack() {
+		LockRecord read = RowCodec.record(RowCodec.row(this.lock, 7));
+		// Only waiters need an address.
+		assertThat(read.holders()).usingRecursiveFieldByFieldElementComparatorIgnoringFields("address")
+			.isEqualTo(this.lock.holders());
+		assertThat(read.waiters()).isEqualTo(this.lock.waiters());
+		assertThat(read.lastToken()).isEqualTo(this.lock.lastToken());
+	}
+
+	@Test
+	void ownerThatHoldsAloneHasTheColumns() {
+		attempt("one", 1);
+		LockRow row = RowCodec.row(this.lock, 7);
+		assertThat(row.owner()).isEqualTo("one");
+		assertThat(row.state()).isNull();
+		assertThat(row.version()).isEqualTo(7);
+		assertReadBack();
+	}
+
+	@Test
+	void waitersAndThoseWhoShareAreReadBack() {
+		attempt("one", 5);
+		attempt("two", 5);
+		attempt("writer", 1);
+		assertThat(RowCodec.row(this.lock, 7).owner()).isNull();
+		assertReadBack();
+		assertThat(this.lock.waiters()).hasSize(1);
+	}
+
+	@Test
+	void waitersBehindAnOwnerThatHoldsAloneAreReadBack() {
+		attempt("one", 1);
+		attempt("two", 1);
+		attempt("three", 3);
+		assertThat(RowCodec.row(this.lock, 7).owner()).isEqualTo("one");
+		assertReadBack();
+	}
+
+	@Test
+	void stateIsPrintableAscii() {
+		attempt("one", 2);
+		attempt("two", 1);
+		assertThat(RowCodec.row(this.lock, 7).state()).matches("[\\t\\n -~]+");
+	}
+
+	@Test
+	void freeLockHasNeitherOwnerNorState() {
+		attempt("one", 1);
+		this.lock.release("one", 0, new RecordTime(2_000));
+		LockRow row = RowCodec.row(this.lock, 7);
+		assertThat(row.owner()).isNull();
+		assertThat(row.state()).isNull();
+		assertThat(row.lastToken()).isEqualTo(this.lock.lastToken());
+	}
+
+	@Test
+	void formatOfANewerVersionIsRefused() {
+		LockRow row = new LockRow(1, null, null, 0, 0, 0, 0, "2\nH\tone\n");
+		assertThatIllegalStateException().isThrownBy(() -> RowCodec.record(row)).withMessageContaining("format 2");
+	}
+
+	@Test
+	void namesAreShortenedBetweenCharacters() {
+		String name = Names.escape("\uD83D\uDD12".repeat(100), 255);
+		assertThat(name).hasSize(252);
+		assertThat(Names.unescape(name)).isEqualTo("\uD83D\uDD12".repeat(21));
+		assertThat(Names.unescape(Names.escape(ODD, 255))).isEqualTo(ODD);
+	}
+
+	@Test
+	void keysThatADatabaseMightTakeForOneHaveDifferentIds() {
+		assertThat(List.of("a", "A", "a ", "ä", "a\u0308").stream().map(LockKey::of).map(Names::id))
+			.doesNotHaveDuplicates()
+			.allMatch((id) -> id.matches("[0-9a-f]{64}"));
+	}
+
+}

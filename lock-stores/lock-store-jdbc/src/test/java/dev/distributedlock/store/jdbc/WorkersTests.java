@@ -1,0 +1,249 @@
+package dev.distributedlock.store.jdbc;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.testsupport.LibraryThreads;
+import org.awaitility.Awaitility;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link Workers}, with a database that opens connections as the test wants.
+ */
+class WorkersTests {
+
+	private static final int MOST = 6;
+
+	private final AtomicLong now = new AtomicLong();
+
+	private final AtomicInteger open = new AtomicInteger();
+
+	private final AtomicInteger checks = new AtomicInteger();
+
+	private final CountDownLatch awake = new CountDownLatch(1);
+
+	private volatile int allowed = MOST;
+
+	private volatile int asleepAfter = MOST;
+
+	private volatile boolean away;
+
+	private final Workers workers = new Workers(dataSource(), MOST, Duration.ofSeconds(10), "locks", this.now::get);
+
+	@AfterEach
+	void close() {
+		this.awake.countDown();
+		this.workers.close();
+		Awaitility.await("all connections are closed").until(() -> this.open.get() == 0);
+	}
+
+	private DataSource dataSource() {
+		JdbcDataSource h2 = new JdbcDataSource();
+		h2.setURL("jdbc:h2:mem:workers");
+		return proxy(DataSource.class, h2, (method) -> {
+			if (method.equals("getConnection") && this.open.get() >= this.asleepAfter) {
+				this.awake.await();
+			}
+			if (method.equals("getConnection") && this.open.get() >= this.allowed) {
+				throw new SQLException("too many connections for role", "53300");
+			}
+		});
+	}
+
+	/** Calls a method of the target after an action, and counts open connections. */
+	private <T> T proxy(Class<T> type, T target, Before before) {
+		return type
+			.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] { type }, (proxy, method, arguments) -> {
+				before.call(method.getName());
+				Object result;
+				try {
+					result = method.invoke(target, arguments);
+				}
+				catch (InvocationTargetException ex) {
+					throw ex.getCause();
+				}
+				if (result instanceof Connection connection) {
+					this.open.incrementAndGet();
+					return proxy(Connection.class, connection, this::count);
+				}
+				return result;
+			}));
+	}
+
+	private void count(String method) throws SQLException {
+		if (method.equals("close")) {
+			this.open.decrementAndGet();
+		}
+		if (method.equals("isValid")) {
+			this.checks.incrementAndGet();
+			if (this.away) {
+				throw new SQLException("No answer in time");
+			}
+		}
+	}
+
+	private CompletableFuture<Boolean> call(Urgency urgency) {
+		return this.workers.call(urgency, (connection) -> true).toCompletableFuture();
+	}
+
+	private List<CompletableFuture<Integer>> calls(int number) {
+		return IntStream.range(0, number)
+			.mapToObj((call) -> this.workers.call(Urgency.ATTEMPT, (connection) -> call).toCompletableFuture())
+			.toList();
+	}
+
+	/** Occupies workers until the returned latch is released. */
+	private CountDownLatch occupy(int number) throws InterruptedException {
+		CountDownLatch working = new CountDownLatch(number);
+		CountDownLatch done = new CountDownLatch(1);
+		for (int i = 0; i < number; i++) {
+			this.workers.call(Urgency.RENEWAL, (connection) -> {
+				working.countDown();
+				Database.await(done);
+				return true;
+			});
+		}
+		working.await();
+		return done;
+	}
+
+	@Test
+	void databaseThatRefusesFurtherConnectionsServesAllCallsWithThoseThatItHas() {
+		this.allowed = 1;
+		assertThat(calls(100)).allSatisfy((call) -> assertThat(call).succeedsWithin(Duration.ofSeconds(60)));
+		assertThat(this.open).hasValue(1);
+	}
+
+	@Test
+	void connectionThatTakesLongToOpenDelaysNoCall() {
+		this.asleepAfter = 1;
+		assertThat(calls(100)).allSatisfy((call) -> assertThat(call).succeedsWithin(Duration.ofSeconds(60)));
+		assertThat(this.open).hasValue(1);
+	}
+
+	@Test
+	void databaseWithoutAnyConnectionFailsAllWaitingCallsWithTheReason() {
+		this.allowed = 0;
+		for (CompletableFuture<Integer> call : calls(3)) {
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(call::join)
+				.havingCause()
+				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
+				.withMessageContaining("too many connections for role");
+		}
+		assertThat(this.workers.isStarving()).isTrue();
+		this.allowed = 1;
+		call(Urgency.LOOK).join();
+		assertThat(this.workers.isStarving()).isFalse();
+	}
+
+	@Test
+	void renewalsAndReleasesOvertakeAttempts() throws Exception {
+		this.allowed = 1;
+		List<Urgency> order = new ArrayList<>();
+		CountDownLatch done = occupy(1);
+		List<CompletionStage<Boolean>> answers = new ArrayList<>();
+		for (Urgency urgency : List.of(Urgency.ATTEMPT, Urgency.RELEASE, Urgency.RENEWAL)) {
+			answers.add(this.workers.call(urgency, (connection) -> order.add(urgency)));
+		}
+		done.countDown();
+		answers.forEach((answer) -> answer.toCompletableFuture().join());
+		assertThat(order).containsExactly(Urgency.RENEWAL, Urgency.RELEASE, Urgency.ATTEMPT);
+	}
+
+	/** Attempts may all wait for rows that an operator has locked. */
+	@Test
+	void attemptsLeaveWorkersToReleasesAndRenewals() throws Exception {
+		CountDownLatch done = occupy(MOST - 2);
+		CompletableFuture<Boolean> attempt = call(Urgency.ATTEMPT);
+		call(Urgency.RELEASE).join();
+		call(Urgency.RENEWAL).join();
+		assertThat(attempt).isNotDone();
+		done.countDown();
+		attempt.join();
+	}
+
+	/** Each check of a dead connection takes its whole time. */
+	@Test
+	void failoverCostsOneCheckUntilTheNextConnection() throws Exception {
+		occupy(3).countDown();
+		Awaitility.await("they rest").until(() -> this.open.get() == 3);
+		this.now.addAndGet(Duration.ofSeconds(10).toNanos());
+		this.away = true;
+		call(Urgency.RENEWAL).join();
+		assertThat(this.checks).hasValue(1);
+	}
+
+	@Test
+	void workThatLosesAgainstAnotherTransactionIsRepeated() {
+		AtomicInteger attempts = new AtomicInteger();
+		CompletionStage<Boolean> answer = this.workers.call(Urgency.ATTEMPT, (connection) -> {
+			if (attempts.incrementAndGet() < 4) {
+				throw new SQLException("could not serialize access due to concurrent update", "40001");
+			}
+			return true;
+		});
+		answer.toCompletableFuture().join();
+		assertThat(attempts).hasValue(4);
+		assertThat(this.open).hasValue(1);
+	}
+
+	@Test
+	void errorCostsOneCallAndItsConnection() {
+		CompletionStage<Boolean> failed = this.workers.call(Urgency.RENEWAL, (connection) -> {
+			throw new OutOfMemoryError("planned by test");
+		});
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(failed.toCompletableFuture()::join)
+			.withCauseInstanceOf(LockBackendException.class);
+		call(Urgency.RENEWAL).join();
+		Awaitility.await("the other one is closed").until(() -> this.open.get() == 1);
+	}
+
+	@Test
+	void callsFailOnceTheStoreIsClosed() throws Exception {
+		CountDownLatch done = occupy(MOST);
+		CompletableFuture<Boolean> waiting = call(Urgency.RELEASE);
+		this.workers.close();
+		for (CompletableFuture<Boolean> call : List.of(waiting, call(Urgency.RELEASE))) {
+			assertThatExceptionOfType(CompletionException.class).isThrownBy(call::join).withMessageContaining("closed");
+		}
+		done.countDown();
+	}
+
+	@Test
+	void closedStoreDoesNotWaitForAConnection() {
+		this.asleepAfter = 0;
+		CompletableFuture<Boolean> waiting = call(Urgency.RELEASE);
+		this.workers.close();
+		assertThat(waiting).isCompletedExceptionally();
+		LibraryThreads.assertNone("distributed-lock-jdbc");
+	}
+
+	@FunctionalInterface
+	private interface Before {
+
+		void call(String method) throws Exception;
+
+	}
+
+}

@@ -1,0 +1,110 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendProperties.Connections;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.HikariDataSourcePoolMetadata;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LockDataSourceTests {
+
+	private static final DataSourcePoolMetadataProvider POOLS = (
+			dataSource) -> (dataSource instanceof HikariDataSource pool) ? new HikariDataSourcePoolMetadata(pool)
+					: null;
+
+	private static final List<Properties> opened = new ArrayList<>();
+
+	@BeforeEach
+	void forget() {
+		opened.clear();
+	}
+
+	private static LockDataSource locks(DataSource application, Connections connections) {
+		return LockDataSource.of(application, connections, POOLS);
+	}
+
+	/** A database may have to wake up, but one that is down must not block the store. */
+	private static void assertOnlyTheFirstConnectionMayTakeLong(DataSource application) throws SQLException {
+		DataSource locks = locks(application, Connections.OWN).source();
+		for (String seconds : List.of("30", "5")) {
+			locks.getConnection().close();
+			assertThat(opened).last().satisfies((properties) -> {
+				assertThat(properties).containsEntry("user", "shop").containsEntry("connectTimeout", "5");
+				assertThat(properties).containsEntry("socketTimeout", seconds);
+			});
+		}
+	}
+
+	@Test
+	void connectionsLikeThoseOfAHikariPoolHaveTimeLimits() throws SQLException {
+		try (HikariDataSource application = new HikariDataSource()) {
+			application.setDriverClassName(RecordingDriver.class.getName());
+			application.setJdbcUrl("jdbc:postgresql://db/shop");
+			application.setUsername("shop");
+			assertOnlyTheFirstConnectionMayTakeLong(application);
+		}
+	}
+
+	@Test
+	void connectionsLikeThoseOfAnotherDataSourceHaveTimeLimits() throws SQLException {
+		assertOnlyTheFirstConnectionMayTakeLong(
+				new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop", "shop", ""));
+	}
+
+	@Test
+	void connectionsHaveTheSettingsOfAHikariPoolButNotThoseOfItsTransactions() throws SQLException {
+		try (HikariDataSource application = new HikariDataSource()) {
+			application.setDataSourceClassName(JdbcDataSource.class.getName());
+			application.addDataSourceProperty("URL", "jdbc:h2:mem:settings;DB_CLOSE_DELAY=-1");
+			application.setConnectionInitSql("create schema if not exists shop");
+			application.setAutoCommit(false);
+			application.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+			DataSource locks = locks(application, Connections.OWN).source();
+			locks.getConnection().close();
+			application.setSchema("SHOP");
+			try (Connection connection = locks.getConnection()) {
+				assertThat(connection.getSchema()).isEqualTo("SHOP");
+				assertThat(connection.getAutoCommit()).isTrue();
+				assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+			}
+		}
+	}
+
+	@Test
+	void poolLendsAtMostAThirdOfItsConnections() {
+		try (HikariDataSource application = new HikariDataSource()) {
+			application.setJdbcUrl("jdbc:h2:mem:");
+			application.setMaximumPoolSize(12);
+			assertThat(locks(application, Connections.APPLICATION).most()).isEqualTo(4);
+			assertThat(locks(application, Connections.OWN).most()).isGreaterThan(12);
+		}
+	}
+
+	/** Connects to another database than its address says. */
+	public static final class RecordingDriver extends org.postgresql.Driver implements Driver {
+
+		@Override
+		public Connection connect(String url, Properties info) throws SQLException {
+			opened.add(info);
+			return DriverManager.getConnection("jdbc:h2:mem:");
+		}
+
+	}
+
+}

@@ -1,0 +1,51 @@
+package dev.distributedlock.store.kafka;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+import dev.distributedlock.LockBackendException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/**
+ * Converts exceptions of the clients to exceptions of this library.
+ */
+final class KafkaFailure {
+
+	private KafkaFailure() {
+	}
+
+	static LockBackendException of(String what, Throwable thrown) {
+		boolean wrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
+		Throwable cause = (wrapper && thrown.getCause() != null) ? thrown.getCause() : thrown;
+		if (cause instanceof LockBackendException known) {
+			return known;
+		}
+		return new LockBackendException(what + ": " + reason(cause), cause, !needsAHuman(cause));
+	}
+
+	/**
+	 * The client wraps mistakes in its settings, such as a wrong password of a keystore.
+	 */
+	private static String reason(Throwable cause) {
+		Throwable root = cause;
+		while (root.getCause() != null) {
+			root = root.getCause();
+		}
+		return (root != cause) ? text(cause) + " (" + text(root) + ')' : text(cause);
+	}
+
+	/** A wait that has timed out, for example, fails without a message. */
+	private static String text(Throwable thrown) {
+		String message = thrown.getMessage();
+		return (message != null) ? message : thrown.getClass().getSimpleName();
+	}
+
+	private static boolean needsAHuman(Throwable cause) {
+		return cause instanceof AuthorizationException || cause instanceof AuthenticationException
+				|| cause instanceof RecordTooLargeException || cause instanceof UnsupportedVersionException;
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.distributedlock.store.kafka.autoconfigure;
+
+import java.util.concurrent.TimeoutException;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import org.apache.kafka.common.errors.AuthenticationException;
+import org.apache.kafka.common.errors.AuthorizationException;
+
+/**
+ * Describes why Kafka cannot be used.
+ */
+final class KafkaDiagnosis {
+
+	private static final String WAY_OUT = StoreStartupException.wayOut("Kafka", "kafka");
+
+	private KafkaDiagnosis() {
+	}
+
+	static StoreStartupException unavailable(String target, Throwable failure) {
+		if (StoreProbe.find(failure, AuthenticationException.class) != null
+				|| StoreProbe.find(failure, AuthorizationException.class) != null) {
+			return unavailable(target, failure, "the brokers refused the credentials or access to the topics.",
+					"Check 'spring.kafka.security' and 'spring.kafka.properties', and that the user may READ, WRITE, "
+							+ "DESCRIBE and DESCRIBE_CONFIGS the two lock topics, and DELETE records of the first.");
+		}
+		if (StoreProbe.isPermanent(failure)) {
+			return unavailable(target, failure, String.valueOf(failure.getMessage()),
+					"Correct what is reported above.");
+		}
+		if (failure instanceof TimeoutException || failure instanceof LockBackendException) {
+			return unavailable(target, failure, "there was no answer in time (" + failure.getMessage() + ").",
+					"Check that the brokers are running, that a majority of replicas is in sync, that "
+							+ "'spring.kafka.bootstrap-servers' is correct, and that the brokers can be reached at "
+							+ "the addresses that they advertise.");
+		}
+		return unavailable(target, failure, failure.getMessage() + ".",
+				"Check 'spring.kafka.*' and 'distributed-lock.kafka.*'.");
+	}
+
+	private static StoreStartupException unavailable(String target, Throwable failure, String reason, String check) {
+		return new StoreStartupException("Cannot use Kafka at " + target + " as the store for distributed locks."
+				+ System.lineSeparator() + "Tried to read the topics and write a record: " + reason, check + WAY_OUT,
+				failure);
+	}
+
+	static StoreStartupException otherCluster(String locks, String application) {
+		return new StoreStartupException("Distributed locks would be stored in Kafka at " + locks
+				+ ", the address of the KafkaAdmin bean, but the application sends or receives at " + application + ".",
+				"Set 'spring.kafka.bootstrap-servers' to the application's brokers. Or name the brokers for locks, with "
+						+ "'distributed-lock.kafka.properties.bootstrap.servers' to keep the other settings of the "
+						+ "KafkaAdmin, or with 'distributed-lock.kafka.bootstrap-servers' to use none of them.",
+				null);
+	}
+
+	static StoreStartupException unconfigured() {
+		return new StoreStartupException("The store for distributed locks is Kafka, but its address is not configured.",
+				"Set 'distributed-lock.kafka.bootstrap-servers', or add spring-boot-starter-kafka and set "
+						+ "'spring.kafka.bootstrap-servers'.",
+				null);
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on Kafka.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.kafka.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the store on Kafka, on brokers in the JVM. */
-@NullMarked
-package dev.distributedlock.backend.kafka;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,24 @@
+package dev.distributedlock.store.kafka;
+
+import java.util.Map;
+
+import dev.distributedlock.testsupport.ChaosWorker;
+
+/**
+ * A process that locks in every way in Kafka.
+ */
+final class KafkaChaosProcess {
+
+	static final KafkaLockBackendOptions OPTIONS = KafkaLockBackendOptions.defaults()
+		.withTopic("chaos", 1)
+		.creatingTopics(3);
+
+	private KafkaChaosProcess() {
+	}
+
+	/** Arguments: those of the worker, and the addresses of the cluster. */
+	public static void main(String[] arguments) throws Exception {
+		ChaosWorker.run(new KafkaLockBackend(Map.of("bootstrap.servers", arguments[2]), OPTIONS), arguments);
+	}
+
+}

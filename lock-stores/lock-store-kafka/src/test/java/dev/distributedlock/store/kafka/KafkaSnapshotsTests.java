@@ -1,0 +1,75 @@
+package dev.distributedlock.store.kafka;
+
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.log.RecordSender;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link KafkaSnapshots}, without a broker.
+ */
+class KafkaSnapshotsTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private static final Uuid LOG = Uuid.randomUuid();
+
+	private final BlockingQueue<Sent> sent = new LinkedBlockingQueue<>();
+
+	@Test
+	void snapshotThatIsConfirmedLateDoesNotRemoveANewerOne() throws InterruptedException {
+		try (RecordSender<ProducerRecord<byte[], byte[]>> sender = new RecordSender<>("Kafka", new Client(),
+				Ticker.system(), PATIENCE)) {
+			sender.open();
+			KafkaSnapshots snapshots = new KafkaSnapshots("snapshots", sender);
+			CompletionStage<Void> late = snapshots.save(LOG, 0, 100, new byte[1]);
+			Sent first = next();
+			CompletionStage<Void> newer = snapshots.save(LOG, 0, 200, new byte[1]);
+			next().answer().complete(null);
+			assertThat(newer.toCompletableFuture()).succeedsWithin(PATIENCE);
+			first.answer().complete(null);
+			assertThat(late.toCompletableFuture()).succeedsWithin(PATIENCE);
+			snapshots.save(LOG, 0, 300, new byte[1]);
+			Sent third = next();
+			assertThat(third.message().value()).as("nothing was removed before").isNotNull();
+			third.answer().complete(null);
+			assertThat(next().message().value()).as("the previous ones are removed").isNull();
+			assertThat(next().message().value()).isNull();
+		}
+	}
+
+	private Sent next() throws InterruptedException {
+		Sent next = this.sent.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+		assertThat(next).isNotNull();
+		return next;
+	}
+
+	private record Sent(ProducerRecord<byte[], byte[]> message, CompletableFuture<Object> answer) {
+	}
+
+	private final class Client implements RecordSender.Client<ProducerRecord<byte[], byte[]>> {
+
+		@Override
+		public CompletionStage<?> send(ProducerRecord<byte[], byte[]> message) {
+			CompletableFuture<Object> answer = new CompletableFuture<>();
+			KafkaSnapshotsTests.this.sent.add(new Sent(message, answer));
+			return answer;
+		}
+
+		@Override
+		public void close() {
+		}
+
+	}
+
+}

@@ -1,0 +1,59 @@
+package dev.distributedlock.store.kubernetes;
+
+import dev.distributedlock.LockBackendException;
+
+/**
+ * A response of the API server.
+ *
+ * @param status the HTTP status
+ * @param json the body
+ * @param authorizedBefore whether an earlier request of this store has succeeded
+ */
+record ApiResponse(int status, Json json, boolean authorizedBefore) {
+
+	static final int UNAUTHORIZED = 401;
+
+	static final int FORBIDDEN = 403;
+
+	static final int NOT_FOUND = 404;
+
+	static final int CONFLICT = 409;
+
+	static final int TOO_MANY_REQUESTS = 429;
+
+	private static final int MAX_MESSAGE = 400;
+
+	/** Returns whether the status comes from Kubernetes, and not from a proxy. */
+	boolean is(int expected) {
+		return this.status == expected && this.json.text("kind").equals("Status");
+	}
+
+	boolean isSuccess() {
+		return this.status / 100 == 2;
+	}
+
+	/** Returns the body of a successful response, and throws for any other. */
+	Json body() {
+		if (isSuccess() && !this.json.text("kind").isEmpty()) {
+			return this.json;
+		}
+		// An API server that has just started denies requests until it has loaded the
+		// roles, and an expired token is replaced.
+		boolean denied = this.status == UNAUTHORIZED || this.status == FORBIDDEN;
+		boolean retryable = this.status == TOO_MANY_REQUESTS || this.status >= 500
+				|| (this.authorizedBefore && (denied || !is(this.status)));
+		throw new LockBackendException("The Kubernetes API server responded with " + this.status + message(), null,
+				retryable);
+	}
+
+	private String message() {
+		if (!is(this.status)) {
+			// The error page of a proxy may quote the request with its token.
+			return " and a body that is not a Kubernetes object";
+		}
+		// The digest in the name of a Lease would confirm a guessed key.
+		String message = this.json.text("message").replaceAll("[0-9a-f]{32}", "...").replaceAll("\\s+", " ");
+		return " (" + message.substring(0, Math.min(message.length(), MAX_MESSAGE)) + ')';
+	}
+
+}

@@ -1,0 +1,231 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.BlockingCalls;
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the API server, limits their time and their number, and honors
+ * {@code Retry-After}. Thread-safe.
+ */
+final class ApiServer {
+
+	/*-
+	 * Writes of existing Leases, which include all renewals and releases, have threads and a
+	 * throttle of their own. A burst of new locks therefore neither queues in front of them,
+	 * nor earns them a pause that could outlast a lease. If they are throttled themselves, all
+	 * requests pause.
+	 *
+	 * HTTP/1.1 is used because a request that times out then closes its connection. With
+	 * HTTP/2, all later requests would be sent into the connection to a dead server.
+	 */
+
+	private static final int THREADS = 4;
+
+	/** Each lock that the instance holds may have a renewal in the queue. */
+	private static final int QUEUE = 10_000;
+
+	private final Ticker clock = Ticker.system();
+
+	private final BlockingCalls urgentCalls = new BlockingCalls("distributed-lock-kubernetes-updates", THREADS, QUEUE,
+			ApiServer::failure);
+
+	private final BlockingCalls otherCalls = new BlockingCalls("distributed-lock-kubernetes-calls", THREADS, QUEUE,
+			ApiServer::failure);
+
+	private final Throttle urgentThrottle = new Throttle(this.clock);
+
+	private final Throttle otherThrottle = new Throttle(this.clock);
+
+	private final CountDownLatch closed = new CountDownLatch(1);
+
+	private final String address;
+
+	private final Supplier<String> token;
+
+	private final Duration timeout;
+
+	private final HttpClient client;
+
+	/** Watches are cancelled, which can break other requests of the same client. */
+	private final HttpClient watcher;
+
+	private volatile boolean authorized;
+
+	ApiServer(URI address, Supplier<String> token, HttpClient.Builder http, Duration timeout) {
+		// The address is not shown, because it may contain a password.
+		if (!address.toString().matches("https?://[^?#@]+") || address.getHost() == null) {
+			throw new IllegalArgumentException(
+					"The address of the API server must be like https://host:6443, without a user and a query");
+		}
+		this.address = address.toString().replaceFirst("/+$", "");
+		this.token = token;
+		this.timeout = timeout;
+		this.client = http.version(HttpClient.Version.HTTP_1_1).connectTimeout(timeout).build();
+		this.watcher = http.build();
+	}
+
+	/**
+	 * Runs a command on another thread.
+	 * @param urgent whether it writes an existing Lease
+	 * @param command sends one or more requests, which share the time limit
+	 */
+	<T> CompletionStage<T> call(boolean urgent, Function<Call, T> command) {
+		Call call = new Call(urgent, this.clock.nanos() + this.timeout.toNanos());
+		return (urgent ? this.urgentCalls : this.otherCalls).call(() -> command.apply(call));
+	}
+
+	/**
+	 * Opens a watch. Blocks while the token is read.
+	 * @param events receives the lines of a successful response
+	 * @return completes when the response has ended; cancelling it closes the connection
+	 */
+	CompletableFuture<?> stream(String path, Flow.Subscriber<String> events) {
+		return this.watcher.sendAsync(request("GET", path, null), (response) -> {
+			this.otherThrottle.observe(response.statusCode(), response.headers());
+			return (response.statusCode() == 200) ? BodySubscribers.fromLineSubscriber(events)
+					: BodySubscribers.discarding();
+		});
+	}
+
+	/** Returns for how long no watch may be opened. */
+	long pauseNanos() {
+		return this.otherThrottle.remainingNanos();
+	}
+
+	private HttpRequest request(String method, String path, @Nullable String body) {
+		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.address + path))
+			.header("Accept", "application/json")
+			.header("Content-Type", "application/json")
+			.header("User-Agent", "distributed-lock")
+			.method(method, (body != null) ? BodyPublishers.ofString(body) : BodyPublishers.noBody());
+		String token = this.token.get().strip();
+		// The client would quote an invalid header in its exception.
+		if (!token.chars().allMatch((c) -> c > ' ' && c <= '~')) {
+			throw new LockBackendException("The bearer token must be one line of ASCII characters without spaces", null,
+					/* retryable= */ false);
+		}
+		return (token.isEmpty() ? request : request.header("Authorization", "Bearer " + token)).build();
+	}
+
+	void close() {
+		this.closed.countDown();
+		this.urgentCalls.close();
+		this.otherCalls.close();
+	}
+
+	private static LockBackendException failure(Throwable cause) {
+		return new LockBackendException("The Kubernetes API server cannot be reached (" + cause + ')', cause,
+				/* retryable= */ true);
+	}
+
+	/** The requests of one command. */
+	final class Call {
+
+		private final boolean urgent;
+
+		private final long deadline;
+
+		private Call(boolean urgent, long deadline) {
+			this.urgent = urgent;
+			this.deadline = deadline;
+		}
+
+		/**
+		 * Sends a request and waits for its response. It is only repeated after a 429,
+		 * which is the one failure that proves that nothing was written.
+		 */
+		ApiResponse send(String method, String path, @Nullable String body) {
+			try {
+				HttpResponse<String> response;
+				do {
+					awaitThrottle();
+					response = exchange(request(method, path, body));
+					ApiServer.this.otherThrottle.observe(response.statusCode(), response.headers());
+					throttle().observe(response.statusCode(), response.headers());
+				}
+				while (response.statusCode() == ApiResponse.TOO_MANY_REQUESTS);
+				ApiResponse result = new ApiResponse(response.statusCode(), Json.parse(response.body()),
+						ApiServer.this.authorized);
+				if (result.isSuccess()) {
+					ApiServer.this.authorized = true;
+				}
+				return result;
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				throw new LockBackendException("The store was closed", ex,
+						/* retryable= */ true);
+			}
+		}
+
+		private Throttle throttle() {
+			return this.urgent ? ApiServer.this.urgentThrottle : ApiServer.this.otherThrottle;
+		}
+
+		private void awaitThrottle() throws InterruptedException {
+			for (long pause = throttle().remainingNanos(); pause > 0; pause = throttle().remainingNanos()) {
+				if (pause >= remainingNanos() || ApiServer.this.closed.await(pause, TimeUnit.NANOSECONDS)) {
+					throw new LockBackendException("The Kubernetes API server is throttling requests, and has asked "
+							+ "for a pause (Retry-After) that ends in " + TimeUnit.NANOSECONDS.toMillis(pause) + "ms",
+							null, /* retryable= */ true);
+				}
+			}
+		}
+
+		/** The timeout of a request would not cover the body of its response. */
+		private HttpResponse<String> exchange(HttpRequest request) throws InterruptedException {
+			if (remainingNanos() <= 0) {
+				throw timedOut();
+			}
+			CompletableFuture<HttpResponse<String>> sent = ApiServer.this.client.sendAsync(request,
+					BodyHandlers.ofString(StandardCharsets.UTF_8));
+			try {
+				return sent.get(remainingNanos(), TimeUnit.NANOSECONDS);
+			}
+			catch (ExecutionException ex) {
+				throw failure((ex.getCause() != null) ? ex.getCause() : ex);
+			}
+			catch (TimeoutException ex) {
+				throw timedOut();
+			}
+			finally {
+				if (!sent.isDone()) {
+					sent.cancel(true);
+				}
+			}
+		}
+
+		private LockBackendException timedOut() {
+			return new LockBackendException(
+					"The Kubernetes API server did not respond within " + ApiServer.this.timeout.toMillis() + "ms",
+					new TimeoutException(), /* retryable= */ true);
+		}
+
+		private long remainingNanos() {
+			return this.deadline - ApiServer.this.clock.nanos();
+		}
+
+	}
+
+}

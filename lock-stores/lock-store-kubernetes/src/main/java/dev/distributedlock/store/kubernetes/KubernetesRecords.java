@@ -1,0 +1,157 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.kubernetes.ApiServer.Call;
+import dev.distributedlock.store.record.RecordStore;
+
+/**
+ * Keeps each record in a Lease. The version of a record is the {@code resourceVersion},
+ * and its tag has the {@code uid}. There is no waiting room, because the API server has
+ * no transactions over several objects.
+ */
+final class KubernetesRecords implements RecordStore {
+
+	private static final List<String> VERBS = List.of("get", "list", "watch", "create", "update", "delete");
+
+	private static final int PAGE = 500;
+
+	private final ApiServer server;
+
+	private final Leases leases;
+
+	private final LeaseWatch watch;
+
+	/** Whether the verbs have been checked, and no request was forbidden since. */
+	private volatile boolean permitted;
+
+	KubernetesRecords(ApiServer server, Leases leases) {
+		this.server = server;
+		this.leases = leases;
+		this.watch = new LeaseWatch(server, () -> LeaseWatch.path(leases));
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		boolean exists = swap.seen().exists();
+		return this.server.call(/* urgent= */ exists, (call) -> {
+			String body = this.leases.body(swap);
+			ApiResponse response = exists
+					? call.send((swap.next() != null) ? "PUT" : "DELETE", this.leases.path(swap.key()), body)
+					: call.send("POST", this.leases.path(), body);
+			// For a creation, 404 means that the namespace does not exist.
+			if (response.is(ApiResponse.CONFLICT) || (exists && response.is(ApiResponse.NOT_FOUND))) {
+				return Outcome.refused(get(call, swap.key()));
+			}
+			Json lease = body(response);
+			return new Outcome(true, (swap.next() != null) ? written(lease) : Stored.NONE);
+		});
+	}
+
+	/**
+	 * If a finalizer delays the deletion of a Lease, the next PUT removes the finalizer
+	 * and with it the Lease, but succeeds. Another instance can then create it again.
+	 */
+	private static Stored written(Json lease) {
+		if (!lease.text("metadata", "deletionTimestamp").isEmpty()) {
+			throw new LockBackendException("The Lease of the lock was being deleted", null,
+					/* retryable= */ true);
+		}
+		return Leases.stored(lease);
+	}
+
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return this.server.call(/* urgent= */ false, (call) -> get(call, key));
+	}
+
+	/** Without a resourceVersion in the request, the read is linearizable. */
+	private Stored get(Call call, LockKey key) {
+		ApiResponse response = call.send("GET", this.leases.path(key), null);
+		return response.is(ApiResponse.NOT_FOUND) ? Stored.NONE : Leases.stored(body(response));
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		Subscription subscription = this.watch.add(this.leases.name(key), changed);
+		CompletionStage<?> ignored = read(key).thenAccept(changed);
+		return subscription;
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		return this.server.call(/* urgent= */ false, (call) -> {
+			Map<String, Stored> found = new HashMap<>();
+			String next = "";
+			do {
+				Json page = body(call.send("GET", this.leases.selection() + "&limit=" + PAGE + "&continue="
+						+ URLEncoder.encode(next, StandardCharsets.UTF_8), null));
+				for (Json lease : page.at("items").elements()) {
+					LockKey key = this.leases.key(lease);
+					if (key != null && key.value().startsWith(start) && found.size() < limit) {
+						found.put(key.value(), Leases.stored(lease));
+					}
+				}
+				next = page.text("metadata", "continue");
+			}
+			while (!next.isEmpty() && found.size() < limit);
+			return found;
+		});
+	}
+
+	/** The dry run passes admission control and quotas, and stores nothing. */
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.server.call(/* urgent= */ false, (call) -> {
+			if (!this.permitted) {
+				requireVerbs(call);
+				this.permitted = true;
+			}
+			Swap creation = new Swap(LockKey.of("probe", UUID.randomUUID()), Stored.NONE, "");
+			body(call.send("POST", this.leases.path() + "?dryRun=All", this.leases.body(creation)));
+			return Map.of("namespace", this.leases.namespace());
+		});
+	}
+
+	private void requireVerbs(Call call) {
+		List<String> missing = VERBS.stream().filter((verb) -> isDenied(call, verb)).toList();
+		if (!missing.isEmpty()) {
+			throw new LockBackendException("The account lacks the verbs " + missing
+					+ " for leases.coordination.k8s.io in the namespace '" + this.leases.namespace() + "'", null,
+					/* retryable= */ false);
+		}
+	}
+
+	private boolean isDenied(Call call, String verb) {
+		Map<String, String> request = Map.of("group", "coordination.k8s.io", "resource", "leases", "namespace",
+				this.leases.namespace(), "verb", verb);
+		ApiResponse review = call.send("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+				Json.write(Map.of("spec", Map.of("resourceAttributes", request))));
+		// A cluster may forbid reviews, which says nothing about Leases.
+		return !review.is(ApiResponse.FORBIDDEN) && !review.body().text("status", "allowed").equals("true");
+	}
+
+	private Json body(ApiResponse response) {
+		if (response.is(ApiResponse.FORBIDDEN)) {
+			this.permitted = false;
+		}
+		return response.body();
+	}
+
+	@Override
+	public void close() {
+		this.watch.close();
+		this.server.close();
+	}
+
+}

@@ -1,0 +1,142 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stored format: the names, paths and content of the Leases of one prefix.
+ *
+ * @param namespace the namespace of the Leases
+ * @param prefix separates the applications of a namespace
+ */
+record Leases(String namespace, String prefix) {
+
+	/*-
+	 * All instances must derive the same Lease name from a key, so any change to that breaks
+	 * mutual exclusion during an upgrade. It cannot include the name of the lock: one key may be
+	 * requested under several names, and the first part of a key is personal data if the lock is
+	 * declared without a name. The name of the lock is therefore shown beside the holder, which
+	 * is the only other text that "kubectl get leases" prints.
+	 *
+	 * Listing locks needs their keys, so a Lease has its key in Base64, as a Secret has its
+	 * data. That keeps it out of the output of kubectl, but is no encryption.
+	 */
+
+	private static final String PREFIX = "distributedlock.dev/prefix";
+
+	private static final String NAME = "distributedlock.dev/name";
+
+	private static final String KEY = "distributedlock.dev/encoded-key";
+
+	private static final String RECORD = "distributedlock.dev/record";
+
+	/** The API server keeps the version of a write that changes nothing. */
+	private static final String PREVIOUS = "distributedlock.dev/previous-version";
+
+	private static final int DIGEST_BYTES = 16;
+
+	private static final int MAX_LABEL = 63;
+
+	private static final int SHOWN_HOLDERS = 3;
+
+	/** Returns the path of all Leases of the namespace. */
+	String path() {
+		return "/apis/coordination.k8s.io/v1/namespaces/" + this.namespace + "/leases";
+	}
+
+	String path(LockKey key) {
+		return path() + '/' + name(key);
+	}
+
+	/** Returns the path and the query that select the Leases of the prefix. */
+	String selection() {
+		return path() + "?labelSelector=" + PREFIX + "%3D" + label(this.prefix);
+	}
+
+	String name(LockKey key) {
+		// The first part of a key must not be blank, but the prefix may be.
+		byte[] digest = Base64.getUrlDecoder().decode(LockKey.digest('/' + this.prefix, key));
+		String word = label(this.prefix).toLowerCase(Locale.ROOT).replaceAll("[._]", "-");
+		return (word.isEmpty() ? "" : word + '-') + HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
+	}
+
+	/** Returns a string as a valid label value, which may be ambiguous. */
+	private static String label(String text) {
+		String label = text.replaceAll("[^\\w.-]+", "-");
+		return label.substring(0, Math.min(label.length(), MAX_LABEL)).replaceAll("^[._-]+|[._-]+$", "");
+	}
+
+	/** Returns the body of the POST, PUT or DELETE that makes a write. */
+	String body(Swap swap) {
+		Stored seen = swap.seen();
+		String[] tag = seen.tag().split(" ", 2);
+		// Without the uid, a PUT creates a deleted Lease again, whatever its version.
+		Map<String, String> condition = Map.of("uid", tag[0], "resourceVersion", Long.toString(seen.version()));
+		if (swap.next() == null) {
+			return Json.write(Map.of("preconditions", condition));
+		}
+		String lock = (tag.length > 1 && !tag[1].isEmpty()) ? tag[1] : swap.name();
+		String key = Base64.getEncoder().encodeToString(swap.key().value().getBytes(StandardCharsets.UTF_8));
+		Map<String, Object> metadata = new HashMap<>(seen.exists() ? condition : Map.of());
+		metadata.put("name", name(swap.key()));
+		metadata.put("labels", Map.of(PREFIX, label(this.prefix), NAME, label(lock)));
+		metadata.put("annotations",
+				Map.of(NAME, lock, KEY, key, RECORD, swap.next(), PREVIOUS, Long.toString(seen.version())));
+		return Json.write(Map.of("apiVersion", "coordination.k8s.io/v1", "kind", "Lease", "metadata", metadata, "spec",
+				Map.of("holderIdentity", holderIdentity(swap.holders(), lock))));
+	}
+
+	private static String holderIdentity(List<String> holders, String lock) {
+		int shown = Math.min(holders.size(), SHOWN_HOLDERS);
+		return (String.join(",", holders.subList(0, shown))
+				+ ((holders.size() > shown) ? " + " + (holders.size() - shown) + " more" : "")
+				+ (lock.isEmpty() ? "" : " (" + lock + ')'))
+			.strip();
+	}
+
+	/**
+	 * Returns the key of a Lease, or {@code null} if it is not the Lease of a lock of
+	 * this prefix, although it has the label. A copy under another name is not.
+	 */
+	@Nullable LockKey key(Json lease) {
+		try {
+			byte[] text = Base64.getDecoder().decode(lease.text("metadata", "annotations", KEY));
+			LockKey key = LockKey.parse(new String(text, StandardCharsets.UTF_8));
+			return name(key).equals(lease.text("metadata", "name")) ? key : null;
+		}
+		catch (InvalidLockKeyException | IllegalArgumentException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Returns the record in a Lease. That of another program has an empty one, which is
+	 * in no known format, and is therefore never replaced or removed. The tag has the uid
+	 * and the name of the lock, which a writer that does not know it has to keep.
+	 */
+	static Stored stored(Json lease) {
+		String version = lease.text("metadata", "resourceVersion");
+		String uid = lease.text("metadata", "uid");
+		if (!version.matches("[1-9]\\d{0,14}") || uid.isEmpty()) {
+			throw new LockBackendException(
+					"The Kubernetes API server returned no Lease with a uid and a "
+							+ "resourceVersion of up to 15 digits, from which fencing tokens are derived",
+					null, /* retryable= */ false);
+		}
+		return new Stored(Long.parseLong(version), lease.text("metadata", "annotations", RECORD),
+				uid + ' ' + lease.text("metadata", "annotations", NAME));
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on Kubernetes.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.kubernetes.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

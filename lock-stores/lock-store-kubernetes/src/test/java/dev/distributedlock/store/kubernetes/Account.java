@@ -1,0 +1,62 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+
+import dev.distributedlock.testsupport.TlsMaterial;
+
+/**
+ * Connects as a service account.
+ *
+ * @param folder the files of the account, as in a pod
+ */
+record Account(Path folder) {
+
+	static final Duration PATIENCE = Duration.ofSeconds(60);
+
+	ApiServer server(int port, Duration timeout) {
+		return new ApiServer(url(port), () -> read("token"), http(), timeout);
+	}
+
+	Leases leases(String prefix) {
+		return new Leases(read("namespace"), prefix);
+	}
+
+	KubernetesRecords records(int port, String prefix) {
+		return new KubernetesRecords(server(port, PATIENCE), leases(prefix));
+	}
+
+	KubernetesLockBackend backend(int port, String prefix, Duration timeout) {
+		return new KubernetesLockBackend(url(port), () -> read("token"), http(),
+				new KubernetesLockBackendOptions(read("namespace"), prefix, timeout, 0));
+	}
+
+	private static URI url(int port) {
+		return URI.create("https://127.0.0.1:" + port);
+	}
+
+	private HttpClient.Builder http() {
+		try {
+			return HttpClient.newBuilder().sslContext(TlsMaterial.trusting(this.folder.resolve("ca.crt")));
+		}
+		catch (IOException | GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private String read(String name) {
+		try {
+			return Files.readString(this.folder.resolve(name));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+}

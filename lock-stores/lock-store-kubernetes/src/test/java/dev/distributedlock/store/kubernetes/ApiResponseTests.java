@@ -1,0 +1,38 @@
+package dev.distributedlock.store.kubernetes;
+
+import dev.distributedlock.LockBackendException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link ApiResponse}.
+ */
+class ApiResponseTests {
+
+	private static final Json STATUS = Json
+		.parse("{\"kind\":\"Status\",\"message\":\"leases lock-0123456789abcdef0123456789abcdef is forbidden\"}");
+
+	@ParameterizedTest
+	@CsvSource({ "401,false,false", "401,true,true", "403,false,false", "403,true,true", "404,true,false",
+			"422,true,false", "500,false,true", "504,false,true" })
+	void failureIsRetryableIfWaitingMayHelp(int status, boolean authorizedBefore, boolean retryable) {
+		assertThatExceptionOfType(LockBackendException.class)
+			.isThrownBy(new ApiResponse(status, STATUS, authorizedBefore)::body)
+			.withMessageContainingAll(String.valueOf(status), "is forbidden")
+			.withMessageNotContaining("0123456789")
+			.satisfies((ex) -> assertThat(ex.isRetryable()).isEqualTo(retryable));
+	}
+
+	@Test
+	void responseOfAProxyIsNeitherAMissingLeaseNorASuccessAndIsNotQuoted() {
+		Json page = Json.parse("{\"message\":\"Authorization: Bearer secret\"}");
+		assertThat(new ApiResponse(404, page, true).is(ApiResponse.NOT_FOUND)).isFalse();
+		assertThatExceptionOfType(LockBackendException.class).isThrownBy(new ApiResponse(200, page, true)::body)
+			.withMessageNotContaining("secret");
+	}
+
+}

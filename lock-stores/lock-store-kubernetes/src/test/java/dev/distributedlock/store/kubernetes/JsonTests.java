@@ -1,0 +1,34 @@
+package dev.distributedlock.store.kubernetes;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Json}.
+ */
+class JsonTests {
+
+	@Test
+	void nestedFieldsAreFoundByTheirPath() {
+		Json json = Json.parse("""
+				{ "a" : {"b":"}\\"\\\\\\/\\n\\u003c", "n":410, "t":true, "x":null, "e":{}},
+				  "items":[{"b":"1"}, [], {"b":"2"}] }""");
+		assertThat(json.text("a", "b")).isEqualTo("}\"\\/\n<");
+		assertThat(json.text("a", "n")).isEqualTo("410");
+		assertThat(json.text("a", "t")).isEqualTo("true");
+		assertThat(json.text("a", "x")).isEmpty();
+		assertThat(json.text("b")).isEmpty();
+		assertThat(json.at("items").elements()).extracting((item) -> item.text("b")).containsExactly("1", "", "2");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "{", "{\"a\":\"b", "{\"a\":\"b\"", "{\"a\" \"b\"}", "{\"a\":\"\\x\"}",
+			"{\"a\":\"\\u12\"}", "[1,", "<html>" })
+	void malformedOrTruncatedTextIsMissing(String text) {
+		assertThat(Json.parse(text)).isEqualTo(Json.MISSING);
+	}
+
+}

@@ -1,0 +1,49 @@
+package dev.distributedlock.store.mongodb;
+
+import java.util.Set;
+
+import com.mongodb.MongoCommandException;
+import com.mongodb.MongoException;
+import dev.distributedlock.LockBackendException;
+
+/**
+ * Converts exceptions of the driver to exceptions of this library.
+ */
+final class MongoFailure {
+
+	/**
+	 * Unauthorized, AuthenticationFailed, InvalidNamespace, CommandNotSupportedOnView.
+	 */
+	private static final Set<Integer> MISTAKES = Set.of(13, 18, 73, 166);
+
+	private MongoFailure() {
+	}
+
+	static LockBackendException of(Exception failure) {
+		return new LockBackendException("MongoDB could not serve locks: " + describe(failure), failure,
+				failure instanceof MongoException && !isMistake(failure));
+	}
+
+	/**
+	 * Everything else passes: elections, time-outs, broken connections, a full server.
+	 */
+	private static boolean isMistake(Exception failure) {
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof MongoCommandException refusal && MISTAKES.contains(refusal.getErrorCode())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static String describe(Exception failure) {
+		if (failure instanceof MongoCommandException refusal) {
+			// The server repeats the whole command, with the key of the lock.
+			return refusal.getErrorCodeName() + ": " + refusal.getErrorMessage().replaceFirst("(?s) ?\\{.*", "");
+		}
+		// What follows begins a sentence.
+		return String.valueOf((failure instanceof MongoException) ? failure.getMessage() : failure)
+			.replaceFirst("\\.$", "");
+	}
+
+}

@@ -1,0 +1,307 @@
+package dev.distributedlock.store.mongodb;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCommandException;
+import com.mongodb.MongoOperationTimeoutException;
+import com.mongodb.MongoServerException;
+import com.mongodb.ReadConcern;
+import com.mongodb.ReadPreference;
+import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.BulkWriteOptions;
+import com.mongodb.client.model.Filters;
+import com.mongodb.client.model.FindOneAndUpdateOptions;
+import com.mongodb.client.model.IndexOptions;
+import com.mongodb.client.model.Indexes;
+import com.mongodb.client.model.Projections;
+import com.mongodb.client.model.ReturnDocument;
+import com.mongodb.client.model.Sorts;
+import com.mongodb.client.model.UpdateOneModel;
+import com.mongodb.client.model.Updates;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.BlockingCalls;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.record.RecordPoll;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.WaitingRoom;
+import org.bson.BsonDocument;
+import org.bson.BsonInt64;
+import org.bson.BsonObjectId;
+import org.bson.BsonString;
+import org.bson.Document;
+import org.bson.RawBsonDocument;
+import org.bson.conversions.Bson;
+import org.bson.types.ObjectId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One document for each lock. A free lock keeps its last version for a day, because
+ * MongoDB has no rising number of its own.
+ */
+final class MongoRecords implements RecordStore, WaitingRoom {
+
+	/**
+	 * The threads of each of the two kinds of calls. A call occupies one for a round trip
+	 * and a commit, so their number limits the locks per second.
+	 */
+	private static final int THREADS = MongoLockBackend.MAX_CONNECTIONS / 2;
+
+	private static final int WAITING_CALLS = 100_000;
+
+	private static final int OTHER_INDEX_OPTIONS = 85;
+
+	private static final int NOT_A_REPLICA_SET = 123;
+
+	private static final String ID = "_id";
+
+	private static final String VERSION = "version";
+
+	private static final String VALUE = "value";
+
+	/** Identifies the last write, so that its writer recognizes it in the answer. */
+	private static final String WRITE = "write";
+
+	private static final String FREE_SINCE = "freeSince";
+
+	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");
+
+	/** The clock is for a document that was removed, or restored from a backup. */
+	private static final BsonDocument NEXT_VERSION = RawBsonDocument
+		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
+
+	private static final Bson WITHOUT_ROOM = Projections.exclude(MongoRoom.ROOM, MongoRoom.NOTIFIED);
+
+	private final MongoCollection<Document> locks;
+
+	private final Duration timeout;
+
+	/** Changes of existing values, so that other calls do not delay renewals. */
+	private final BlockingCalls changes = new BlockingCalls("distributed-lock-mongodb-changes", THREADS, WAITING_CALLS,
+			MongoFailure::of);
+
+	private final BlockingCalls others = new BlockingCalls("distributed-lock-mongodb", THREADS, WAITING_CALLS,
+			MongoFailure::of);
+
+	private final RecordPoll poll = new RecordPoll(this::readAll);
+
+	private final RecordPoll notifications = new RecordPoll(this::readNotified);
+
+	/** The addresses for which notifications are polled; in practice there is one. */
+	private final Set<String> addresses = ConcurrentHashMap.newKeySet();
+
+	MongoRecords(MongoDatabase database, String collection, Duration timeout) {
+		// The application may have changed how values are read.
+		this.locks = database.withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
+			.withReadPreference(ReadPreference.primary())
+			// An election can undo what no majority has.
+			.withReadConcern(ReadConcern.MAJORITY)
+			.withWriteConcern(WriteConcern.MAJORITY.withJournal(true))
+			.getCollection(collection);
+		this.timeout = timeout;
+	}
+
+	/** {@inheritDoc} One command either replaces the document or returns it. */
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		return swap(swap, Change.NONE);
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap, Change change) {
+		boolean exists = swap.seen().exists();
+		ObjectId write = new ObjectId();
+		BsonInt64 seen = new BsonInt64(swap.seen().version());
+		BsonDocument unchanged = exists ? MongoRoom.operator("$eq", new BsonString('$' + VERSION), seen) : HAS_NO_VALUE;
+		BsonDocument next = new BsonDocument(ID, new BsonString('$' + ID)).append(WRITE, new BsonObjectId(write));
+		if (swap.next() != null) {
+			next.append(VERSION, NEXT_VERSION).append(VALUE, new BsonDocument("$literal", new BsonString(swap.next())));
+			if (exists || !change.equals(Change.NONE)) {
+				MongoRoom.append(next, change);
+			}
+		}
+		else {
+			// No token is derived from this version, and a constant costs the server
+			// less.
+			next.append(VERSION, exists ? new BsonInt64(seen.getValue() + 1) : NEXT_VERSION)
+				.append(FREE_SINCE, new BsonString("$$NOW"));
+		}
+		List<Bson> update = List.of(new BsonDocument("$replaceWith",
+				MongoRoom.operator("$cond", MongoRoom.condition(unchanged, change), next, new BsonString("$$ROOT"))));
+		return call(exists ? this.changes : this.others, (locks) -> {
+			Document now = locks.findOneAndUpdate(Filters.eq(swap.key().value()), update,
+					new FindOneAndUpdateOptions().upsert(!exists)
+						.returnDocument(ReturnDocument.AFTER)
+						.projection(WITHOUT_ROOM));
+			return new Outcome(now != null && write.equals(now.get(WRITE)), stored(now));
+		});
+	}
+
+	@Override
+	public Optional<WaitingRoom> waitingRoom() {
+		return Optional.of(this);
+	}
+
+	@Override
+	public CompletionStage<View> visit(Visit visit) {
+		Bson filter = Filters.eq(visit.key().value());
+		Bson fields = (visit.limit() > 0) ? Projections.slice(MongoRoom.ROOM, visit.limit()) : WITHOUT_ROOM;
+		// Always changes the document, which a replaced primary cannot confirm.
+		List<Bson> update = List.of(new BsonDocument("$set",
+				new BsonDocument(MongoRoom.ROOM, MongoRoom.updated(visit)).append(WRITE, new BsonObjectId())));
+		return call(this.others, (locks) -> {
+			Document lock = (visit.written().isEmpty() && visit.removed().isEmpty()) ? null
+					: locks.findOneAndUpdate(filter, update,
+							new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER).projection(fields));
+			lock = (lock != null) ? lock : readLatest(locks, filter, fields);
+			return new View(stored(lock), MongoRoom.tickets(lock), "");
+		});
+	}
+
+	private static Stored stored(@Nullable Document lock) {
+		return (lock != null && lock.containsKey(VALUE)) ? new Stored(lock.getLong(VERSION), lock.getString(VALUE))
+				: Stored.NONE;
+	}
+
+	@Override
+	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
+		List<UpdateOneModel<Document>> updates = new ArrayList<>();
+		List<Stored> written = new ArrayList<>();
+		for (Swap swap : swaps) {
+			long version = swap.seen().version();
+			updates.add(new UpdateOneModel<>(Filters.and(Filters.eq(swap.key().value()), Filters.eq(VERSION, version)),
+					Updates.combine(Updates.set(VERSION, version + 1), Updates.set(VALUE, swap.next()))));
+			written.add(new Stored(version + 1, swap.next()));
+		}
+		return call(this.changes, (locks) -> {
+			int matched = locks.bulkWrite(updates, new BulkWriteOptions().ordered(false)).getMatchedCount();
+			return (matched == swaps.size()) ? written : List.of();
+		});
+	}
+
+	/** {@inheritDoc} A primary that was replaced without noticing it does not answer. */
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()), WITHOUT_ROOM)));
+	}
+
+	private static @Nullable Document readLatest(MongoCollection<Document> locks, Bson filter, Bson fields) {
+		try {
+			return locks.withReadConcern(ReadConcern.LINEARIZABLE).find(filter).projection(fields).first();
+		}
+		catch (MongoServerException ex) {
+			if (ex.getCode() != NOT_A_REPLICA_SET) {
+				throw ex;
+			}
+			// No other server can replace a standalone one. This is not remembered,
+			// because the server may join a replica set while the application runs.
+			return locks.find(filter).projection(fields).first();
+		}
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		return this.poll.watch(key, changed);
+	}
+
+	@Override
+	public Subscription watch(LockKey key, String address, Consumer<Stored> changed) {
+		this.addresses.add(address);
+		CompletionStage<?> ignored = readAll(Set.of(key.value()))
+			.thenAccept((found) -> changed.accept(found.getOrDefault(key.value(), Stored.NONE)));
+		return this.notifications.watch(key, (stored) -> {
+			if (stored.exists()) {
+				changed.accept(stored);
+			}
+		});
+	}
+
+	private CompletionStage<Map<String, Stored>> readNotified(Set<String> keys) {
+		return find(Filters.and(Filters.in(ID, keys), Filters.in(MongoRoom.NOTIFIED, this.addresses)), keys.size());
+	}
+
+	private CompletionStage<Map<String, Stored>> readAll(Set<String> keys) {
+		return find(Filters.in(ID, keys), keys.size());
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		Bson range = Filters.and(Filters.gte(ID, start),
+				Filters.lt(ID, start + Character.toString(Character.MAX_CODE_POINT)));
+		return find(Filters.and(range, Filters.eq(FREE_SINCE, null)), limit);
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
+		return find(Filters.and(Filters.gt(ID, after), Filters.eq(FREE_SINCE, null)), limit);
+	}
+
+	private CompletionStage<Map<String, Stored>> find(Bson filter, int limit) {
+		return call(this.others, (locks) -> {
+			Map<String, Stored> found = new HashMap<>();
+			locks.find(filter)
+				.projection(WITHOUT_ROOM)
+				.sort(Sorts.ascending(ID))
+				.limit(limit)
+				.forEach((lock) -> found.put(lock.getString(ID), stored(lock)));
+			return found;
+		});
+	}
+
+	/** {@inheritDoc} Needs a primary, a majority and the permission to write. */
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return call(this.others, (locks) -> {
+			// No key is empty.
+			locks.deleteOne(Filters.eq(""));
+			return Map.of("collection", locks.getNamespace().getFullName());
+		});
+	}
+
+	/** Counts the time limit from now, so that no call is made after it has failed. */
+	private <T> CompletionStage<T> call(BlockingCalls threads, Function<MongoCollection<Document>, T> call) {
+		long deadline = Ticker.system().nanos() + this.timeout.toNanos();
+		return threads.call(() -> {
+			long left = TimeUnit.NANOSECONDS.toMillis(deadline - Ticker.system().nanos());
+			if (left <= 0) {
+				throw new MongoOperationTimeoutException("Earlier calls took all of the time");
+			}
+			return call.apply(this.locks.withTimeout(left, TimeUnit.MILLISECONDS));
+		});
+	}
+
+	/** Makes the server remove documents a day after their locks became free. Blocks. */
+	void createIndex() {
+		try {
+			this.locks.withTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
+				.createIndex(Indexes.ascending(FREE_SINCE), new IndexOptions().expireAfter(1L, TimeUnit.DAYS));
+		}
+		catch (RuntimeException ex) {
+			// An operator may have chosen another time.
+			if (!(ex instanceof MongoCommandException refusal && refusal.getErrorCode() == OTHER_INDEX_OPTIONS)) {
+				throw MongoFailure.of(ex);
+			}
+		}
+	}
+
+	@Override
+	public void close() {
+		this.changes.close();
+		this.others.close();
+	}
+
+}

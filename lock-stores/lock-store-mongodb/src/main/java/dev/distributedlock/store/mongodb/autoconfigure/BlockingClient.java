@@ -1,0 +1,102 @@
+package dev.distributedlock.store.mongodb.autoconfigure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import com.mongodb.ClientSessionOptions;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.client.ClientSession;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.internal.MongoClientImpl;
+import com.mongodb.connection.ClusterSettings;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import org.bson.Document;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.data.mongodb.MongoDatabaseFactory;
+import org.springframework.data.mongodb.core.MongoTemplate;
+
+/**
+ * A client of the blocking driver that belongs to the application.
+ *
+ * @param client the client
+ */
+record BlockingClient(MongoClient client) implements ApplicationClient {
+
+	/** Returns the databases that the application's blocking beans use. */
+	static List<ApplicationDatabase> databases(BeanFactory beans, boolean springData) {
+		List<ApplicationDatabase> found = springData ? SpringData.databases(beans) : List.of();
+		if (!found.isEmpty()) {
+			return found;
+		}
+		BlockingClient client = bean(beans);
+		return (client != null) ? List.of(ApplicationDatabase.ofPlainClient(client, beans)) : List.of();
+	}
+
+	private static @Nullable BlockingClient bean(BeanFactory beans) {
+		LockClient<MongoClient> bean = LockClient.ofTheApplication(beans.getBeanProvider(MongoClient.class), "");
+		return (bean != null) ? new BlockingClient(bean.client()) : null;
+	}
+
+	@Override
+	public ClusterSettings cluster() {
+		return this.client.getClusterDescription().getClusterSettings();
+	}
+
+	@Override
+	public LockClient<MongoClient> forLocks() {
+		// Only the client knows its settings, if the application has built it itself.
+		return (this.client instanceof MongoClientImpl original) ? MongoClientForLocks.like(original.getSettings())
+				: new LockClient<>(this.client, MongoClientForLocks.TARGET, () -> {
+				});
+	}
+
+	@Override
+	public Document run(String database, Document command, Duration timeout) {
+		return this.client.getDatabase(database)
+			.withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
+			.withTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
+			.runCommand(command);
+	}
+
+	/** Loaded only if Spring Data is present. */
+	private static final class SpringData {
+
+		/** A template comes first: it may have another factory than the bean. */
+		static List<ApplicationDatabase> databases(BeanFactory beans) {
+			List<ApplicationDatabase> found = new ArrayList<>();
+			for (MongoTemplate template : SpringDataBeans.candidates(beans, MongoTemplate.class)) {
+				MongoDatabaseFactory factory = SpringDataBeans.choosesClient(template) ? null
+						: template.getMongoDatabaseFactory();
+				found.add(database(beans, factory, SpringDataBeans.choosesDatabase(template)));
+			}
+			return !found.isEmpty() ? found
+					: SpringDataBeans.candidates(beans, MongoDatabaseFactory.class)
+						.stream()
+						.map((factory) -> database(beans, factory, /* routed= */ false))
+						.toList();
+		}
+
+		private static ApplicationDatabase database(BeanFactory beans, @Nullable MongoDatabaseFactory factory,
+				boolean routed) {
+			if (factory == null || SpringDataBeans.choosesClient(factory)) {
+				BlockingClient client = bean(beans);
+				if (client == null) {
+					throw MongoDiagnosis.unconfigured();
+				}
+				return new ApplicationDatabase(client, null);
+			}
+			// The client need not be a bean. Opening a session sends no command.
+			try (ClientSession session = factory.getSession(ClientSessionOptions.builder().build())) {
+				return new ApplicationDatabase(new BlockingClient((MongoClient) session.getOriginator()),
+						(routed || SpringDataBeans.choosesDatabase(factory)) ? null
+								: factory.getMongoDatabase().getName());
+			}
+		}
+
+	}
+
+}

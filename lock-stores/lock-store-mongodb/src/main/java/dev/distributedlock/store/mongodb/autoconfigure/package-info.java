@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on MongoDB.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.mongodb.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on MongoDB.
- */
-@NullMarked
-package dev.distributedlock.backend.mongodb.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,116 @@
+package dev.distributedlock.store.mongodb;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.testsupport.KeptLock;
+import dev.distributedlock.testsupport.MongoServer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Three servers, of which only one runs for a while.
+ */
+@Tag("proof")
+class MongoClusterIntegrationTests {
+
+	private static final int SIZE = 3;
+
+	private final MongoServer.Cluster cluster = new MongoServer.Cluster(SIZE);
+
+	@AfterEach
+	void stop() {
+		this.cluster.close();
+	}
+
+	private LockBackend open() {
+		return new CountedLocks(this.cluster.url());
+	}
+
+	/** Returns the two servers that are not the primary. */
+	private List<Integer> others() {
+		int primary = this.cluster.primary();
+		return List.of((primary + 1) % SIZE, (primary + 2) % SIZE);
+	}
+
+	/** Otherwise, an election could take it back while its owner uses the lock. */
+	@Test
+	void grantThatNoMajorityHasIsNotTold() {
+		try (LockBackend holder = open(); LockBackend waiter = open()) {
+			LockKey key = LockKey.of("unconfirmed");
+			Duration lease = Duration.ofMinutes(5);
+			long token = Awaitility.await("the first grant")
+				.ignoreExceptions()
+				.until(() -> (Acquired) get(holder.acquire(new AcquireCommand(key, "holder", "one", lease, false))),
+						(acquired) -> true)
+				.token();
+			Queue<Grant> told = new ConcurrentLinkedQueue<>();
+			waiter.subscribe(new StoreListener() {
+
+				@Override
+				public void granted(Grant grant) {
+					told.add(grant);
+				}
+
+			}, Ticker.system());
+			AcquireCommand command = new AcquireCommand(key, "waiter", "two", lease,
+					/* waiting= */ true);
+			assertThat(get(waiter.acquire(command))).isInstanceOf(Denied.class);
+			List<Integer> others = others();
+			others.forEach((node) -> this.cluster.signal(node, "-STOP"));
+			try {
+				CompletionStage<Boolean> release = holder.release(key, "holder", token);
+				// The primary has written it by then, and is still the primary.
+				Awaitility.await("nothing is told")
+					.during(Duration.ofSeconds(1))
+					.atMost(Duration.ofSeconds(2))
+					.until(told::isEmpty);
+				assertThat(release.toCompletableFuture()).isNotDone();
+				CompletionStage<Boolean> again = holder.release(key, "holder", token);
+				Awaitility.await("what was not confirmed is not over")
+					.during(Duration.ofSeconds(1))
+					.atMost(Duration.ofSeconds(2))
+					.until(() -> !again.toCompletableFuture().isDone());
+			}
+			finally {
+				others.forEach((node) -> this.cluster.signal(node, "-CONT"));
+			}
+			Awaitility.await("the grant").atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> {
+				get(holder.release(key, "holder", token));
+				return get(waiter.acquire(command)) instanceof Acquired acquired && acquired.token() > token;
+			});
+		}
+	}
+
+	private static <T> T get(CompletionStage<T> stage) {
+		return stage.toCompletableFuture().join();
+	}
+
+	@Test
+	void minorityGrantsNothingAndForgetsNothing() {
+		try (LockBackend one = open(); LockBackend two = open()) {
+			KeptLock kept = new KeptLock(one);
+			List<Integer> others = others();
+			others.forEach(this.cluster::kill);
+			KeptLock.assertNothingIsGranted(two);
+			others.forEach(this.cluster::start);
+			kept.assertHeld(two);
+		}
+	}
+
+}

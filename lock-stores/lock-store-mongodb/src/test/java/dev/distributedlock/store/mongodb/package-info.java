@@ -1,0 +1,7 @@
+/**
+ * Tests of the store on MongoDB.
+ */
+@NullMarked
+package dev.distributedlock.store.mongodb;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.util.zip.CRC32;
+
+import com.rabbitmq.stream.ChunkChecksum;
+import com.rabbitmq.stream.ChunkChecksumValidationException;
+import io.netty.buffer.ByteBuf;
+
+/**
+ * Verifies the checksums of chunks, as the client does by default, and reads from their
+ * headers which leader has stamped them.
+ */
+final class LeaderEpochs implements ChunkChecksum {
+
+	/*-
+	 * The client passes on the time of a chunk, but not the epoch of the leader whose
+	 * clock it was. Without the epoch, a new leader with a fast clock would end leases
+	 * early. The checksum method receives the data of a chunk in the frame from the
+	 * server, which has the header before it:
+	 *
+	 *   ... timestamp:8 epoch:8 first offset:8 checksum:4 length:4 trailer:4 reserved:4 | data
+	 *
+	 * The client then handles the records of the chunk on the same thread.
+	 */
+
+	private static final int EPOCH = -32;
+
+	private static final int CHECKSUM = -16;
+
+	private static final int LENGTH = -12;
+
+	private final ThreadLocal<Long> epoch = new ThreadLocal<>();
+
+	@Override
+	public void checksum(ByteBuf frame, long dataLength, long expected) {
+		int data = frame.readerIndex();
+		CRC32 checksum = new CRC32();
+		checksum.update(frame.nioBuffer(data, frame.readableBytes()));
+		if (checksum.getValue() != expected) {
+			throw new ChunkChecksumValidationException(expected, checksum.getValue());
+		}
+		if (data + EPOCH < 0 || frame.getUnsignedInt(data + CHECKSUM) != expected
+				|| frame.getUnsignedInt(data + LENGTH) != dataLength) {
+			throw new IllegalStateException("The header of a chunk is not at the expected position");
+		}
+		this.epoch.set(frame.getLong(data + EPOCH));
+	}
+
+	/** Returns the epoch of the chunk whose records are handled on this thread. */
+	long current() {
+		Long current = this.epoch.get();
+		if (current == null) {
+			throw new IllegalStateException("No chunk was checked on this thread");
+		}
+		return current;
+	}
+
+}

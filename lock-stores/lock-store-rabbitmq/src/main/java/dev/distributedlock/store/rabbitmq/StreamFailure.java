@@ -1,0 +1,53 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.security.cert.CertificateException;
+import java.util.Set;
+
+import com.rabbitmq.stream.AuthenticationFailureException;
+import com.rabbitmq.stream.Constants;
+import com.rabbitmq.stream.StreamDoesNotExistException;
+import com.rabbitmq.stream.StreamException;
+import dev.distributedlock.LockBackendException;
+
+/**
+ * Converts exceptions of the client to exceptions of this library.
+ */
+final class StreamFailure {
+
+	private static final Set<Short> NEED_A_HUMAN = Set.of(Constants.RESPONSE_CODE_ACCESS_REFUSED,
+			Constants.RESPONSE_CODE_VIRTUAL_HOST_ACCESS_FAILURE, Constants.RESPONSE_CODE_FRAME_TOO_LARGE,
+			Constants.RESPONSE_CODE_PRECONDITION_FAILED, Constants.RESPONSE_CODE_SASL_MECHANISM_NOT_SUPPORTED);
+
+	private StreamFailure() {
+	}
+
+	static LockBackendException of(String what, Exception thrown) {
+		return (thrown instanceof LockBackendException known) ? known
+				: new LockBackendException(what + ": " + reason(thrown), thrown, !needsAHuman(thrown));
+	}
+
+	/** Returns the exception for the server's answer to a record. */
+	static LockBackendException of(short code) {
+		return new LockBackendException("RabbitMQ did not accept a record: code " + code, null,
+				!NEED_A_HUMAN.contains(code));
+	}
+
+	private static boolean needsAHuman(Exception thrown) {
+		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+			if (cause instanceof CertificateException) {
+				return true;
+			}
+		}
+		return thrown instanceof AuthenticationFailureException || thrown instanceof StreamDoesNotExistException
+				|| (thrown instanceof StreamException answer && NEED_A_HUMAN.contains(answer.getCode()));
+	}
+
+	private static String reason(Throwable thrown) {
+		String message = thrown.getMessage();
+		Throwable cause = thrown.getCause();
+		String own = (message != null) ? message : thrown.getClass().getSimpleName();
+		return (cause != null && cause.getMessage() != null && !own.contains(cause.getMessage()))
+				? own + " (" + cause.getMessage() + ')' : own;
+	}
+
+}

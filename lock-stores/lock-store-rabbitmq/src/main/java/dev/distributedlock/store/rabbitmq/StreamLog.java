@@ -1,0 +1,281 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import com.rabbitmq.stream.BackOffDelayPolicy;
+import com.rabbitmq.stream.ByteCapacity;
+import com.rabbitmq.stream.Constants;
+import com.rabbitmq.stream.Environment;
+import com.rabbitmq.stream.EnvironmentBuilder;
+import com.rabbitmq.stream.StreamDoesNotExistException;
+import com.rabbitmq.stream.StreamException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.log.LogReader;
+import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.ReplicatedLog;
+import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
+import dev.distributedlock.store.rabbitmq.StreamSnapshots.Snapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stream as a {@link ReplicatedLog} of one partition.
+ */
+final class StreamLog implements ReplicatedLog {
+
+	/*-
+	 * A stream is truncated at its beginning by size, never by age. If nothing has been
+	 * written to a log for a week, its newest snapshot is a week old, and the records
+	 * after it are still needed.
+	 */
+
+	private static final ByteCapacity SEGMENT = ByteCapacity.MB(20);
+
+	private static final ByteCapacity LENGTH = ByteCapacity.MB(200);
+
+	private static final String SETTINGS = "max-length-bytes=" + LENGTH.toBytes()
+			+ " and stream-max-segment-size-bytes=" + SEGMENT.toBytes();
+
+	private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+	private static final Duration LONGEST_RPC = Duration.ofSeconds(5);
+
+	private static final Duration RECOVERY = Duration.ofMillis(200);
+
+	private static final long NUDGE_MILLIS = 500;
+
+	private static final int MOST_NUDGES = 20;
+
+	private static final long CLOSE_MILLIS = 3_000;
+
+	private final RabbitLockBackendOptions options;
+
+	private final LeaderEpochs epochs = new LeaderEpochs();
+
+	private final Environment environment;
+
+	private final StreamPublisher publisher;
+
+	private final RecordSender<Outgoing> sender;
+
+	private final StreamSnapshots snapshots;
+
+	private final LogReader reader;
+
+	/** Marks of snapshots that belong to a log which this one has replaced. */
+	private final Set<Mark> strangers = new HashSet<>();
+
+	/** A record of this log that was found in the place of such a mark. */
+	private @Nullable Mark present;
+
+	private volatile @Nullable Follower follower;
+
+	private volatile @Nullable StreamTail tail;
+
+	/**
+	 * The record after a gap. The client may have dropped records once, but not twice.
+	 */
+	private @Nullable Mark gap;
+
+	/** The last record that was shown; only used by the thread of the reader. */
+	private @Nullable Mark last;
+
+	StreamLog(EnvironmentBuilder client, RabbitLockBackendOptions options) {
+		this.options = options;
+		Duration timeout = options.answerTimeout();
+		this.environment = client.lazyInitialization(true)
+			.chunkChecksum(this.epochs)
+			.requestedHeartbeat(HEARTBEAT)
+			.rpcTimeout((timeout.compareTo(LONGEST_RPC) < 0) ? timeout : LONGEST_RPC)
+			.recoveryBackOffDelayPolicy(BackOffDelayPolicy.fixed(RECOVERY))
+			.topologyUpdateBackOffDelayPolicy(BackOffDelayPolicy.fixedWithInitialDelay(RECOVERY, RECOVERY))
+			.build();
+		this.publisher = new StreamPublisher(this.environment, timeout);
+		this.sender = new RecordSender<>("RabbitMQ", this.publisher, Ticker.system(), timeout);
+		this.snapshots = new StreamSnapshots(this.environment, this.publisher, options.snapshotStream());
+		this.reader = new LogReader("RabbitMQ", this.sender, this::read);
+	}
+
+	@Override
+	public int partitions() {
+		return 1;
+	}
+
+	@Override
+	public CompletionStage<?> append(int partition, byte[] record) {
+		return this.sender.send(new Outgoing(this.options.stream(), record));
+	}
+
+	@Override
+	public void follow(int partition, Follower follower) {
+		this.follower = follower;
+		this.reader.start();
+	}
+
+	private void read() throws InterruptedException {
+		try {
+			createStreams();
+			Mark resumed = this.last;
+			Mark start = (resumed != null) ? resumed : restore();
+			follow(start, resumed != null);
+		}
+		catch (StreamDoesNotExistException ex) {
+			throw new LockBackendException(
+					"The stream '" + this.options.stream() + "' or '" + this.options.snapshotStream()
+							+ "' does not exist. Create both with " + SETTINGS
+							+ ", or set distributed-lock.rabbitmq.create-streams=true",
+					ex, /* retryable= */ false);
+		}
+		catch (InterruptedException ex) {
+			throw ex;
+		}
+		// Also an undeclared checked one, as from an AddressResolver in Kotlin.
+		catch (Exception ex) {
+			throw StreamFailure.of("RabbitMQ streams cannot be used", ex);
+		}
+	}
+
+	private void createStreams() {
+		if (this.options.createStreams()) {
+			create(this.options.stream());
+			create(this.options.snapshotStream());
+		}
+	}
+
+	private void create(String stream) {
+		try {
+			this.environment.streamCreator()
+				.stream(stream)
+				.maxLengthBytes(LENGTH)
+				.maxSegmentSizeBytes(SEGMENT)
+				.create();
+		}
+		catch (StreamException ex) {
+			if (ex.getCode() != Constants.RESPONSE_CODE_PRECONDITION_FAILED) {
+				throw ex;
+			}
+			throw new LockBackendException(
+					"The stream '" + stream + "' exists with settings other than " + SETTINGS
+							+ ". Delete it while no instance is running, or set "
+							+ "distributed-lock.rabbitmq.create-streams=false if it never deletes records by age",
+					ex, /* retryable= */ false);
+		}
+	}
+
+	/** Restores the newest snapshot, and returns the record after which to start. */
+	private @Nullable Mark restore() throws InterruptedException {
+		Snapshot newest = this.snapshots.load(this::isStranger);
+		follower().restore((newest != null) ? newest.state() : null);
+		return (newest != null) ? newest.mark() : null;
+	}
+
+	/**
+	 * Returns whether a snapshot belongs to another log. Most are recognized together,
+	 * because there may be thousands, and it takes a while to look for one in the log.
+	 */
+	private boolean isStranger(Mark mark) {
+		return this.strangers.contains(mark) || (this.present != null && mark.contradicts(this.present));
+	}
+
+	private void follow(@Nullable Mark start, boolean resumed) throws InterruptedException {
+		try (StreamTail current = new StreamTail(follower(), this.epochs, start)) {
+			this.tail = current;
+			current.open(this.environment.consumerBuilder().stream(this.options.stream()));
+			awaitBegin(current);
+			boolean begun = !current.isEnded();
+			if (begun) {
+				if (this.present != null) {
+					this.reader.replaced();
+					this.present = null;
+				}
+				this.reader.followed();
+				current.awaitEnd();
+			}
+			Mark unexpected = current.unexpected();
+			this.last = (unexpected != null) ? null : current.last();
+			if (unexpected == null && !begun) {
+				throw new LockBackendException("The connection to RabbitMQ was lost", null,
+						/* retryable= */ true);
+			}
+			if (unexpected != null && !resumed) {
+				if (!begun && start != null && unexpected.position() <= start.position()) {
+					this.strangers.add(start);
+					// Otherwise, a replica may only lack the latest records of this log.
+					if (start.contradicts(unexpected)) {
+						this.present = unexpected;
+					}
+				}
+				else if (unexpected.equals(this.gap)) {
+					throw missing(unexpected);
+				}
+				this.gap = unexpected;
+			}
+		}
+	}
+
+	private void awaitBegin(StreamTail current) throws InterruptedException {
+		for (int nudge = 0; nudge < MOST_NUDGES; nudge++) {
+			// A log that ends before the mark shows nothing until a record is written.
+			this.publisher.send(new Outgoing(this.options.stream(), new byte[0]));
+			if (current.awaitBegin(NUDGE_MILLIS)) {
+				return;
+			}
+		}
+		throw new LockBackendException(
+				"The stream '" + this.options.stream()
+						+ "' returns no records, not even those just written. The log of the client may show why",
+				null, /* retryable= */ true);
+	}
+
+	private LockBackendException missing(Mark next) {
+		return new LockBackendException("Records before offset " + next.position() + " of the stream '"
+				+ this.options.stream() + "' were deleted, and no snapshot covers them. Stop all instances, delete the "
+				+ "streams '" + this.options.stream() + "' and '" + this.options.snapshotStream()
+				+ "', and let the store create them", null, /* retryable= */ false);
+	}
+
+	private Follower follower() {
+		return Objects.requireNonNull(this.follower);
+	}
+
+	/** {@inheritDoc} Called while the record at that position is shown. */
+	@Override
+	public CompletionStage<?> keep(int partition, long position, byte[] snapshot) {
+		StreamTail current = this.tail;
+		Mark mark = (current != null) ? current.last() : null;
+		return (mark != null && mark.position() == position)
+				? this.snapshots.save(this.sender, new Snapshot(mark, snapshot))
+				: CompletableFuture.completedStage(null);
+	}
+
+	@Override
+	public Map<String, Object> details() {
+		return Map.of("stream", this.options.stream());
+	}
+
+	/**
+	 * {@inheritDoc} Waits for a limited time only, because the client says goodbye to
+	 * each node, one after the other, and waits for its answer.
+	 */
+	@Override
+	public void close() {
+		this.sender.close();
+		this.reader.close();
+		Thread ending = new Thread(this.environment::close, "distributed-lock-rabbitmq-close");
+		ending.setDaemon(true);
+		ending.start();
+		try {
+			ending.join(CLOSE_MILLIS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

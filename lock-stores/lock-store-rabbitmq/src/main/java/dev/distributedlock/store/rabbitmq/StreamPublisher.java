@@ -1,0 +1,163 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.rabbitmq.stream.Environment;
+import com.rabbitmq.stream.Producer;
+import com.rabbitmq.stream.Resource.State;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
+
+/**
+ * The producers, one for each stream, created with the first record.
+ */
+final class StreamPublisher implements RecordSender.Client<Outgoing> {
+
+	private static final Duration SHORTEST_CONFIRM = Duration.ofSeconds(1);
+
+	private static final int MOST_UNCONFIRMED = 20_000;
+
+	/**
+	 * How many records may wait in vain for a leader before the producer is replaced.
+	 */
+	static final int MOST_WAITS = 6;
+
+	private final Environment environment;
+
+	private final Duration timeout;
+
+	private final Duration confirm;
+
+	private final Map<String, Publishing> publishing = new ConcurrentHashMap<>();
+
+	StreamPublisher(Environment environment, Duration timeout) {
+		this.environment = environment;
+		this.timeout = timeout;
+		this.confirm = (timeout.compareTo(SHORTEST_CONFIRM) > 0) ? timeout : SHORTEST_CONFIRM;
+	}
+
+	@Override
+	public CompletionStage<?> send(Outgoing message) {
+		CompletableFuture<Object> sent = new CompletableFuture<>();
+		try {
+			Publishing used = this.publishing.compute(message.stream(), (stream, current) -> {
+				if (current != null && current.useless) {
+					current.producer.close();
+				}
+				else if (current != null && !current.closed) {
+					return current;
+				}
+				return new Publishing(stream);
+			});
+			used.awaitConnection();
+			used.producer.send(used.producer.messageBuilder().addData(message.body()).build(), (status) -> {
+				if (status.isConfirmed()) {
+					sent.complete(status);
+				}
+				else {
+					sent.completeExceptionally(StreamFailure.of(status.getCode()));
+				}
+			});
+			// The client reports a missing confirmation after twice its time limit at the
+			// latest.
+			return sent.orTimeout(3 * this.confirm.toMillis(), TimeUnit.MILLISECONDS).whenComplete((taken, failure) -> {
+				if (failure instanceof TimeoutException && used.isConnected()) {
+					used.useless = true;
+				}
+			});
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			sent.completeExceptionally(
+					new LockBackendException("The store was closed", ex, /* retryable= */ true));
+		}
+		// Also an undeclared checked one, as from an AddressResolver in Kotlin.
+		catch (Exception ex) {
+			sent.completeExceptionally(StreamFailure.of("A record could not be sent to RabbitMQ", ex));
+		}
+		return sent;
+	}
+
+	@Override
+	public void close() {
+		// The environment closes the producers, without waiting.
+	}
+
+	/**
+	 * A record to be sent.
+	 */
+	@SuppressWarnings("ArrayRecordComponent")
+	record Outgoing(String stream, byte[] body) {
+	}
+
+	/** A producer, and whether it has a connection. */
+	private final class Publishing {
+
+		private final Producer producer;
+
+		private volatile CountDownLatch connected = new CountDownLatch(1);
+
+		private volatile boolean closed;
+
+		/** How many records have waited in vain since the connection was lost. */
+		private final AtomicInteger waits = new AtomicInteger();
+
+		/**
+		 * Whether it reports nothing although it has a connection: an Error, such as a
+		 * lack of memory, ends the thread of a producer. Or it finds no leader: the
+		 * client ends its search after an answer that it does not expect, and tells
+		 * nobody.
+		 */
+		private volatile boolean useless;
+
+		private Publishing(String stream) {
+			this.producer = StreamPublisher.this.environment.producerBuilder()
+				.stream(stream)
+				.maxUnconfirmedMessages(MOST_UNCONFIRMED)
+				.confirmTimeout(StreamPublisher.this.confirm)
+				.enqueueTimeout(SHORTEST_CONFIRM)
+				.listeners((context) -> changed(context.currentState()))
+				.build();
+		}
+
+		private void changed(State state) {
+			if (state == State.RECOVERING) {
+				this.waits.set(0);
+				this.connected = new CountDownLatch(1);
+			}
+			else if (state != State.OPENING) {
+				this.closed = state != State.OPEN;
+				this.connected.countDown();
+			}
+		}
+
+		private boolean isConnected() {
+			return this.connected.getCount() == 0;
+		}
+
+		/**
+		 * Waits while the client looks for another leader, because records that it
+		 * receives meanwhile would fail.
+		 */
+		private void awaitConnection() throws InterruptedException {
+			if (!this.connected.await(StreamPublisher.this.timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+				if (this.waits.incrementAndGet() >= MOST_WAITS) {
+					this.useless = true;
+				}
+				throw new LockBackendException("No leader of the stream was found", null,
+						/* retryable= */ true);
+			}
+		}
+
+	}
+
+}

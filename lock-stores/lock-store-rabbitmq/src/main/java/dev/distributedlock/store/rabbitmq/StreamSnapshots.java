@@ -1,0 +1,192 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+import com.rabbitmq.stream.Consumer;
+import com.rabbitmq.stream.Environment;
+import com.rabbitmq.stream.OffsetSpecification;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stores the snapshots in their stream; the last complete one is valid.
+ */
+final class StreamSnapshots {
+
+	/*-
+	 * A snapshot is split into parts that fit into a frame, and snapshots of several
+	 * instances may be interleaved. A reader must know where the stream ends. It
+	 * therefore writes a record of its own and reads up to it, starting shortly before
+	 * it, or from the beginning if no complete snapshot was found.
+	 */
+
+	private static final int PART_BYTES = 512 * 1024;
+
+	private static final int HEAD_BYTES = 2 * Long.BYTES + 2 * Integer.BYTES;
+
+	private static final int RECENT = 100;
+
+	private static final long READ_SECONDS = 10;
+
+	private final Environment environment;
+
+	private final StreamPublisher publisher;
+
+	private final String stream;
+
+	StreamSnapshots(Environment environment, StreamPublisher publisher, String stream) {
+		this.environment = environment;
+		this.publisher = publisher;
+		this.stream = stream;
+	}
+
+	/**
+	 * Reads the newest snapshot; blocks.
+	 * @param strangers recognizes the marks of snapshots that belong to another log
+	 */
+	@Nullable Snapshot load(Predicate<Mark> strangers) throws InterruptedException {
+		long end = findEnd();
+		for (long start : new long[] { Math.max(0, end - RECENT), 0 }) {
+			Parts parts = new Parts(strangers);
+			read(OffsetSpecification.offset(start), (offset, body) -> {
+				parts.add(body);
+				return offset >= end;
+			}, () -> {
+			});
+			if (parts.newest() != null || start == 0) {
+				return parts.newest();
+			}
+		}
+		return null;
+	}
+
+	private long findEnd() throws InterruptedException {
+		byte[] end = UUID.randomUUID().toString().substring(0, HEAD_BYTES - 1).getBytes(StandardCharsets.UTF_8);
+		return read(OffsetSpecification.next(), (offset, body) -> Arrays.equals(body, end),
+				() -> this.publisher.send(new Outgoing(this.stream, end)));
+	}
+
+	/** Reads until a record is recognized as the last one, and returns its offset. */
+	private long read(OffsetSpecification start, Reading reading, Runnable whenOpen) throws InterruptedException {
+		CountDownLatch done = new CountDownLatch(1);
+		long[] last = new long[1];
+		AtomicLong read = new AtomicLong();
+		try (Consumer consumer = this.environment.consumerBuilder()
+			.stream(this.stream)
+			.offset(start)
+			.messageHandler((context, message) -> {
+				read.incrementAndGet();
+				if (done.getCount() > 0 && reading.isLast(context.offset(), StreamTail.body(message))) {
+					last[0] = context.offset();
+					done.countDown();
+				}
+			})
+			.build()) {
+			whenOpen.run();
+			// The stream may have many records, so only silence counts.
+			for (long before = -1; !done.await(READ_SECONDS, TimeUnit.SECONDS); before = read.get()) {
+				// At the end, only the record of this instance counts, and may not have
+				// been
+				// written.
+				if (read.get() == before || start.equals(OffsetSpecification.next())) {
+					throw new LockBackendException("The end of the stream '" + this.stream + "' was not reached", null,
+							/* retryable= */ true);
+				}
+			}
+			return last[0];
+		}
+	}
+
+	/**
+	 * Writes a snapshot; never blocks.
+	 * @return completes when all of its parts are confirmed
+	 */
+	CompletionStage<?> save(RecordSender<Outgoing> sender, Snapshot snapshot) {
+		byte[] state = snapshot.state();
+		int count = Math.max(1, (state.length + PART_BYTES - 1) / PART_BYTES);
+		CompletableFuture<?>[] sent = new CompletableFuture<?>[count];
+		for (int index = 0; index < count; index++) {
+			int start = index * PART_BYTES;
+			int length = Math.min(PART_BYTES, state.length - start);
+			sent[index] = sender
+				.send(new Outgoing(this.stream,
+						ByteBuffer.allocate(HEAD_BYTES + length)
+							.putLong(snapshot.mark().position())
+							.putLong(snapshot.mark().millis())
+							.putInt(index)
+							.putInt(count)
+							.put(state, start, length)
+							.array()))
+				.toCompletableFuture();
+		}
+		return CompletableFuture.allOf(sent);
+	}
+
+	@FunctionalInterface
+	private interface Reading {
+
+		boolean isLast(long offset, byte[] body);
+
+	}
+
+	/** The state after a record. */
+	@SuppressWarnings("ArrayRecordComponent")
+	record Snapshot(Mark mark, byte[] state) {
+	}
+
+	/** Joins the parts; a part may arrive twice. */
+	static final class Parts {
+
+		private final Predicate<Mark> strangers;
+
+		private final Map<Mark, Map<Integer, byte[]>> found = new HashMap<>();
+
+		private @Nullable Snapshot newest;
+
+		Parts(Predicate<Mark> strangers) {
+			this.strangers = strangers;
+		}
+
+		@Nullable Snapshot newest() {
+			return this.newest;
+		}
+
+		void add(byte[] body) {
+			if (body.length < HEAD_BYTES) {
+				return;
+			}
+			ByteBuffer bytes = ByteBuffer.wrap(body);
+			Mark mark = new Mark(bytes.getLong(), bytes.getLong());
+			int index = bytes.getInt();
+			int count = bytes.getInt();
+			Map<Integer, byte[]> parts = this.found.computeIfAbsent(mark, (key) -> new TreeMap<>());
+			parts.put(index, Arrays.copyOfRange(body, HEAD_BYTES, body.length));
+			if (parts.size() == count) {
+				// The stream may contain more snapshots than fit into memory.
+				this.found.remove(mark);
+				if (!this.strangers.test(mark)) {
+					ByteArrayOutputStream state = new ByteArrayOutputStream();
+					parts.values().forEach(state::writeBytes);
+					this.newest = new Snapshot(mark, state.toByteArray());
+				}
+			}
+		}
+
+	}
+
+}

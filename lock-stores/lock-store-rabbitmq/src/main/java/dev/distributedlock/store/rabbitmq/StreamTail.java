@@ -1,0 +1,162 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import com.rabbitmq.stream.Consumer;
+import com.rabbitmq.stream.ConsumerBuilder;
+import com.rabbitmq.stream.Message;
+import com.rabbitmq.stream.MessageHandler;
+import com.rabbitmq.stream.OffsetSpecification;
+import com.rabbitmq.stream.Resource.State;
+import dev.distributedlock.store.log.ReplicatedLog.Follower;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Passes the records after a mark to the follower, as long as none is missing. It ends
+ * with the first problem; the next tail must find the mark again.
+ */
+final class StreamTail implements AutoCloseable {
+
+	/*-
+	 * After a lost connection, the client would continue by itself, from the same offset
+	 * of whatever stream then has this name.
+	 */
+
+	private final Follower follower;
+
+	private final LeaderEpochs epochs;
+
+	private final CountDownLatch begun = new CountDownLatch(1);
+
+	private final CountDownLatch ended = new CountDownLatch(1);
+
+	private final Object guard = new Object();
+
+	/** The last record that was shown, or the one after which to start. */
+	@GuardedBy("guard")
+	private @Nullable Mark last;
+
+	@GuardedBy("guard")
+	private @Nullable Mark unexpected;
+
+	private @Nullable Consumer consumer;
+
+	/**
+	 * Creates a tail.
+	 * @param follower receives the records
+	 * @param epochs knows which leader has stamped them
+	 * @param start the record after which to start, {@code null} for the whole log
+	 */
+	StreamTail(Follower follower, LeaderEpochs epochs, @Nullable Mark start) {
+		this.follower = follower;
+		this.epochs = epochs;
+		this.last = start;
+	}
+
+	void open(ConsumerBuilder consumers) {
+		Mark start = last();
+		this.consumer = consumers
+			.offset((start != null) ? OffsetSpecification.offset(start.position()) : OffsetSpecification.first())
+			.messageHandler(this::show)
+			.listeners((context) -> {
+				if (context.currentState() != State.OPENING && context.currentState() != State.OPEN) {
+					end();
+				}
+			})
+			.build();
+	}
+
+	private void show(MessageHandler.Context context, Message message) {
+		Mark shown = new Mark(context.offset(), context.timestamp());
+		// Both must come before the record counts as shown: if one of them fails, the
+		// record must be shown again.
+		long epoch = this.epochs.current();
+		byte[] body = body(message);
+		synchronized (this.guard) {
+			if (this.ended.getCount() == 0) {
+				return;
+			}
+			if (this.begun.getCount() > 0 && shown.equals(this.last)) {
+				this.begun.countDown();
+			}
+			else if (isNext(shown)) {
+				this.last = shown;
+				this.follower.apply(shown.position(), epoch, shown.millis(), body);
+				this.begun.countDown();
+			}
+			else {
+				this.unexpected = shown;
+				end();
+			}
+		}
+	}
+
+	/**
+	 * Returns the bytes of a message, none if it has another form and is therefore
+	 * foreign. Without this, no instance could read past it.
+	 */
+	static byte[] body(Message message) {
+		try {
+			byte[] body = message.getBodyAsBinary();
+			return (body != null) ? body : new byte[0];
+		}
+		catch (IllegalStateException ex) {
+			return new byte[0];
+		}
+	}
+
+	@GuardedBy("guard")
+	private boolean isNext(Mark shown) {
+		return (this.last != null) ? this.begun.getCount() == 0 && shown.position() == this.last.position() + 1
+				: shown.position() == 0;
+	}
+
+	private void end() {
+		this.ended.countDown();
+		this.begun.countDown();
+	}
+
+	/**
+	 * Returns the last record that was shown, {@code null} before the first one of a log.
+	 */
+	@Nullable Mark last() {
+		synchronized (this.guard) {
+			return this.last;
+		}
+	}
+
+	/** Returns the record that ended this tail, if it was not the expected one. */
+	@Nullable Mark unexpected() {
+		synchronized (this.guard) {
+			return this.unexpected;
+		}
+	}
+
+	/**
+	 * Waits until the first expected record is shown, or an unexpected one arrives.
+	 * @return {@code false} if neither happened in time
+	 */
+	boolean awaitBegin(long millis) throws InterruptedException {
+		return this.begun.await(millis, TimeUnit.MILLISECONDS);
+	}
+
+	void awaitEnd() throws InterruptedException {
+		this.ended.await();
+	}
+
+	boolean isEnded() {
+		return this.ended.getCount() == 0;
+	}
+
+	/** Stops showing records. */
+	@Override
+	public void close() {
+		end();
+		if (this.consumer != null) {
+			this.consumer.close();
+		}
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on RabbitMQ.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.rabbitmq.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the auto-configuration of the store on RabbitMQ. */
-@NullMarked
-package dev.distributedlock.backend.rabbitmq.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.distributedlock.backend.rabbitmq;
-
-import org.jspecify.annotations.NullMarked;

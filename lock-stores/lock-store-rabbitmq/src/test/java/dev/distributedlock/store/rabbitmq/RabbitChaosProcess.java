@@ -1,0 +1,35 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.rabbitmq.stream.Address;
+import com.rabbitmq.stream.Environment;
+import dev.distributedlock.testsupport.ChaosWorker;
+
+/**
+ * A process that locks in every way in RabbitMQ, through a proxy for each node.
+ */
+final class RabbitChaosProcess {
+
+	private RabbitChaosProcess() {
+	}
+
+	/**
+	 * Arguments: those of the worker, the stream, and {@code port=proxy} for each node.
+	 */
+	public static void main(String[] arguments) throws Exception {
+		Map<Integer, Integer> proxies = Arrays.stream(arguments)
+			.skip(3)
+			.map((node) -> node.split("="))
+			.collect(Collectors.toMap((ports) -> Integer.valueOf(ports[0]), (ports) -> Integer.valueOf(ports[1])));
+		ChaosWorker.run(new RabbitLockBackend(
+				Environment.builder()
+					.uris(proxies.values().stream().map((port) -> "rabbitmq-stream://127.0.0.1:" + port).toList())
+					.addressResolver((address) -> new Address("127.0.0.1",
+							proxies.getOrDefault(address.port(), address.port()))),
+				RabbitLockBackendOptions.defaults().withStream(arguments[2])), arguments);
+	}
+
+}

@@ -1,0 +1,143 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import com.rabbitmq.stream.Address;
+import com.rabbitmq.stream.Environment;
+import com.rabbitmq.stream.EnvironmentBuilder;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.testsupport.ContendedRun;
+import dev.distributedlock.testsupport.KeptLock;
+import dev.distributedlock.testsupport.PausedHolder;
+import dev.distributedlock.testsupport.RabbitServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * What happens to locks when something happens to RabbitMQ, its clients or the network.
+ */
+@Tag("proof")
+class RabbitFaultsIntegrationTests {
+
+	static final Duration LEASE = Duration.ofSeconds(4);
+
+	private final RabbitLockBackendOptions options = RabbitLockBackendOptions.defaults()
+		.withStream("faults-" + UUID.randomUUID());
+
+	@BeforeAll
+	static void assumePresent() {
+		RabbitServer.SHARED.assumePresent();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "-STOP", "-KILL" })
+	void silentHolderIsReplacedWhenItsLeaseHasEnded(String signal) throws Exception {
+		String url = RabbitServer.SHARED.url();
+		try (PausedHolder holder = PausedHolder.start(RabbitHolderProcess.class, url, this.options.stream());
+				RabbitLockBackend store = open(url);
+				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build()) {
+			holder.assertReplaced(signal, LEASE, registry);
+		}
+	}
+
+	@Test
+	void connectionsThatAreCutLoseNoLock() throws Exception {
+		String url = RabbitServer.SHARED.url();
+		try (TcpProxy proxy = new TcpProxy(URI.create(url).getPort());
+				RabbitLockBackend cut = open(Environment.builder()
+					.host("127.0.0.1")
+					.port(proxy.port())
+					.addressResolver((address) -> new Address("127.0.0.1", proxy.port())));
+				RabbitLockBackend other = open(url)) {
+			KeptLock kept = new KeptLock(cut);
+			ContendedRun seen = ContendedRun.of(cut, other, () -> {
+				for (int i = 0; i < 5; i++) {
+					LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(800));
+					proxy.cut();
+				}
+				return null;
+			});
+			System.out.println("rabbitmq, connections cut: " + seen);
+			seen.assertSafe();
+			kept.assertHeld(other);
+		}
+	}
+
+	@Test
+	void nodeThatIsKilledAndStartedAgainLosesNoLock() throws Exception {
+		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(1);
+				RabbitLockBackend one = open(cluster.urls().get(0));
+				RabbitLockBackend two = open(cluster.urls().get(0))) {
+			KeptLock kept = new KeptLock(one);
+			ContendedRun seen = ContendedRun.of(one, two, () -> {
+				// Killed right after its first stream was created, it forgets that it had
+				// any.
+				LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
+				cluster.kill(0);
+				cluster.start(0);
+				return null;
+			});
+			System.out.println("rabbitmq, node restarted: " + seen);
+			seen.assertSafe();
+			kept.assertHeld(two);
+		}
+	}
+
+	@Test
+	void eachNodeOfAClusterIsKilledUnderLoad() throws Exception {
+		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(3);
+				RabbitLockBackend one = open(Environment.builder().uris(cluster.urls()));
+				RabbitLockBackend two = open(Environment.builder().uris(cluster.urls()))) {
+			KeptLock kept = new KeptLock(one);
+			ContendedRun seen = ContendedRun.of(one, two, () -> {
+				for (int node : List.of(0, 1, 2)) {
+					LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
+					cluster.kill(node);
+					LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(5));
+					cluster.start(node);
+				}
+				return null;
+			});
+			System.out.println("rabbitmq, nodes killed: " + seen);
+			seen.assertSafe();
+			kept.assertHeld(two);
+		}
+	}
+
+	@Test
+	void minorityGrantsNothingAndForgetsNothing() {
+		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(3);
+				RabbitLockBackend one = open(Environment.builder().uris(cluster.urls()));
+				RabbitLockBackend two = open(Environment.builder().uris(cluster.urls()))) {
+			KeptLock kept = new KeptLock(one);
+			// As above: nodes that are killed right after the first stream was created
+			// forget
+			// it.
+			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
+			cluster.kill(1);
+			cluster.kill(2);
+			KeptLock.assertNothingIsGranted(two);
+			cluster.start(1);
+			cluster.start(2);
+			kept.assertHeld(two);
+		}
+	}
+
+	private RabbitLockBackend open(String url) {
+		return open(Environment.builder().uri(url));
+	}
+
+	private RabbitLockBackend open(EnvironmentBuilder client) {
+		return new RabbitLockBackend(client, this.options);
+	}
+
+}

@@ -1,0 +1,21 @@
+package dev.distributedlock.store.rabbitmq;
+
+import com.rabbitmq.stream.Environment;
+import dev.distributedlock.testsupport.PausedHolder;
+
+/**
+ * A process that holds a lock in RabbitMQ.
+ */
+final class RabbitHolderProcess {
+
+	private RabbitHolderProcess() {
+	}
+
+	public static void main(String[] arguments) throws InterruptedException {
+		PausedHolder.hold(
+				new RabbitLockBackend(Environment.builder().uri(arguments[0]),
+						RabbitLockBackendOptions.defaults().withStream(arguments[1])),
+				PausedHolder.request(RabbitFaultsIntegrationTests.LEASE));
+	}
+
+}

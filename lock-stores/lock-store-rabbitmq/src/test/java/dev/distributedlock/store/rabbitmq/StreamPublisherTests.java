@@ -1,0 +1,89 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.time.Duration;
+
+import com.rabbitmq.stream.ConfirmationHandler;
+import com.rabbitmq.stream.ConfirmationStatus;
+import com.rabbitmq.stream.Constants;
+import com.rabbitmq.stream.Environment;
+import com.rabbitmq.stream.MessageBuilder;
+import com.rabbitmq.stream.Producer;
+import com.rabbitmq.stream.ProducerBuilder;
+import com.rabbitmq.stream.Resource;
+import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
+import org.junit.jupiter.api.Test;
+import org.mockito.Answers;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Tests for {@link StreamPublisher}, without a server.
+ */
+class StreamPublisherTests {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+	private final Environment environment = mock(Environment.class);
+
+	private final StreamPublisher publisher = new StreamPublisher(this.environment, Duration.ofMillis(50));
+
+	private final Outgoing message = new Outgoing("locks", new byte[1]);
+
+	private final Producer useless = producer();
+
+	private final Producer working = producer();
+
+	/** An Error ends the thread of a producer. */
+	@Test
+	void producerThatReportsNothingIsReplaced() {
+		createProducers(Resource.State.OPEN);
+		assertThat(this.publisher.send(this.message).toCompletableFuture()).failsWithin(PATIENCE);
+		assertThat(this.publisher.send(this.message).toCompletableFuture()).succeedsWithin(PATIENCE);
+		then(this.useless).should().close();
+	}
+
+	/** The client ends its search after an answer that it does not expect. */
+	@Test
+	void producerThatFindsNoLeaderIsReplaced() {
+		createProducers(Resource.State.RECOVERING);
+		for (int i = 0; i < StreamPublisher.MOST_WAITS; i++) {
+			assertThat(this.publisher.send(this.message).toCompletableFuture()).failsWithin(PATIENCE);
+		}
+		assertThat(this.publisher.send(this.message).toCompletableFuture()).succeedsWithin(PATIENCE);
+		then(this.useless).should().close();
+	}
+
+	private static Producer producer() {
+		Producer producer = mock(Producer.class);
+		MessageBuilder messages = mock(MessageBuilder.class, Answers.RETURNS_SELF);
+		given(producer.messageBuilder()).willReturn(messages);
+		return producer;
+	}
+
+	/**
+	 * Lets the client create first the useless producer, in the given state, and then the
+	 * working one.
+	 */
+	private void createProducers(Resource.State first) {
+		willAnswer((call) -> {
+			call.<ConfirmationHandler>getArgument(1)
+				.handle(new ConfirmationStatus(null, /* confirmed= */ true, Constants.RESPONSE_CODE_OK));
+			return null;
+		}).given(this.working).send(any(), any());
+		Resource.Context context = mock(Resource.Context.class);
+		given(context.currentState()).willReturn(first, Resource.State.OPEN);
+		ProducerBuilder builder = mock(ProducerBuilder.class, Answers.RETURNS_SELF);
+		given(builder.listeners(any(Resource.StateListener.class))).willAnswer((call) -> {
+			call.<Resource.StateListener>getArgument(0).handle(context);
+			return builder;
+		});
+		given(builder.build()).willReturn(this.useless, this.working);
+		given(this.environment.producerBuilder()).willReturn(builder);
+	}
+
+}

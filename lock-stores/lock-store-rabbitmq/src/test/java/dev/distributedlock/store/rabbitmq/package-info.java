@@ -1,0 +1,4 @@
+@NullMarked
+package dev.distributedlock.store.rabbitmq;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,230 @@
+package dev.distributedlock.store.raft;
+
+import java.io.File;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.rpc.CallId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServer.Division;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.ExitUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The Raft peer of this instance.
+ */
+final class EmbeddedPeer implements AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(EmbeddedPeer.class);
+
+	private static final long TRANSFER_MILLIS = 3_000;
+
+	private final LockReplica replica;
+
+	private final RaftServer server;
+
+	private final WriterWatch watch = new WriterWatch();
+
+	private final File probe;
+
+	private final Duration electionTimeout;
+
+	private final RaftGroupId group;
+
+	/**
+	 * Prepares the peer.
+	 * @param options the options
+	 * @param snapshotRecords the number of records after which a snapshot is taken
+	 * @param replica applies the records
+	 */
+	EmbeddedPeer(RaftLockBackendOptions options, long snapshotRecords, LockReplica replica) throws IOException {
+		this.replica = replica;
+		this.probe = options.storage().resolve("probe").toFile();
+		this.electionTimeout = options.electionTimeout();
+		this.group = options.group().groupId();
+		options.group().requireOwn(options.id());
+		checkAccess(options);
+		Storage.open(options);
+		leaveTheJvmAlone();
+		RatisSettings settings = new RatisSettings(options);
+		this.server = RaftServer.newBuilder()
+			.setServerId(RaftPeerId.valueOf(options.id()))
+			.setGroup(options.group().group())
+			.setProperties(settings.server(snapshotRecords))
+			.setParameters(settings.security())
+			.setStateMachine(replica)
+			.setOption(RaftStorage.StartupOption.RECOVER)
+			.build();
+	}
+
+	/** Warns of connections without TLS, which are only for this machine by default. */
+	private static void checkAccess(RaftLockBackendOptions options) {
+		if (options.tls() != null) {
+			return;
+		}
+		if (options.bindAddress() == null) {
+			options.group().requireLoopback();
+		}
+		logger.warn("The connections between the instances have no TLS, so port {} at {} is open to everybody who can "
+				+ "reach it. Next step: set 'distributed-lock.raft.ssl-bundle', or let only the instances reach the port",
+				options.group().get(options.id()).port(), options.listenAddress());
+	}
+
+	/** Restores the state from the storage, and joins the group; blocks. */
+	void start() throws IOException {
+		this.server.start();
+	}
+
+	/**
+	 * Prevents Ratis from ending the JVM. It would do so if its port is taken, and for
+	 * each uncaught exception of any thread of the application.
+	 */
+	private static void leaveTheJvmAlone() {
+		Thread.UncaughtExceptionHandler ofTheApplication = Thread.getDefaultUncaughtExceptionHandler();
+		ExitUtils.disableSystemExit();
+		ExitUtils.setTerminateOnUncaughtException(false);
+		Thread.setDefaultUncaughtExceptionHandler(ofTheApplication);
+	}
+
+	Map<String, Object> details() {
+		Map<String, Object> details = new TreeMap<>();
+		try {
+			Division division = division();
+			details.put("role", division.getInfo().getCurrentRole().name().toLowerCase(java.util.Locale.ROOT));
+			details.put("term", division.getInfo().getCurrentTerm());
+			Optional.ofNullable(division.getInfo().getLeaderId())
+				.ifPresent((leader) -> details.put("leader", leader.toString()));
+		}
+		catch (IOException ex) {
+			logger.trace("The peer has ended", ex);
+		}
+		return details;
+	}
+
+	/**
+	 * Opens new connections to the other peers if nobody leads; may block for seconds.
+	 * After a long outage, gRPC would try an old one again only every two minutes, and a
+	 * peer needs them to be elected.
+	 */
+	void reconnect() throws IOException {
+		Division division = division();
+		if (division.getInfo().getLeaderId() == null) {
+			for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
+				if (!peer.getId().equals(this.server.getId())) {
+					this.server.getServerRpc()
+						.handleException(peer.getId(), new IOException("There is no leader"),
+								/* reconnect= */ true);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Ends the peer if it no longer writes its log although the disk works. Blocks as
+	 * long as the disk hangs.
+	 */
+	void endIfStuck() throws IOException {
+		RaftLog log = division().getRaftLog();
+		if (this.watch.isWaiting()) {
+			Storage.write(this.probe, new byte[0]);
+		}
+		if (this.watch.isStuck(log.getFlushIndex(), () -> last(log))) {
+			this.replica.stop("its log is no longer written, perhaps after a lack of memory");
+			this.server.close();
+		}
+	}
+
+	private static long last(RaftLog log) {
+		TermIndex last = log.getLastEntryTermIndex();
+		return (last != null) ? last.getIndex() : RaftLog.INVALID_LOG_INDEX;
+	}
+
+	private Division division() throws IOException {
+		return this.server.getDivision(this.group);
+	}
+
+	/**
+	 * Transfers the leadership, so that the others need not wait for an election timeout.
+	 */
+	private void handOver() throws IOException, InterruptedException {
+		Division division = division();
+		if (!division.getInfo().isLeader()) {
+			return;
+		}
+		Optional<RaftPeerId> next = successor(division, this.electionTimeout);
+		if (next.isPresent()) {
+			try {
+				this.server
+					.transferLeadershipAsync(new TransferLeadershipRequest(ClientId.randomId(), this.server.getId(),
+							this.group, CallId.getAndIncrement(), next.get(), TRANSFER_MILLIS))
+					.get(TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
+			}
+			catch (ExecutionException | TimeoutException ex) {
+				logger.debug("No instance took over; the others will elect a leader", ex);
+			}
+		}
+	}
+
+	/**
+	 * Returns the most up-to-date voter among those that have answered recently. One that
+	 * is gone may be as up to date, and nobody would lead while the leader waits for it.
+	 */
+	static Optional<RaftPeerId> successor(Division leader, Duration recently) {
+		Set<RaftPeerId> answering = leader.getInfo()
+			.getRoleInfoProto()
+			.getLeaderInfo()
+			.getFollowerInfoList()
+			.stream()
+			.filter((peer) -> peer.getLastRpcElapsedTimeMs() < recently.toMillis())
+			.map((peer) -> RaftPeerId.valueOf(peer.getId().getId()))
+			.collect(Collectors.toSet());
+		return leader.getCommitInfos()
+			.stream()
+			.sorted(Comparator.comparingLong(CommitInfoProto::getCommitIndex).reversed())
+			.map((info) -> RaftPeerId.valueOf(info.getServer().getId()))
+			.filter((id) -> !id.equals(leader.getId()) && isVoter(leader, id))
+			// After a pause of this process, none of them has answered recently.
+			.max(Comparator.comparing(answering::contains));
+	}
+
+	private static boolean isVoter(Division division, RaftPeerId id) {
+		return division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).anyMatch(id::equals);
+	}
+
+	/**
+	 * Transfers the leadership and ends the peer; may block for a long time if the other
+	 * peers do not answer.
+	 */
+	@Override
+	public void close() throws IOException {
+		try {
+			handOver();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			this.server.close();
+		}
+	}
+
+}

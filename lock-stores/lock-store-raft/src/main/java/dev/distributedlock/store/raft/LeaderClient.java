@@ -1,0 +1,161 @@
+package dev.distributedlock.store.raft;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.LockBackendException;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends records to the current leader, in order. Thread-safe.
+ */
+final class LeaderClient implements AutoCloseable {
+
+	/*-
+	 * A client keeps the order with a window, and closes the window permanently when it
+	 * gives up a record. So each failure requires a new client, and the records that the
+	 * old one still had under way fail with it. A client reports failures while it holds
+	 * a lock that it needs for sending, so nothing is sent under the guard that the
+	 * replacement takes.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LeaderClient.class);
+
+	/** The maximum number of records under way; a client with more blocks its caller. */
+	private static final int MOST = 4_000;
+
+	private final RaftLockBackendOptions options;
+
+	private final RatisSettings settings;
+
+	private final Peers peers;
+
+	private final AtomicInteger outstanding = new AtomicInteger();
+
+	private final Object guard = new Object();
+
+	/** Replaced under the guard, and read without it. */
+	private volatile RaftClient client;
+
+	@GuardedBy("guard")
+	private boolean closed;
+
+	LeaderClient(RaftLockBackendOptions options) {
+		this.options = options;
+		this.settings = new RatisSettings(options);
+		this.peers = options.group();
+		this.client = connect();
+	}
+
+	private RaftClient connect() {
+		return RaftClient.newBuilder()
+			.setRaftGroup(this.peers.group())
+			.setLeaderId(RaftPeerId.valueOf(this.options.id()))
+			.setProperties(this.settings.client(2 * MOST))
+			.setParameters(this.settings.security())
+			.setRetryPolicy(this.settings.retries())
+			.build();
+	}
+
+	CompletionStage<?> send(byte[] record) {
+		CompletableFuture<Object> taken = new CompletableFuture<>();
+		if (this.outstanding.incrementAndGet() > MOST) {
+			this.outstanding.decrementAndGet();
+			taken.completeExceptionally(new LockBackendException(MOST + " records are waiting for the other instances",
+					null, /* retryable= */ true));
+			return taken;
+		}
+		RaftClient used = this.client;
+		CompletionStage<?> ignored = send(used, record).whenComplete((reply, failure) -> {
+			this.outstanding.decrementAndGet();
+			if (failure != null) {
+				try {
+					replaceAfter(failure, used);
+				}
+				finally {
+					taken.completeExceptionally(RaftFailure.of(this.options, failure));
+				}
+			}
+			else {
+				taken.complete(reply);
+			}
+		});
+		return taken;
+	}
+
+	/**
+	 * Sends a record even if the caller was interrupted, because a client refuses records
+	 * of interrupted threads.
+	 */
+	private CompletionStage<RaftClientReply> send(RaftClient client, byte[] record) {
+		boolean interrupted = Thread.interrupted();
+		try {
+			return client.async().send(Message.valueOf(ByteString.copyFrom(record)));
+		}
+		catch (RuntimeException | Error ex) {
+			// Otherwise, the record would count as under way permanently.
+			return CompletableFuture.failedStage(ex);
+		}
+		finally {
+			if (interrupted) {
+				Thread.currentThread().interrupt();
+			}
+		}
+	}
+
+	private void replaceAfter(Throwable failure, RaftClient failed) {
+		// The window is still open if the leader has refused the record, or if it was not
+		// sent because its caller was interrupted just now.
+		if (RaftFailure.find(failure, StateMachineException.class) != null
+				|| RaftFailure.find(failure, InterruptedIOException.class) != null) {
+			return;
+		}
+		synchronized (this.guard) {
+			if (this.client != failed || this.closed) {
+				return;
+			}
+			this.client = connect();
+		}
+		closeAside(failed);
+	}
+
+	/**
+	 * Closes a client on a separate thread, because closing blocks and senders must not
+	 * wait for it.
+	 */
+	private static void closeAside(RaftClient client) {
+		Thread thread = new Thread(() -> close(client), "distributed-lock-raft-client");
+		thread.setDaemon(true);
+		thread.start();
+	}
+
+	/** Closes the client; records under way and later ones fail. */
+	@Override
+	public void close() {
+		synchronized (this.guard) {
+			this.closed = true;
+		}
+		close(this.client);
+	}
+
+	private static void close(RaftClient client) {
+		try {
+			client.close();
+		}
+		catch (IOException ex) {
+			logger.debug("A client could not be closed", ex);
+		}
+	}
+
+}

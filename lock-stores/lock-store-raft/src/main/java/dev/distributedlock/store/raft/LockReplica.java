@@ -1,0 +1,194 @@
+package dev.distributedlock.store.raft;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.log.ReplicatedLog.Follower;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.MD5FileUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stamps records while this instance leads, and passes committed records to the follower.
+ */
+final class LockReplica extends BaseStateMachine {
+
+	/*-
+	 * A record is stamped before it is appended. In between, its leader may lose the
+	 * leadership and regain it. The old stamp would then be the first one of a new term,
+	 * in which only differences count, and the next stamp would end leases early. So a
+	 * record whose term is over is refused.
+	 */
+
+	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+
+	private final Follower follower;
+
+	private final InstantSource clock;
+
+	/**
+	 * The first record after which to take a snapshot. Used only by the thread that
+	 * applies records.
+	 */
+	private long nextSnapshot = RaftLog.INVALID_LOG_INDEX;
+
+	LockReplica(Follower follower, InstantSource clock) {
+		this.follower = follower;
+		this.clock = clock;
+	}
+
+	@Override
+	public void initialize(RaftServer server, RaftGroupId group, RaftStorage directory) throws IOException {
+		super.initialize(server, group, directory);
+		this.storage.init(directory);
+		// The directory is locked now, and its log not yet open.
+		LogTail.repair(directory.getStorageDir().getCurrentDir().toPath());
+		start();
+	}
+
+	/**
+	 * Called when another peer has sent a snapshot, because this one had missed too many
+	 * records.
+	 */
+	@Override
+	public void reinitialize() throws IOException {
+		start();
+	}
+
+	private void start() throws IOException {
+		getLifeCycle().transition(LifeCycle.State.STARTING);
+		SingleFileSnapshotInfo newest = this.storage.loadLatestSnapshot();
+		this.follower.restore((newest != null) ? Files.readAllBytes(newest.getFile().getPath()) : null);
+		setLastAppliedTermIndex((newest != null) ? newest.getTermIndex() : TermIndex.INITIAL_VALUE);
+		getLifeCycle().transition(LifeCycle.State.RUNNING);
+	}
+
+	@Override
+	public void pause() {
+		getLifeCycle().transition(LifeCycle.State.PAUSING);
+		getLifeCycle().transition(LifeCycle.State.PAUSED);
+	}
+
+	@Override
+	public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+		long term = term();
+		ByteBuffer content = request.getMessage().getContent().asReadOnlyByteBuffer();
+		ByteBuffer stamped = ByteBuffer.allocate(Long.BYTES + content.remaining())
+			.putLong(this.clock.millis())
+			.put(content)
+			.flip();
+		return TransactionContext.newBuilder()
+			.setStateMachine(this)
+			.setClientRequest(request)
+			.setLogData(ByteString.copyFrom(stamped))
+			.setStateMachineContext(term)
+			.build();
+	}
+
+	@Override
+	public TransactionContext preAppendTransaction(TransactionContext started) throws IOException {
+		if (!Objects.equals(started.getStateMachineContext(), term())) {
+			throw new StateMachineException("The term in which the record was stamped is over", false);
+		}
+		return started;
+	}
+
+	private long term() throws IOException {
+		return getServer().join().getDivision(getGroupId()).getInfo().getCurrentTerm();
+	}
+
+	@Override
+	public CompletableFuture<Message> applyTransaction(TransactionContext committed) {
+		LogEntryProto entry = Objects.requireNonNull(committed.getLogEntry());
+		ByteBuffer stamped = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+		long millis = stamped.getLong();
+		byte[] record = new byte[stamped.remaining()];
+		stamped.get(record);
+		this.follower.apply(entry.getIndex(), entry.getTerm(), millis, record);
+		updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+		return CompletableFuture.completedFuture(Message.EMPTY);
+	}
+
+	@Override
+	public long takeSnapshot() throws IOException {
+		TermIndex last = getLastAppliedTermIndex();
+		if (last.getIndex() < this.nextSnapshot) {
+			return RaftLog.INVALID_LOG_INDEX;
+		}
+		byte[] state;
+		try {
+			state = this.follower.snapshot();
+		}
+		catch (LockBackendException ex) {
+			// The records stay, for a version that understands them.
+			return RaftLog.INVALID_LOG_INDEX;
+		}
+		catch (OutOfMemoryError ex) {
+			// Ratis ends the peer after an Error, and tries again with each record after
+			// an IOException, which would leave no memory for anything else.
+			this.nextSnapshot = last.getIndex() + RatisSettings.SNAPSHOT_RECORDS;
+			throw new IOException("There is no memory for a snapshot", ex);
+		}
+		File file = this.storage.getSnapshotFile(last.getTerm(), last.getIndex());
+		Storage.write(file, state);
+		this.storage.updateLatestSnapshot(new SingleFileSnapshotInfo(
+				new FileInfo(file.toPath(), MD5FileUtil.computeAndSaveMd5ForFile(file)), last));
+		return last.getIndex();
+	}
+
+	/**
+	 * Ends this peer, for example because its disk is full. Ratis only reports that: a
+	 * follower would receive no further records, and a leader would stay the leader
+	 * without counting for the majority.
+	 * @throws IllegalStateException always, because Ratis then closes the peer
+	 */
+	@Override
+	public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+		stop(String.valueOf(cause));
+		throw new IllegalStateException("The log of this peer cannot be written", cause);
+	}
+
+	@Override
+	public void notifyServerShutdown(RoleInfoProto role, boolean all) {
+		stop("see the log of org.apache.ratis");
+	}
+
+	/**
+	 * Reports that this peer has ended. Has no effect on the follower if the store was
+	 * closed.
+	 */
+	void stop(String reason) {
+		this.follower
+			.stop(new LockBackendException("The peer of this instance has ended: " + reason + ". Restart the instance",
+					null, /* retryable= */ false));
+	}
+
+	@Override
+	public StateMachineStorage getStateMachineStorage() {
+		return this.storage;
+	}
+
+}

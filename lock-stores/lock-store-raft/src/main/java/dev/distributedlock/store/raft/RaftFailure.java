@@ -1,0 +1,56 @@
+package dev.distributedlock.store.raft;
+
+import dev.distributedlock.LockBackendException;
+import org.apache.ratis.protocol.exceptions.GroupMismatchException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts exceptions of Ratis to exceptions of this library.
+ */
+final class RaftFailure {
+
+	private RaftFailure() {
+	}
+
+	/** Returns the exception for a record that was not confirmed. */
+	static LockBackendException of(RaftLockBackendOptions options, Throwable thrown) {
+		if (find(thrown, GroupMismatchException.class) != null) {
+			return new LockBackendException(
+					"This instance is configured for the peers " + options.group()
+							+ ", but another one has a different list. Configure the same list everywhere",
+					thrown, /* retryable= */ false);
+		}
+		return new LockBackendException(
+				"No majority of the instances accepted a record in time (" + reason(thrown) + ')', thrown,
+				/* retryable= */ true);
+	}
+
+	/** Returns the exception for a peer that did not start. */
+	static LockBackendException ofStart(RaftLockBackendOptions options, Throwable thrown) {
+		if (thrown instanceof LockBackendException known) {
+			return known;
+		}
+		return new LockBackendException(
+				"The peer " + options.group().get(options.id()) + " did not start with its storage in "
+						+ options.storage() + ": " + reason(thrown),
+				thrown, /* retryable= */ false);
+	}
+
+	private static String reason(Throwable thrown) {
+		String reason = thrown.toString();
+		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+			reason = (cause.getMessage() != null) ? cause.getMessage() : reason;
+		}
+		return reason;
+	}
+
+	static <T extends Throwable> @Nullable T find(Throwable thrown, Class<T> type) {
+		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+			if (type.isInstance(cause)) {
+				return type.cast(cause);
+			}
+		}
+		return null;
+	}
+
+}

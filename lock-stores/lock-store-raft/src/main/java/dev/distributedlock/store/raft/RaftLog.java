@@ -1,0 +1,172 @@
+package dev.distributedlock.store.raft;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.log.ReplicatedLog;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log of the peers, as a {@link ReplicatedLog} of one partition. This instance reads
+ * the records that its own replica applies.
+ */
+final class RaftLog implements ReplicatedLog {
+
+	private static final Logger logger = LoggerFactory.getLogger(RaftLog.class);
+
+	private static final long CLOSE_MILLIS = 5_000;
+
+	private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private final RaftLockBackendOptions options;
+
+	private final InstantSource clock;
+
+	private final long snapshotRecords;
+
+	/** Starts and ends the peer, because both block. */
+	private final ThreadPoolExecutor lifecycle = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS,
+			new LinkedBlockingQueue<>(), (task) -> {
+				Thread thread = new Thread(task, "distributed-lock-raft");
+				thread.setDaemon(true);
+				return thread;
+			});
+
+	private final LeaderClient client;
+
+	private volatile @Nullable EmbeddedPeer peer;
+
+	private final Ticker ticker = Ticker.system();
+
+	private final AtomicLong lookedAt = new AtomicLong(this.ticker.nanos());
+
+	RaftLog(RaftLockBackendOptions options) {
+		this(options, steadyClock(InstantSource.system(), Ticker.system()), RatisSettings.SNAPSHOT_RECORDS);
+	}
+
+	RaftLog(RaftLockBackendOptions options, InstantSource clock, long snapshotRecords) {
+		this.options = options;
+		this.clock = clock;
+		this.snapshotRecords = snapshotRecords;
+		this.lifecycle.allowCoreThreadTimeOut(true);
+		this.client = new LeaderClient(options);
+	}
+
+	/**
+	 * Returns a clock that starts with the current time and does not follow when the
+	 * clock of the machine is set, because leases would end early.
+	 */
+	static InstantSource steadyClock(InstantSource time, Ticker ticker) {
+		Instant start = time.instant();
+		long startNanos = ticker.nanos();
+		return () -> start.plusNanos(ticker.nanos() - startNanos);
+	}
+
+	@Override
+	public int partitions() {
+		return 1;
+	}
+
+	@Override
+	public CompletionStage<?> append(int partition, byte[] record) {
+		CompletionStage<?> sent = this.client.send(record);
+		CompletionStage<?> ignored = sent.whenComplete((reply, failure) -> lookAfterPeer(failure != null));
+		return sent;
+	}
+
+	/** Repairs or ends the peer if necessary, as long as there are records. */
+	private void lookAfterPeer(boolean failed) {
+		EmbeddedPeer started = this.peer;
+		long now = this.ticker.nanos();
+		long last = this.lookedAt.get();
+		if (started != null && now - last > LOOK_NANOS && this.lookedAt.compareAndSet(last, now)) {
+			this.lifecycle.execute(() -> {
+				// Looks that had to wait must not follow one another without a pause.
+				if (this.lookedAt.get() != now) {
+					return;
+				}
+				try {
+					started.endIfStuck();
+					if (failed) {
+						started.reconnect();
+					}
+				}
+				catch (IOException ex) {
+					logger.debug("The peer of this instance has ended", ex);
+				}
+			});
+		}
+	}
+
+	@Override
+	public void follow(int partition, Follower follower) {
+		this.lifecycle.execute(() -> {
+			try {
+				EmbeddedPeer created = new EmbeddedPeer(this.options, this.snapshotRecords,
+						new LockReplica(follower, this.clock));
+				this.peer = created;
+				created.start();
+			}
+			catch (IOException | RuntimeException | Error ex) {
+				follower.stop(RaftFailure.ofStart(this.options, ex));
+			}
+		});
+	}
+
+	/**
+	 * {@inheritDoc} Does nothing, because each peer takes its own snapshots, see
+	 * {@link LockReplica#takeSnapshot}.
+	 */
+	@Override
+	public CompletionStage<?> keep(int partition, long position, byte[] snapshot) {
+		return CompletableFuture.completedStage(null);
+	}
+
+	@Override
+	public Map<String, Object> details() {
+		EmbeddedPeer started = this.peer;
+		return (started != null) ? started.details() : Map.of();
+	}
+
+	/**
+	 * {@inheritDoc} Waits for a limited time only, because a peer may wait for others
+	 * that are gone.
+	 */
+	@Override
+	public void close() {
+		this.lifecycle.execute(this::end);
+		this.lifecycle.shutdown();
+		try {
+			if (!this.lifecycle.awaitTermination(CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
+				logger.warn("The peer of this instance did not stop within {} ms and was abandoned", CLOSE_MILLIS);
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	private void end() {
+		EmbeddedPeer started = this.peer;
+		try (this.client) {
+			if (started != null) {
+				started.close();
+			}
+		}
+		catch (IOException ex) {
+			logger.debug("The peer of this instance could not be closed", ex);
+		}
+	}
+
+}

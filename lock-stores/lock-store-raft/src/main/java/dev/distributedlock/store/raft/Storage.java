@@ -1,0 +1,79 @@
+package dev.distributedlock.store.raft;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+
+import dev.distributedlock.LockBackendException;
+import org.apache.ratis.util.AtomicFileOutputStream;
+
+/**
+ * The directory of this instance. It records its owner and the list of peers, because
+ * each vote must count only once and two majorities must have an instance in common.
+ */
+final class Storage {
+
+	/** File systems that are lost with the machine or the container. */
+	private static final Set<String> VOLATILE = Set.of("tmpfs", "ramfs", "overlay", "aufs", "fuse.fuse-overlayfs");
+
+	private Storage() {
+	}
+
+	/**
+	 * Prepares the directory.
+	 * @throws LockBackendException if locks would not be safe in it
+	 */
+	static void open(RaftLockBackendOptions options) throws IOException {
+		Path folder = options.storage().toAbsolutePath();
+		Files.createDirectories(folder);
+		if (!options.volatileStorage()) {
+			requirePersistent(folder, Files.getFileStore(folder).type());
+		}
+		Path owner = folder.resolve("peers");
+		String expected = "id=" + options.id() + "\npeers=" + options.group() + "\n";
+		if (!Files.exists(owner)) {
+			write(owner.toFile(), expected.getBytes(StandardCharsets.UTF_8));
+		}
+		String found = Files.readString(owner);
+		if (!found.equals(expected)) {
+			throw refusal(folder + " belongs to " + oneLine(found) + ", but this instance is configured as "
+					+ oneLine(expected) + ". The peers are fixed as long as the log exists. To change them, stop all "
+					+ "instances, delete the storage of all of them, and start them with the same new list");
+		}
+	}
+
+	static void requirePersistent(Path folder, String type) {
+		if (VOLATILE.contains(type)) {
+			throw refusal(folder + " is lost with this machine or container (" + type + "), and an instance that "
+					+ "forgets what it has confirmed allows a lock to be granted twice. Use a directory on a "
+					+ "persistent disk or volume. For tests, distributed-lock.raft.volatile-storage=true allows "
+					+ "this one");
+		}
+	}
+
+	/** Writes a file to the disk, completely or not at all. */
+	static void write(File file, byte[] content) throws IOException {
+		AtomicFileOutputStream out = new AtomicFileOutputStream(file);
+		try {
+			out.write(content);
+			out.close();
+		}
+		finally {
+			// Has no effect after a success. Closing alone would keep half a file when
+			// the disk is full.
+			out.abort();
+		}
+	}
+
+	private static LockBackendException refusal(String message) {
+		return new LockBackendException(message, null, /* retryable= */ false);
+	}
+
+	private static String oneLine(String text) {
+		return text.trim().replace("\n", ", ");
+	}
+
+}

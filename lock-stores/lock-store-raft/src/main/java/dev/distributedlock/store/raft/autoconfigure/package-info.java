@@ -1,0 +1,9 @@
+/**
+ * Auto-configuration of the store on Raft.
+ */
+@Internal
+@NullMarked
+package dev.distributedlock.store.raft.autoconfigure;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the auto-configuration of the store on Raft. */
-@NullMarked
-package dev.distributedlock.backend.raft.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the store on Raft, with all its peers in the JVM and in processes. */
-@NullMarked
-package dev.distributedlock.backend.raft;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,58 @@
+package dev.distributedlock.store.raft;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.ClusterChaosContract;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Three peers, each of which is an instance that locks, and a listener in this JVM.
+ */
+@Tag("proof")
+class ChaosRaftTests extends ClusterChaosContract {
+
+	private final RaftPeers peers = RaftPeers.create(SIZE + 1);
+
+	private final RaftLockBackend listener = RaftChaosProcess.open(this.peers, SIZE);
+
+	@Override
+	protected Class<?> worker() {
+		return RaftChaosProcess.class;
+	}
+
+	@Override
+	protected List<String> arguments(int number) {
+		return List.of(Integer.toString(number), String.join(",", this.peers.addresses()),
+				this.peers.folder().toString());
+	}
+
+	@Override
+	protected LockBackend open() {
+		return this.listener;
+	}
+
+	@Override
+	protected int leader() throws Exception {
+		Object leader = this.listener.probe().toCompletableFuture().get(1, TimeUnit.MINUTES).get("leader");
+		return Integer.parseInt(Objects.requireNonNull(leader).toString().substring(1));
+	}
+
+	@Override
+	protected void kill(int node) {
+		killProcess(node);
+	}
+
+	@Override
+	protected void restart(int node) {
+		restartProcess(node);
+	}
+
+	@Override
+	protected void signal(int node, String signal) {
+		process(node).signal(signal);
+	}
+
+}

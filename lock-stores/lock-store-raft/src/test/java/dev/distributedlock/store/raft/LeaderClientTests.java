@@ -1,0 +1,48 @@
+package dev.distributedlock.store.raft;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.LockBackendException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.Timeout.ThreadMode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LeaderClient}, with peers that are not there.
+ */
+class LeaderClientTests {
+
+	/** A client tells of its failures under a lock that sending needs as well. */
+	@Test
+	@Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
+	void recordsFailWhileOthersAreSent() {
+		RaftLockBackendOptions options = RaftPeers.create(1).options(0).answerTimeout(Duration.ofMillis(50)).build();
+		AtomicInteger failures = new AtomicInteger();
+		try (LeaderClient client = new LeaderClient(options)) {
+			while (failures.get() < 20_000) {
+				CompletionStage<?> ignored = client.send(new byte[10]).whenComplete((taken, failure) -> {
+					// Without a cause there were too many, and no client was asked.
+					if (failure instanceof LockBackendException known && known.getCause() != null) {
+						failures.incrementAndGet();
+					}
+				});
+			}
+		}
+	}
+
+	/** An Error, such as a lack of memory, has the same effect. */
+	@Test
+	void recordThatCannotBeSentDoesNotCountAsUnderWay() {
+		try (LeaderClient client = new LeaderClient(RaftPeers.create(1).options(0).build())) {
+			for (int i = 0; i < 4_000; i++) {
+				assertThat(client.send(null).toCompletableFuture()).isCompletedExceptionally();
+			}
+			assertThat(client.send(new byte[10]).toCompletableFuture()).as("sent").isNotDone();
+		}
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.distributedlock.store.raft;
+
+import java.io.IOException;
+import java.time.InstantSource;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.log.ReplicatedLog.Follower;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests for {@link LockReplica}, without a server.
+ */
+class LockReplicaTests {
+
+	private final FullHeap follower = new FullHeap();
+
+	private final LockReplica replica = new LockReplica(this.follower, InstantSource.system());
+
+	/** Ratis ends a peer whose snapshot fails with an {@link Error}. */
+	@Test
+	void snapshotForWhichThereIsNoMemoryDoesNotEndThePeer() throws IOException {
+		assertThatThrownBy(this.replica::takeSnapshot).isInstanceOf(IOException.class);
+		assertThat(this.replica.takeSnapshot()).as("not tried again immediately").isEqualTo(RaftLog.INVALID_LOG_INDEX);
+	}
+
+	/** Ratis closes the peer only if its state machine throws an exception. */
+	@Test
+	void diskThatCannotBeWrittenEndsThePeer() {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> this.replica.notifyLogFailed(new IOException("No space left on device"), null));
+		assertThat(this.follower.failure).hasMessageContaining("No space left on device");
+	}
+
+	private static final class FullHeap implements Follower {
+
+		private @Nullable LockBackendException failure;
+
+		@Override
+		public void restore(byte @Nullable [] snapshot) {
+		}
+
+		@Override
+		public void apply(long position, long epoch, long millis, byte[] record) {
+		}
+
+		@Override
+		public byte[] snapshot() {
+			throw new OutOfMemoryError("planned by test");
+		}
+
+		@Override
+		public void stop(LockBackendException failure) {
+			this.failure = failure;
+		}
+
+	}
+
+}

@@ -1,0 +1,74 @@
+package dev.distributedlock.store.raft;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TlsMaterial;
+
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslManagerBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreBundle;
+import org.springframework.boot.ssl.pem.PemSslStoreDetails;
+
+/**
+ * Where peers of a test are: on the loopback interface, each with a directory below that
+ * of the build. Disks of the machine, not memory.
+ *
+ * @param addresses the peers, as in the options
+ * @param folder has a directory for each
+ */
+record RaftPeers(List<String> addresses, Path folder) {
+
+	static RaftPeers create(int count) {
+		try {
+			List<String> addresses = new ArrayList<>();
+			IntStream.range(0, count)
+				.forEach((number) -> addresses.add("n" + number + "=127.0.0.1:" + RedisServer.freePort()));
+			return new RaftPeers(addresses, Files.createTempDirectory("raft-"));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	RaftLockBackendOptions.Builder options(int number) {
+		return RaftLockBackendOptions.builder("n" + number, this.addresses, this.folder.resolve("n" + number))
+			.bindAddress("127.0.0.1")
+			.volatileStorage(true)
+			.answerTimeout(Duration.ofSeconds(30));
+	}
+
+	/** Returns the certificate of a client, and those that it trusts. */
+	static RaftLockBackendOptions.Tls tls(TlsMaterial own, TlsMaterial... trusted) throws IOException {
+		StringBuilder certificates = new StringBuilder();
+		for (TlsMaterial each : trusted) {
+			certificates.append(Files.readString(each.certificate()));
+		}
+		SslManagerBundle managers = SslBundle
+			.of(new PemSslStoreBundle(
+					PemSslStoreDetails.forCertificate(Files.readString(own.certificate()))
+						.withPrivateKey(Files.readString(own.key())),
+					PemSslStoreDetails.forCertificate(certificates.toString())))
+			.getManagers();
+		return new RaftLockBackendOptions.Tls(managers.getKeyManagers()[0], managers.getTrustManagers()[0]);
+	}
+
+	/** Opens an instance with another clock, and with snapshots after fewer records. */
+	RaftLockBackend open(int number, InstantSource clock, long snapshotRecords) {
+		RaftLockBackendOptions options = options(number).build();
+		return new RaftLockBackend(new RaftLog(options, clock, snapshotRecords), options.answerTimeout());
+	}
+
+	RaftLockBackend open(int number) {
+		return new RaftLockBackend(options(number).build());
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.distributedlock.store.raft;
+
+import dev.distributedlock.testsupport.TlsMaterial;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.retry.RetryPolicy;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.TimeDuration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RatisSettings}.
+ */
+class RatisSettingsTests {
+
+	@Test
+	void onlyThisMachineCanConnectByDefault() throws Exception {
+		RaftLockBackendOptions.Builder options = RaftPeers.create(1).options(0);
+		assertThat(host(options.bindAddress(" "))).isEqualTo("127.0.0.1");
+		assertThat(host(options.bindAddress("0.0.0.0"))).isEqualTo("0.0.0.0");
+		RaftLockBackendOptions.Tls tls = RaftPeers.tls(TlsMaterial.shared(), TlsMaterial.shared());
+		assertThat(host(options.bindAddress(null).tls(tls))).as("all addresses").isNull();
+	}
+
+	private static @Nullable String host(RaftLockBackendOptions.Builder options) {
+		return GrpcConfigKeys.Server.host(new RatisSettings(options.build()).server(1_000));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 10, 11, 35, 1_031, 1_000_000 })
+	void peerThatReturnsHearsTheLeaderBeforeItStartsAnElection(int errors) {
+		RaftProperties settings = new RatisSettings(RaftPeers.create(3).options(0).build()).server(1_000);
+		RetryPolicy pauses = RetryPolicy.parse(RaftServerConfigKeys.Log.Appender.retryPolicy(settings), "the pauses");
+		TimeDuration pause = pauses.handleAttemptFailure(() -> errors).getSleepTime();
+		assertThat(pause).isGreaterThan(TimeDuration.ZERO)
+			.isLessThan(RaftServerConfigKeys.Rpc.timeoutMin(settings).multiply(0.5));
+	}
+
+}

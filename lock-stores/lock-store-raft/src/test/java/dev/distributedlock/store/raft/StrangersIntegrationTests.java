@@ -1,0 +1,88 @@
+package dev.distributedlock.store.raft;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.raft.RaftLockBackendOptions.Tls;
+import dev.distributedlock.testsupport.TlsMaterial;
+import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.retry.RetryPolicies;
+import org.apache.ratis.util.TimeDuration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Programs that are no instances of the application but can reach the port of one.
+ */
+class StrangersIntegrationTests {
+
+	private final RaftPeers peers = RaftPeers.create(2);
+
+	@Test
+	void strangerWhoKnowsOneAddressLearnsNothingOfTheOthers() throws Exception {
+		try (RaftLockBackend first = this.peers.open(0); RaftLockBackend second = this.peers.open(1)) {
+			serve(first, second);
+			RaftPeer known = this.peers.options(0).build().group().group().getPeers().iterator().next();
+			RaftGroup guessed = RaftGroup.valueOf(RaftGroupId.randomId(), known);
+			try (RaftClient stranger = client(this.peers.options(0).build(), guessed)) {
+				assertThatThrownBy(() -> stranger.getGroupManagementApi(known.getId()).list())
+					.hasStackTraceContaining("not administered from outside");
+				assertThatThrownBy(() -> stranger.io().send(Message.valueOf("hello")))
+					.hasStackTraceContaining("not found")
+					.hasMessageNotContaining(this.peers.addresses().get(1).replaceFirst(".*:", ""));
+			}
+			serve(first, second);
+		}
+	}
+
+	@Test
+	void certificateOfAnotherApplicationIsRefused(@TempDir Path folder) throws Exception {
+		TlsMaterial shop = TlsMaterial.shared();
+		TlsMaterial newsletter = TlsMaterial.create(folder, "dns:newsletter");
+		Tls own = RaftPeers.tls(shop, shop, newsletter);
+		try (RaftLockBackend first = new RaftLockBackend(this.peers.options(0).tls(own).build());
+				RaftLockBackend second = new RaftLockBackend(this.peers.options(1).tls(own).build())) {
+			serve(first, second);
+			assertThatThrownBy(() -> append(RaftPeers.tls(newsletter, shop)))
+				.hasStackTraceContaining("names the host of no peer");
+			assertThat(append(own).isSuccess()).as("the same program with the certificate of a peer").isTrue();
+			serve(first, second);
+		}
+	}
+
+	/** Appends a record as somebody who knows all peers. */
+	private RaftClientReply append(Tls tls) throws Exception {
+		RaftLockBackendOptions options = this.peers.options(0).tls(tls).build();
+		try (RaftClient client = client(options, options.group().group())) {
+			return client.io().send(Message.valueOf("hello"));
+		}
+	}
+
+	private static RaftClient client(RaftLockBackendOptions options, RaftGroup group) {
+		return RaftClient.newBuilder()
+			.setRaftGroup(group)
+			.setProperties(new RaftProperties())
+			.setParameters(new RatisSettings(options).security())
+			.setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(20,
+					TimeDuration.valueOf(100, TimeUnit.MILLISECONDS)))
+			.build();
+	}
+
+	private static void serve(RaftLockBackend... instances) throws Exception {
+		for (RaftLockBackend each : List.of(instances)) {
+			assertThat(each.probe().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(30));
+		}
+	}
+
+}

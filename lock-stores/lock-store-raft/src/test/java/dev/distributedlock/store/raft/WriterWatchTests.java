@@ -1,0 +1,38 @@
+package dev.distributedlock.store.raft;
+
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link WriterWatch}.
+ */
+class WriterWatchTests {
+
+	private static final int MANY = 100;
+
+	private final WriterWatch watch = new WriterWatch();
+
+	@Test
+	void recordThatIsNeverWrittenIsNoticed() {
+		assertThat(this.watch.isWaiting()).isFalse();
+		assertThat(this.watch.isStuck(7, () -> 8)).isFalse();
+		assertThat(this.watch.isWaiting()).isTrue();
+		assertThat(IntStream.range(0, MANY).anyMatch((look) -> this.watch.isStuck(7, () -> {
+			throw new AssertionError("this would block");
+		}))).isTrue();
+	}
+
+	@Test
+	void slowWriterIsNotStuck() {
+		assertThat(IntStream.range(0, MANY).anyMatch((look) -> this.watch.isStuck(look / 5, () -> MANY))).isFalse();
+	}
+
+	@Test
+	void writerWithoutWorkIsNotStuck() {
+		assertThat(IntStream.range(0, MANY).anyMatch((look) -> this.watch.isStuck(7, () -> 7))).isFalse();
+	}
+
+}

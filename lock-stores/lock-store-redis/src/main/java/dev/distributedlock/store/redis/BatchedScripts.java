@@ -1,0 +1,214 @@
+package dev.distributedlock.store.redis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+import dev.distributedlock.CommandGroup;
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.redis.Colocation.Scope;
+
+/**
+ * Takes and releases locks with few round trips. A call is sent immediately if little is
+ * under way. Otherwise it waits for an answer, and is sent in one script with all calls
+ * that arrived in the meantime.
+ */
+final class BatchedScripts {
+
+	/*-
+	 * A command costs a client some timers and a system call in each direction, and Redis
+	 * the start of a script. Under load, one script for many locks saves most of this.
+	 *
+	 * The locks of one call (CommandGroup) must not wait for the answers to the first two of
+	 * them, which would double the time of the call. There are further places for these.
+	 */
+
+	private static final int MOST_UNDER_WAY = 2;
+
+	/** The number of places at the end of a group, which is enough for 128 locks. */
+	private static final int MOST_WITH_GROUPS = MOST_UNDER_WAY + 2;
+
+	/** The largest number of locks in one script. It blocks Redis for a millisecond. */
+	private static final int LARGEST = 64;
+
+	private static final long LONGEST_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	/** Limits the queue for calls without a deadline, such as those of a quorum. */
+	private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private final RedisTransport transport;
+
+	private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+
+	private final Ticker ticker = Ticker.system();
+
+	/** The clock readings when the scripts under way were sent; zero for a free place. */
+	private final AtomicLongArray places = new AtomicLongArray(MOST_WITH_GROUPS);
+
+	/** A timer for each command would cost more than the rest of this class. */
+	private final AtomicBoolean lookPlanned = new AtomicBoolean();
+
+	private final Colocation colocation;
+
+	private final Executor later = CompletableFuture.delayedExecutor(LONGEST_PLACE_NANOS, TimeUnit.NANOSECONDS);
+
+	/** One instance, so that a group runs it once. */
+	private final Runnable endOfGroup = this::sendGroup;
+
+	BatchedScripts(RedisTransport transport, Colocation colocation) {
+		this.colocation = colocation;
+		this.transport = transport;
+	}
+
+	/** Sends {@link LockScript#TAKE} or {@link LockScript#RELEASE}. */
+	void send(ScriptCall call) {
+		if (!this.transport.batches()) {
+			this.transport.send(call);
+			return;
+		}
+		long place = this.waiting.isEmpty() ? takePlace(MOST_UNDER_WAY) : 0;
+		if (place != 0) {
+			send(call, place);
+		}
+		else {
+			this.waiting.add(new Waiting(call, this.ticker.nanos(), CommandDeadline.current()));
+			CommandGroup.whenComplete(this.endOfGroup);
+			sendWaiting(MOST_UNDER_WAY);
+		}
+	}
+
+	private void sendGroup() {
+		sendWaiting(MOST_WITH_GROUPS);
+	}
+
+	private void sendWaiting(int places) {
+		while (!this.waiting.isEmpty()) {
+			// Until the first check is complete, calls take the places one by one.
+			Scope scope = this.colocation.scope().getNow(null);
+			if (scope != null && scope != Scope.ALL) {
+				next(LARGEST).forEach(this.transport::send);
+				continue;
+			}
+			long place = takePlace(places);
+			if (place == 0) {
+				if (this.lookPlanned.compareAndSet(false, true)) {
+					this.later.execute(this::look);
+				}
+				return;
+			}
+			List<ScriptCall> calls = next((scope != null) ? LARGEST : 1);
+			if (calls.isEmpty()) {
+				freePlace(place);
+			}
+			else {
+				send((calls.size() == 1) ? calls.get(0) : together(calls), place);
+			}
+		}
+	}
+
+	/** Sends what waits for answers that take too long. */
+	private void look() {
+		this.lookPlanned.set(false);
+		sendWaiting(MOST_UNDER_WAY);
+	}
+
+	/**
+	 * Takes a place that is free, or whose answer takes too long. Returns zero if there
+	 * is none.
+	 */
+	private long takePlace(int places) {
+		long now = this.ticker.nanos() | 1;
+		for (int i = 0; i < places; i++) {
+			long since = this.places.get(i);
+			if ((since == 0 || now - since >= LONGEST_PLACE_NANOS) && this.places.compareAndSet(i, since, now)) {
+				return now;
+			}
+		}
+		return 0;
+	}
+
+	private void freePlace(long since) {
+		for (int i = 0; i < MOST_WITH_GROUPS; i++) {
+			if (this.places.compareAndSet(i, since, 0)) {
+				return;
+			}
+		}
+	}
+
+	private List<ScriptCall> next(int most) {
+		List<ScriptCall> calls = new ArrayList<>();
+		while (calls.size() < most) {
+			Waiting next = this.waiting.poll();
+			if (next == null) {
+				break;
+			}
+			if (!next.deadline.hasPassed() && this.ticker.nanos() - next.since < LONGEST_NANOS) {
+				calls.add(next.call);
+			}
+			else {
+				next.call.answer().fail(CommandDeadline.exceeded());
+			}
+		}
+		return calls;
+	}
+
+	private void send(ScriptCall call, long place) {
+		this.transport.send(call.answering((reply, failure) -> {
+			// First, so that the next calls are under way while these callers go on.
+			freePlace(place);
+			sendWaiting(MOST_UNDER_WAY);
+			call.answer().accept(reply, failure);
+		}));
+	}
+
+	/** Returns one call that does the work of several. */
+	private ScriptCall together(List<ScriptCall> calls) {
+		List<String> keys = new ArrayList<>();
+		List<String> arguments = new ArrayList<>();
+		for (ScriptCall call : calls) {
+			keys.addAll(call.keys());
+			Collections.addAll(arguments, call.arguments());
+		}
+		return new ScriptCall(LockScript.MANY, keys, arguments.toArray(new String[0]), (reply, failure) -> {
+			if (failure == null) {
+				for (int i = 0; i < calls.size(); i++) {
+					answer(calls.get(i), reply.get(i));
+				}
+			}
+			else if (RedisErrors.isCrossSlot(failure)) {
+				this.colocation.found(Scope.BUCKET);
+				calls.forEach(this.transport::send);
+			}
+			else {
+				calls.forEach((call) -> call.answer().fail(failure));
+			}
+		});
+	}
+
+	/** Answers a call with its part of a common reply. */
+	@SuppressWarnings("unchecked")
+	private static void answer(ScriptCall call, Object part) {
+		if (part instanceof String error) {
+			call.answer().fail(RedisErrors.exception(couldNot(call), RedisErrors.code(error), error, null));
+		}
+		else {
+			call.answer().accept((part instanceof List<?> parts) ? (List<Object>) parts : List.of(part), null);
+		}
+	}
+
+	private static String couldNot(ScriptCall call) {
+		return "Redis could not " + call.script().action() + ": ";
+	}
+
+	private record Waiting(ScriptCall call, long since, CommandDeadline deadline) {
+	}
+
+}

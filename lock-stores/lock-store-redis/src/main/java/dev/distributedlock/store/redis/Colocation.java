@@ -1,0 +1,144 @@
+package dev.distributedlock.store.redis;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out which locks one script may contain. Thread-safe.
+ */
+final class Colocation {
+
+	/*-
+	 * A sharding proxy such as Envoy or Twemproxy looks like one server, and sends a script
+	 * to the shard of its first key without an error. The other locks of that script would be
+	 * granted on the wrong shard, and again on the right one.
+	 *
+	 * The check lets one script create a key in each bucket, and then looks for each key with
+	 * a script of its own. Nothing is batched until it has passed. It is repeated from time to
+	 * time while batches are in use, because a proxy can get a second shard.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(Colocation.class);
+
+	private static final String KEY_MILLIS = "30000";
+
+	private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private final RedisKeys keys;
+
+	private final RedisTransport transport;
+
+	private final Ticker ticker;
+
+	private volatile Scope scope = Scope.UNKNOWN;
+
+	private @Nullable CompletableFuture<Scope> check;
+
+	private long dueAt;
+
+	Colocation(RedisKeys keys, RedisTransport transport, Ticker ticker) {
+		this.keys = keys;
+		this.transport = transport;
+		this.ticker = ticker;
+	}
+
+	/** Returns what is known, without asking the server. */
+	Scope known() {
+		return this.scope;
+	}
+
+	/**
+	 * Returns the scope, and checks it if that is due. The stage waits for a check only
+	 * briefly and while the scope is unknown, and does not fail.
+	 */
+	CompletableFuture<Scope> scope() {
+		if (this.transport.isCluster()) {
+			return CompletableFuture.completedFuture(Scope.BUCKET);
+		}
+		CompletableFuture<Scope> current;
+		boolean due;
+		synchronized (this) {
+			current = this.check;
+			due = current == null || (current.isDone() && this.ticker.nanos() - this.dueAt >= 0);
+			if (current == null || due) {
+				// Commands that wait for a slow check are rather sent one by one.
+				current = new CompletableFuture<Scope>().completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
+				this.check = current;
+				this.dueAt = this.ticker.nanos() + REPEAT_NANOS;
+			}
+		}
+		if (due) {
+			check(current);
+		}
+		Scope known = this.scope;
+		return (known != Scope.UNKNOWN) ? CompletableFuture.completedFuture(known) : current;
+	}
+
+	private void check(CompletableFuture<Scope> result) {
+		CompletionStage<?> ignored = CompletableFuture.completedStage(this.keys)
+			.thenApply(RedisKeys::samples)
+			.thenCompose((samples) -> this.transport.test(LockScript.COLOCATION, samples, KEY_MILLIS)
+				.thenCompose((created) -> findEach(samples)))
+			.whenComplete((together, failure) -> {
+				if (failure == null) {
+					found(together ? Scope.ALL : Scope.LOCK);
+				}
+				else if (RedisErrors.isCrossSlot(failure)) {
+					found(Scope.BUCKET);
+				}
+				else if (this.scope == Scope.UNKNOWN) {
+					retrySoon();
+				}
+				result.complete(this.scope);
+			});
+	}
+
+	private synchronized void retrySoon() {
+		this.dueAt = this.ticker.nanos() + RETRY_NANOS;
+	}
+
+	private CompletionStage<Boolean> findEach(List<String> samples) {
+		CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
+		for (String sample : samples) {
+			all = all.thenCombine(this.transport.test(LockScript.COLOCATION, List.of(sample)), Boolean::logicalAnd);
+		}
+		return all;
+	}
+
+	/** Records the result of a check, or that the server has refused a batch. */
+	void found(Scope found) {
+		if (found == Scope.LOCK && this.scope != Scope.LOCK) {
+			// Not on a thread of the client, which must not wait for the log.
+			CompletionStage<?> ignored = CompletableFuture.runAsync(() -> logger
+				.info("The address of Redis leads to several shards, so each lock is sent in a script of its own"));
+		}
+		this.scope = found;
+	}
+
+	/** The locks that one script may contain. */
+	enum Scope {
+
+		/** One lock, until a check has succeeded. */
+		UNKNOWN,
+
+		/** One lock: a proxy routes by the first key, and perhaps ignores hash tags. */
+		LOCK,
+
+		/** The locks of one bucket: the server refuses keys of different slots. */
+		BUCKET,
+
+		/** Any locks. */
+		ALL
+
+	}
+
+}

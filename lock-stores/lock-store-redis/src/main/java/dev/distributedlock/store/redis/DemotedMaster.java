@@ -1,0 +1,60 @@
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.CompletionStage;
+
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisConnection;
+import org.redisson.client.protocol.RedisCommands;
+import org.redisson.connection.ConnectionManager;
+import org.redisson.connection.ConnectionsHolder;
+import org.redisson.connection.MasterSlaveEntry;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes a Redisson client leave a master that was demoted. Redisson keeps its
+ * connections, and behind a fixed address, only new ones lead to the new master. Nothing
+ * else uses internal parts of Redisson.
+ */
+final class DemotedMaster {
+
+	private static final Logger logger = LoggerFactory.getLogger(DemotedMaster.class);
+
+	private DemotedMaster() {
+	}
+
+	/**
+	 * Replaces the free connections to the master of a key. Connections in use follow
+	 * when their commands are refused.
+	 */
+	static void leave(RedissonClient client, String key) {
+		try {
+			if (client instanceof Redisson redisson) {
+				leave(redisson.getCommandExecutor().getConnectionManager(),
+						RedissonApi.nameMapper(client.getConfig()).map(key));
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("Connections to a master that was demoted are not replaced", ex);
+		}
+	}
+
+	private static void leave(ConnectionManager connections, String name) {
+		MasterSlaveEntry node = connections.getServiceManager().isShuttingDown() ? null
+				: connections.getWriteEntry(connections.calcSlot(name));
+		if (node == null) {
+			return;
+		}
+		ConnectionsHolder<RedisConnection> pool = node.getEntry().getConnectionsHolder();
+		for (RedisConnection connection : pool.getFreeConnections()) {
+			// false if a command has just taken it
+			if (pool.remove(connection)) {
+				// A connection of a small pool counts as free before it has answered.
+				CompletionStage<String> last = connection.async(RedisCommands.PING);
+				CompletionStage<?> ignored = last.handle((answer, failure) -> connection.closeIdleAsync());
+			}
+		}
+	}
+
+}

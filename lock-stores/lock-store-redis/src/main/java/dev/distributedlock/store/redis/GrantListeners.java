@@ -1,0 +1,111 @@
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.Ticker;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The listeners to grants and revocation requests, and the parser of their messages.
+ */
+final class GrantListeners {
+
+	private static final Logger logger = LoggerFactory.getLogger(GrantListeners.class);
+
+	private static final int PARTS = 6;
+
+	private final StoreListeners listeners = new StoreListeners(Ticker.system());
+
+	private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+	private final boolean replicated;
+
+	/**
+	 * Creates an empty list of listeners.
+	 * @param replicated whether grants count only when replicas have them. No replica may
+	 * have a grant yet when its message arrives, so the message is only a hint. The owner
+	 * then asks for the lock, and is answered when the replicas have the grant
+	 */
+	GrantListeners(boolean replicated) {
+		this.replicated = replicated;
+	}
+
+	/** Adds a listener; the result removes it. */
+	Subscription add(StoreListener listener) {
+		// The messages contain no times, so its clock does not matter.
+		return this.listeners.add(listener, Ticker.system());
+	}
+
+	void clear() {
+		this.listeners.clear();
+	}
+
+	boolean isEmpty() {
+		return this.listeners.isEmpty();
+	}
+
+	/** Handles a message. */
+	void told(String message) {
+		Consumer<StoreListener> news;
+		try {
+			news = parse(message);
+		}
+		catch (IllegalArgumentException | InvalidLockKeyException ex) {
+			logger.debug("Ignoring a message that is not a grant");
+			return;
+		}
+		this.listeners.tell(news);
+	}
+
+	/** Reports that messages on a channel may have been missed until now. */
+	void resumed(String channel) {
+		this.failing.remove(channel);
+		this.listeners.tell(StoreListener::resumed);
+	}
+
+	/**
+	 * Reports that a channel could not be subscribed to. Logged once until all channels
+	 * are subscribed again.
+	 */
+	void failed(String channel, LockBackendException failure) {
+		String message = failure.getMessage();
+		boolean first = this.failing.isEmpty();
+		this.failing.add(channel);
+		if (first) {
+			logger.warn("{}. Waiting for locks continues by polling", message);
+		}
+		else {
+			logger.debug("{}", message);
+		}
+	}
+
+	private Consumer<StoreListener> parse(String message) {
+		if (message.startsWith("-")) {
+			int end = message.indexOf('\n');
+			String owner = message.substring(1, Math.max(1, end));
+			LockKey revoked = LockKey.parse(message.substring(end + 1));
+			return (listener) -> listener.revoked(revoked, owner);
+		}
+		String[] lines = message.split("\n", PARTS);
+		if (lines.length != PARTS) {
+			throw new IllegalArgumentException("Not a grant");
+		}
+		Acquired acquired = new Acquired(Long.parseLong(lines[1]), Long.parseLong(lines[2]), lines[4].equals("1"));
+		Grant grant = new Grant(LockKey.parse(lines[5]), lines[0], acquired,
+				Duration.ofMillis(Long.parseLong(lines[3])));
+		return this.replicated ? (listener) -> listener.mayBeFree(grant.key()) : (listener) -> listener.granted(grant);
+	}
+
+}

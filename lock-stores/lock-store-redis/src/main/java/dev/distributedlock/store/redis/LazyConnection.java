@@ -1,0 +1,141 @@
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+import io.lettuce.core.RedisException;
+import io.lettuce.core.api.StatefulConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A Lettuce connection that is opened when it is needed, and again after it was lost.
+ *
+ * @param <C> the type of the connection
+ */
+final class LazyConnection<C extends StatefulConnection<String, String>> {
+
+	/*-
+	 * 'current' is the connection or the attempt to open it, shared by all calls. A call
+	 * that finds it missing, failed or closed replaces it and makes the next attempt. A
+	 * connection that arrives after it was replaced, or after the end, is closed by its
+	 * own attempt.
+	 */
+
+	private final Supplier<? extends CompletionStage<? extends C>> connect;
+
+	private final AtomicReference<@Nullable CompletableFuture<C>> current = new AtomicReference<>();
+
+	private final Runnable onLoss;
+
+	private volatile boolean closed;
+
+	/**
+	 * Creates a connection that is not open yet.
+	 * @param connect opens the connection; may throw
+	 */
+	LazyConnection(Supplier<? extends CompletionStage<? extends C>> connect) {
+		this(connect, () -> {
+		});
+	}
+
+	/**
+	 * Creates a connection that is not open yet.
+	 * @param connect opens the connection; may throw
+	 * @param onLoss runs when a connection that was lost, and not dropped, is replaced
+	 */
+	LazyConnection(Supplier<? extends CompletionStage<? extends C>> connect, Runnable onLoss) {
+		this.connect = connect;
+		this.onLoss = onLoss;
+	}
+
+	/** Returns the connection, or the attempt to open it; fails once this is closed. */
+	CompletableFuture<C> get() {
+		while (!this.closed) {
+			CompletableFuture<C> known = this.current.get();
+			if (known != null && !isBroken(known)) {
+				return known;
+			}
+			CompletableFuture<C> attempt = new CompletableFuture<>();
+			if (this.current.compareAndSet(known, attempt)) {
+				connect(attempt);
+				// Otherwise the client would keep what it knows of the lost one.
+				CompletionStage<Void> ignored = end(known);
+				if (known != null && !known.isCompletedExceptionally()) {
+					this.onLoss.run();
+				}
+				return attempt;
+			}
+		}
+		return CompletableFuture.failedFuture(new RedisException("The store has been closed"));
+	}
+
+	private void connect(CompletableFuture<C> attempt) {
+		try {
+			this.connect.get().whenComplete((connection, failure) -> {
+				if (failure != null) {
+					attempt.completeExceptionally(failure);
+				}
+				else {
+					attempt.complete(connection);
+					if (this.closed || this.current.get() != attempt) {
+						CompletionStage<?> ignored = connection.closeAsync();
+					}
+				}
+			});
+		}
+		catch (RuntimeException | Error ex) {
+			attempt.completeExceptionally(ex);
+		}
+	}
+
+	private boolean isBroken(CompletableFuture<C> known) {
+		return known.isDone() && (known.isCompletedExceptionally() || isLost(known.join()));
+	}
+
+	/**
+	 * A connection to a cluster is not open while one of its channels is lost. It
+	 * restores that channel by itself and uses the others meanwhile.
+	 */
+	private boolean isLost(C connection) {
+		return !connection.isOpen() && !connection.getOptions().isAutoReconnect();
+	}
+
+	/** Returns whether there is a connection that is open or reconnects by itself. */
+	boolean isOpen() {
+		CompletableFuture<C> known = this.current.get();
+		return known != null && known.isDone() && !isBroken(known);
+	}
+
+	/**
+	 * Closes a connection that is no longer usable; the next call opens another one.
+	 * @return whether this call has replaced it
+	 */
+	boolean drop(C connection) {
+		CompletableFuture<C> known = this.current.get();
+		boolean replaced = known != null && known.isDone() && !known.isCompletedExceptionally()
+				&& known.join() == connection && this.current.compareAndSet(known, null);
+		CompletionStage<?> ignored = connection.closeAsync();
+		return replaced;
+	}
+
+	/** Closes the connection if there is one; the next call opens another one. */
+	CompletionStage<Void> drop() {
+		return end(this.current.getAndSet(null));
+	}
+
+	private CompletionStage<Void> end(@Nullable CompletableFuture<C> known) {
+		if (known == null || known.isCompletedExceptionally()) {
+			return CompletableFuture.completedStage(null);
+		}
+		return known.thenCompose(StatefulConnection::closeAsync);
+	}
+
+	/** Closes the connection for good. */
+	CompletionStage<Void> close() {
+		this.closed = true;
+		return drop();
+	}
+
+}

@@ -1,0 +1,78 @@
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeoutException;
+
+import dev.distributedlock.LockBackendException;
+import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCommandTimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts Lettuce exceptions to {@link LockBackendException}. The server's
+ * {@linkplain RedisErrors error codes} decide; everything else is a connection failure.
+ */
+final class LettuceFailure {
+
+	private LettuceFailure() {
+	}
+
+	/**
+	 * Creates the exception for a failed command.
+	 * @param action the failed action, as in {@link LockScript#action()}
+	 * @param failure the failure, possibly wrapped
+	 * @return the exception; the same if it is one already
+	 */
+	static LockBackendException of(String action, Throwable failure) {
+		Throwable cause = RedisErrors.unwrapped(failure);
+		if (cause instanceof LockBackendException known) {
+			return known;
+		}
+		String what = "Redis could not " + action + ": ";
+		RedisCommandExecutionException answer = answer(cause);
+		if (answer != null) {
+			// Redis repeats the arguments of commands that it does not know, and thus
+			// keys.
+			String text = String.valueOf(answer.getMessage()).replaceFirst("(?s),? with args beginning with.*", "");
+			return RedisErrors.exception(what, RedisErrors.code(text), text, new RedisCommandExecutionException(text));
+		}
+		if (isTimeout(cause)) {
+			return new LockBackendException(what + "no answer in time, the outcome is unknown", cause, true);
+		}
+		if (cause instanceof RejectedExecutionException || cause instanceof IllegalStateException) {
+			return new LockBackendException(what + "the Lettuce client has been shut down", cause, false);
+		}
+		return new LockBackendException(what + "no connection (" + root(cause) + ")", cause, true);
+	}
+
+	/** Returns whether a server refused to write because it is a replica. */
+	static boolean isReadOnly(Throwable failure) {
+		RedisCommandExecutionException answer = answer(failure);
+		return answer != null && RedisErrors.isReadOnly(String.valueOf(answer.getMessage()));
+	}
+
+	/** Returns whether a connection does not answer. */
+	static boolean isTimeout(Throwable failure) {
+		Throwable cause = RedisErrors.unwrapped(failure);
+		return cause instanceof RedisCommandTimeoutException || cause instanceof TimeoutException;
+	}
+
+	/** Returns the server's error answer, which may have been given while connecting. */
+	private static @Nullable RedisCommandExecutionException answer(Throwable failure) {
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof RedisCommandExecutionException answer) {
+				return answer;
+			}
+		}
+		return null;
+	}
+
+	private static String root(Throwable failure) {
+		Throwable root = failure;
+		while (root.getCause() != null && root.getCause() != root) {
+			root = root.getCause();
+		}
+		return (root.getMessage() != null) ? root.getMessage() : root.getClass().getSimpleName();
+	}
+
+}

@@ -1,0 +1,322 @@
+package dev.distributedlock.store.redis;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import io.lettuce.core.RedisNoScriptException;
+import io.lettuce.core.ScanArgs;
+import io.lettuce.core.ScanCursor;
+import io.lettuce.core.ScriptOutputType;
+import io.lettuce.core.api.StatefulConnection;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
+import io.lettuce.core.pubsub.RedisPubSubAdapter;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs scripts and receives messages through Lettuce, over connections of its own: one
+ * for commands, one for renewals only, so that they never queue behind other commands,
+ * and one for messages.
+ *
+ * @param <C> the type of a connection for commands
+ */
+final class LettuceTransport<C extends StatefulConnection<String, String>> implements RedisTransport {
+
+	/*-
+	 * A connection that does not answer in time, or that leads to a replica, is closed
+	 * with everything under way on it; the outcomes are unknown. The next command opens
+	 * another one, to the master that Sentinel names by then. The connection for messages
+	 * is checked by every waiting attempt, and those come at least once a second. As it
+	 * carries no commands, it is replaced together with one that does not answer: the
+	 * same firewall may have forgotten both. It may stay with a master that was demoted,
+	 * which still gets all messages. A new subscription wakes all waiters; while the
+	 * address leads to a replica, it would refuse them and thus cause the next one.
+	 */
+
+	private static final int MOST_REJECTIONS = 20;
+
+	private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+
+	private final LazyConnection<C> commands;
+
+	private final LazyConnection<C> renewals;
+
+	private final Function<C, RedisClusterAsyncCommands<String, String>> async;
+
+	private final LazyConnection<StatefulRedisPubSubConnection<String, String>> messages;
+
+	private final GrantListeners listeners = new GrantListeners(/* replicated= */ false);
+
+	private final AtomicInteger searches = new AtomicInteger();
+
+	private final String channel;
+
+	private final boolean cluster;
+
+	private final boolean countsAllListeners;
+
+	private volatile boolean metReplica;
+
+	private volatile @Nullable SentinelWatch sentinels;
+
+	/**
+	 * Creates a transport; does not connect.
+	 * @param connect opens a connection for commands
+	 * @param async returns the commands of a connection
+	 * @param connectMessages opens a connection for messages
+	 * @param keys the names of keys and channels
+	 * @param cluster whether the server is a cluster with slots
+	 * @param countsAllListeners whether there is only one server
+	 */
+	LettuceTransport(Supplier<? extends CompletionStage<C>> connect,
+			Function<C, RedisClusterAsyncCommands<String, String>> async,
+			Supplier<? extends CompletionStage<? extends StatefulRedisPubSubConnection<String, String>>> connectMessages,
+			RedisKeys keys, boolean cluster, boolean countsAllListeners) {
+		this.commands = new LazyConnection<>(connect, this::resubscribe);
+		this.renewals = new LazyConnection<>(connect);
+		this.async = async;
+		this.messages = new LazyConnection<>(() -> connectMessages.get().thenCompose(this::listen));
+		this.channel = keys.channel(UUID.randomUUID().toString());
+		this.cluster = cluster;
+		this.countsAllListeners = countsAllListeners;
+	}
+
+	/**
+	 * Replaces all connections whenever the master changes, and closes the watch with
+	 * this transport. The new subscription wakes the waiters and repeats recent releases.
+	 */
+	void follow(SentinelWatch sentinels) {
+		this.sentinels = sentinels;
+		sentinels.onChange(() -> {
+			List.of(this.commands, this.renewals, this.messages).forEach(LazyConnection::drop);
+			ensure();
+		});
+	}
+
+	@Override
+	public void send(ScriptCall call) {
+		LazyConnection<C> way = way(call);
+		if (way == this.renewals) {
+			// A holder listens as well, and may send nothing else for hours.
+			ensure();
+		}
+		CompletableFuture<C> connection = way.get();
+		if (connection.isDone() && !connection.isCompletedExceptionally()) {
+			run(call, connection.join(), /* bySha1= */ true, MOST_REJECTIONS);
+			return;
+		}
+		CompletionStage<C> opening = connection;
+		opening.whenComplete((opened, ex) -> {
+			if (ex != null) {
+				call.answer().fail(LettuceFailure.of(call.script().action(), ex));
+			}
+			else {
+				run(call, opened, /* bySha1= */ true, MOST_REJECTIONS);
+			}
+		});
+	}
+
+	private LazyConnection<C> way(ScriptCall call) {
+		return (call.script() == LockScript.RENEW) ? this.renewals : this.commands;
+	}
+
+	private void run(ScriptCall call, C connection, boolean bySha1, int rejections) {
+		LockScript script = call.script();
+		CompletionStage<List<Object>> answer;
+		try {
+			String[] names = call.keys().toArray(new String[0]);
+			RedisClusterAsyncCommands<String, String> sender = this.async.apply(connection);
+			answer = bySha1 ? sender.evalsha(script.sha1(), ScriptOutputType.MULTI, names, call.arguments())
+					: sender.eval(script.text(), ScriptOutputType.MULTI, names, call.arguments());
+		}
+		catch (Throwable ex) {
+			failed(call, connection, ex);
+			return;
+		}
+		answer.whenComplete((reply, ex) -> {
+			if (ex == null) {
+				if (RedisErrors.isReadOnly(script, reply)) {
+					leaveReplica(call, connection);
+				}
+				call.answer().accept(reply, null);
+			}
+			else if (bySha1 && RedisErrors.unwrapped(ex) instanceof RedisNoScriptException) {
+				run(call, connection, /* bySha1= */ false, rejections);
+			}
+			else if (rejections > 0 && isRejection(ex)) {
+				SOON.execute(() -> run(call, connection, bySha1, rejections - 1));
+			}
+			else {
+				failed(call, connection, ex);
+			}
+		});
+	}
+
+	/**
+	 * Returns whether a command was not sent. For some milliseconds after it has opened
+	 * the connection to a node of a cluster, Lettuce 7.8 rejects commands.
+	 */
+	private boolean isRejection(Throwable ex) {
+		return this.cluster
+				&& String.valueOf(RedisErrors.unwrapped(ex).getMessage()).startsWith("Currently not connected");
+	}
+
+	private void failed(ScriptCall call, C connection, Throwable ex) {
+		if (LettuceFailure.isReadOnly(ex)) {
+			leaveReplica(call, connection);
+		}
+		else if (LettuceFailure.isTimeout(ex) && leave(way(call), connection) && this.messages.isOpen()) {
+			resubscribe();
+		}
+		call.answer().fail(LettuceFailure.of(call.script().action(), ex));
+	}
+
+	private void leaveReplica(ScriptCall call, C connection) {
+		this.metReplica = true;
+		leave(way(call), connection);
+	}
+
+	/** In a cluster, a connection leads to all nodes. */
+	private boolean leave(LazyConnection<C> way, C connection) {
+		return !this.cluster && way.drop(connection);
+	}
+
+	@Override
+	public CompletionStage<Set<String>> keys(String pattern, int limit) {
+		ScanArgs step = new ScanArgs().match(pattern).limit(SEARCH_STEP);
+		if (this.searches.incrementAndGet() > MOST_SEARCHES) {
+			this.searches.decrementAndGet();
+			return CompletableFuture.failedStage(new LockBackendException(
+					MOST_SEARCHES + " other searches for locks in Redis are under way: try again later", null,
+					/* retryable= */ true));
+		}
+		CompletionStage<Set<String>> names = this.commands.get()
+			.thenCompose((connection) -> search(this.async.apply(connection), ScanCursor.INITIAL, step,
+					new LinkedHashSet<>(), limit))
+			.whenComplete((found, ex) -> this.searches.decrementAndGet());
+		return names.exceptionally((ex) -> {
+			throw LettuceFailure.of(LockScript.DESCRIBE.action(), ex);
+		});
+	}
+
+	/** In a cluster, the client continues with the next master. */
+	private static CompletionStage<Set<String>> search(RedisClusterAsyncCommands<String, String> sender,
+			ScanCursor from, ScanArgs step, Set<String> found, int limit) {
+		return sender.scan(from, step).thenCompose((next) -> {
+			next.getKeys().stream().limit(limit - found.size()).forEach(found::add);
+			return (next.isFinished() || found.size() >= limit) ? CompletableFuture.completedStage(found)
+					: search(sender, next, step, found, limit);
+		});
+	}
+
+	@Override
+	public boolean batches() {
+		return !this.cluster;
+	}
+
+	@Override
+	public boolean isCluster() {
+		return this.cluster;
+	}
+
+	@Override
+	public String countsListeners() {
+		if (!this.countsAllListeners) {
+			return "0";
+		}
+		// The successor of a master that was demoted does not count its subscribers.
+		return this.metReplica ? "2" : "1";
+	}
+
+	@Override
+	public String channel() {
+		ensure();
+		return this.channel;
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener) {
+		Subscription subscription = this.listeners.add(listener);
+		if (this.messages.isOpen()) {
+			listener.resumed();
+		}
+		ensure();
+		return () -> {
+			subscription.close();
+			if (this.listeners.isEmpty()) {
+				this.messages.drop();
+				// Another listener may have been added meanwhile.
+				ensure();
+			}
+		};
+	}
+
+	/**
+	 * Lets the subscription follow the commands, whose new connection may lead to another
+	 * master. The old subscription may still look open, and nothing might check it again.
+	 */
+	private void resubscribe() {
+		if (this.messages.isOpen()) {
+			this.messages.drop();
+		}
+		ensure();
+	}
+
+	/** Subscribes if a subscription is wanted and missing. */
+	private void ensure() {
+		if (!this.listeners.isEmpty() && !this.messages.isOpen()) {
+			CompletionStage<?> ignored = this.messages.get().whenComplete((connection, failure) -> {
+				if (failure != null) {
+					this.listeners.failed(this.channel, LettuceFailure.of("subscribe to grants", failure));
+				}
+			});
+		}
+	}
+
+	private CompletionStage<StatefulRedisPubSubConnection<String, String>> listen(
+			StatefulRedisPubSubConnection<String, String> connection) {
+		connection.addListener(new RedisPubSubAdapter<>() {
+
+			@Override
+			public void message(String from, String text) {
+				LettuceTransport.this.listeners.told(text);
+			}
+
+			// Also called after the client has reconnected by itself.
+			@Override
+			public void subscribed(String to, long count) {
+				LettuceTransport.this.listeners.resumed(to);
+			}
+
+		});
+		return connection.async().subscribe(this.channel).handle((done, failure) -> {
+			if (failure != null) {
+				CompletionStage<?> ignored = connection.closeAsync();
+				throw LettuceFailure.of("subscribe to grants", failure);
+			}
+			return connection;
+		});
+	}
+
+	@Override
+	public CompletionStage<Void> close() {
+		this.listeners.clear();
+		CompletableFuture<Void> closed = CompletableFuture.allOf(this.messages.close().toCompletableFuture(),
+				this.commands.close().toCompletableFuture(), this.renewals.close().toCompletableFuture());
+		SentinelWatch watch = this.sentinels;
+		return (watch != null) ? CompletableFuture.allOf(closed, watch.close().toCompletableFuture()) : closed;
+	}
+
+}

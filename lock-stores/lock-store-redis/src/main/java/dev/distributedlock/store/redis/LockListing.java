@@ -1,0 +1,99 @@
+package dev.distributedlock.store.redis;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lists locks for operators. Redis has no index of them, so their names are searched in
+ * the whole database, in small steps. Each lock is then read by a script on its master,
+ * and all these scripts are sent together.
+ */
+final class LockListing {
+
+	private static final int PARTS_OF_HOLDER = 6;
+
+	private final RedisKeys keys;
+
+	private final RedisTransport transport;
+
+	LockListing(RedisKeys keys, RedisTransport transport) {
+		this.keys = keys;
+		this.transport = transport;
+	}
+
+	/**
+	 * Lists locks.
+	 * @param within returns only this lock and those whose key continues this one,
+	 * {@code null} for all
+	 * @param limit the maximum number of locks
+	 */
+	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		// More than needed, because some of the leases end before the locks are read.
+		int most = (int) Math.min(2L * limit, Integer.MAX_VALUE);
+		return this.transport.keys(this.keys.locks(within), most).thenCompose((names) -> {
+			// The pattern matches only names that are longer than the first key.
+			Set<String> all = new TreeSet<>(names);
+			if (within != null) {
+				all.add(this.keys.lock(within));
+			}
+			return describe(all.stream().map(this.keys::key).toList(), List.of(), limit);
+		});
+	}
+
+	/** Describes locks until there are enough of them that are held or waited for. */
+	private CompletionStage<List<StoredLock>> describe(List<LockKey> keys, List<StoredLock> before, int limit) {
+		int next = Math.min(keys.size(), limit - before.size());
+		if (next == 0) {
+			return CompletableFuture.completedStage(before);
+		}
+		return describe(keys.subList(0, next)).thenCompose((locks) -> {
+			List<StoredLock> found = new ArrayList<>(before);
+			locks.stream().filter(LockListing::isUsed).forEach(found::add);
+			return describe(keys.subList(next, keys.size()), found, limit);
+		});
+	}
+
+	private CompletionStage<List<StoredLock>> describe(List<LockKey> locks) {
+		CompletionStage<List<StoredLock>> all = CompletableFuture.completedStage(new ArrayList<>(locks.size()));
+		for (CompletionStage<StoredLock> next : locks.stream().map(this::describe).toList()) {
+			all = all.thenCombine(next, (found, lock) -> {
+				found.add(lock);
+				return found;
+			});
+		}
+		return all;
+	}
+
+	private CompletionStage<StoredLock> describe(LockKey key) {
+		return this.transport
+			.list(LockScript.DESCRIBE, List.of(this.keys.lock(key), this.keys.queue(key)),
+					Integer.toString(StoredLock.MOST))
+			.thenApply((reply) -> read(key, reply));
+	}
+
+	private static StoredLock read(LockKey key, List<Object> reply) {
+		List<LockHolder> holders = new ArrayList<>();
+		int waiters = 1 + PARTS_OF_HOLDER * Math.toIntExact((Long) reply.get(0));
+		for (int i = 1; i < waiters; i += PARTS_OF_HOLDER) {
+			holders.add(RedisLockBackend.holder(reply, i)
+				.among(Math.toIntExact((Long) reply.get(i + PARTS_OF_HOLDER - 1))));
+		}
+		return new StoredLock(key, holders,
+				reply.subList(waiters, reply.size()).stream().map(String.class::cast).toList());
+	}
+
+	/** A lease may have ended since the name was found. */
+	private static boolean isUsed(StoredLock lock) {
+		return !lock.holders().isEmpty() || !lock.waiters().isEmpty();
+	}
+
+}

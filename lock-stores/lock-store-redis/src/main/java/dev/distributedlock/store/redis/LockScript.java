@@ -1,0 +1,147 @@
+package dev.distributedlock.store.redis;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * The operations in Redis, one atomic script for each command of the SPI. The scripts are
+ * resources next to this class; each begins with its keys, its arguments and its result.
+ * Functions that several scripts use are in files of their own. A line
+ * {@code -- include name} includes them where they are first needed, because each
+ * definition costs time in every call, and not again where they are already defined. The
+ * texts are constant, so the SHA-1 is computed once.
+ * <p>
+ * Every script may be repeated with the same owner. A grant is an argument of two lines,
+ * owner and first token, each with its line end; the record of an exclusive lock begins
+ * in the same way. An argument with the owner's line only means any grant of that owner.
+ * RENEW and RELEASE use no command that Redis refuses when its memory is full, unless
+ * they have freed some before, so that holders can keep and release their locks in that
+ * state.
+ * <p>
+ * <strong>Records.</strong> An exclusive lock is a string of lines: owner, first token,
+ * last token, since (µs), the channel for revocation requests or nothing, instance,
+ * format. A lock that several owners may hold is a hash. It has a field for each owner,
+ * with the lines end of its lease (µs), first token, last token, since (µs), limit,
+ * instance; and a field without a name, with the lines number of holders for each limit,
+ * a time (µs) before which no lease ends, the owner last seen first in the queue or
+ * nothing, when (µs), and the format. A place in the queue is also a string of lines:
+ * owner, channel, lease (ms), number of tokens, 1 if the channel also receives revocation
+ * requests, limit, instance; its score is the server's time (µs) of the first attempt.
+ * The notes are a hash that maps each channel to the time (µs) of the last attempt by one
+ * of its places. A sharded channel has an exclamation mark before its name.
+ * <p>
+ * The format is 1. An instance that finds another format refuses the command. The scripts
+ * of the first release are kept among the tests, which run the whole contract with old
+ * and current scripts together.
+ */
+enum LockScript {
+
+	TAKE("acquire a lock"),
+
+	ACQUIRE("acquire a lock"),
+
+	MANY("acquire or release locks"),
+
+	RENEW("renew a lock"),
+
+	RELEASE("release a lock"),
+
+	SHORTEN("shorten a lease"),
+
+	RAISE("raise the tokens of a lock"),
+
+	HOLDER("look up the holder of a lock"),
+
+	DESCRIBE("list the locks"),
+
+	REVOKE("revoke a grant"),
+
+	COLOCATION("check that all locks are on one server"),
+
+	MARK("write a probe key"),
+
+	PROBE("check that locks can be granted");
+
+	private static final String INCLUDE = "-- include ";
+
+	private final String action;
+
+	private final String text;
+
+	private final String sha1;
+
+	LockScript(String action) {
+		this.action = action;
+		this.text = read(name().toLowerCase(Locale.ROOT), Set.of());
+		this.sha1 = sha1(this.text);
+	}
+
+	String text() {
+		return this.text;
+	}
+
+	String sha1() {
+		return this.sha1;
+	}
+
+	/**
+	 * Returns the action, for messages.
+	 * @return the words after "Redis could not"
+	 */
+	String action() {
+		return this.action;
+	}
+
+	/**
+	 * Returns the text of a file and its includes, without comments.
+	 * @param defined what the text around it has included
+	 */
+	private static String read(String name, Set<String> defined) {
+		Set<String> known = new HashSet<>(defined);
+		StringBuilder text = new StringBuilder();
+		resource(name).lines().map(String::strip).forEach((line) -> {
+			String included = line.startsWith(INCLUDE) ? line.substring(INCLUDE.length()) : "";
+			if (!included.isEmpty()) {
+				text.append(known.contains(included) ? "" : read(included, known));
+				known.add(included);
+			}
+			else if (!line.startsWith("--")) {
+				text.append(line).append('\n');
+			}
+		});
+		return text.toString();
+	}
+
+	private static String resource(String name) {
+		String file = name + ".lua";
+		try (InputStream content = LockScript.class.getResourceAsStream(file)) {
+			if (content == null) {
+				throw new IllegalStateException("The resource '" + file + "' is missing next to " + LockScript.class
+						+ ": was the jar repackaged without its resources?");
+			}
+			return new String(content.readAllBytes(), StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static String sha1(String text) {
+		try {
+			byte[] digest = MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8));
+			return HexFormat.of().formatHex(digest);
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Every Java platform has SHA-1", ex);
+		}
+	}
+
+}

@@ -1,0 +1,252 @@
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+
+/**
+ * Repeats the latest releases after a failover. The new master may have a grant but not
+ * its release, and would then refuse the lock to everybody until the lease has ended. No
+ * later acquisition has the same owner, so repeating a release affects no other one.
+ * Thread-safe.
+ */
+final class RecentReleases implements StoreListener {
+
+	/*-
+	 * Redis does not announce a failover to its clients, so there are three signs of one:
+	 *
+	 * - The subscription to grants becomes active again. The first subscription is no sign.
+	 * - A server refuses a command because it is a replica. The subscription may stay there.
+	 * - An attempt is denied by a grant that this instance has released. This sign needs
+	 *   neither a subscription nor a failed command, and concerns that lock only.
+	 *
+	 * A repetition that fails is sent again with a later release or denial, which shows that
+	 * Redis responds. No timer is involved, so a client that was stopped stays disconnected.
+	 */
+
+	/**
+	 * How long a client may stay with a master that was replaced: Sentinel demotes it
+	 * after about ten seconds.
+	 */
+	private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+	/** The most that a time without releases, such as an outage, adds to their age. */
+	private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/** Younger grants are ordinary contention, which must not cause a search. */
+	private static final Duration SUSPICIOUS_AGE = Duration.ofSeconds(1);
+
+	/** Limits the memory. */
+	private static final int MOST = 10_000;
+
+	/** An overloaded server also makes clients reconnect, and must not be flooded. */
+	private static final int MAX_IN_FLIGHT = 32;
+
+	private final Ticker ticker;
+
+	// This and the following fields are guarded by 'this'. The newest comes first.
+	private final Deque<Release> latest = new ArrayDeque<>();
+
+	private final Set<Release> due = new LinkedHashSet<>();
+
+	private boolean allDue;
+
+	private boolean sending;
+
+	private boolean subscribed;
+
+	private long retryAt;
+
+	/** The clock for the age of releases. */
+	private long activeNanos;
+
+	private volatile int epoch;
+
+	RecentReleases(Ticker ticker) {
+		this.ticker = ticker;
+		this.retryAt = ticker.nanos();
+	}
+
+	/** Returns a number that changes whenever the master may have changed. */
+	int epoch() {
+		return this.epoch;
+	}
+
+	/**
+	 * Records a release that Redis has answered.
+	 * @param key the lock
+	 * @param token the first token of the grant, or {@link LockBackend#ANY_GRANT}
+	 * @param sentIn the {@link #epoch()} before the release was sent
+	 * @param repetition sends it again
+	 */
+	void add(LockKey key, long token, int sentIn, Supplier<CompletionStage<?>> repetition) {
+		long now = this.ticker.nanos();
+		synchronized (this) {
+			Release previous = this.latest.peekFirst();
+			if (previous != null) {
+				this.activeNanos += Math.min(now - previous.answeredAt, LONGEST_GAP_NANOS);
+			}
+			if (this.latest.size() == MOST) {
+				this.latest.removeLast();
+			}
+			Release release = new Release(key, token, repetition, now, this.activeNanos);
+			this.latest.addFirst(release);
+			if (sentIn != this.epoch) {
+				// The old master may have answered it after the others were repeated.
+				this.due.add(release);
+			}
+			if (!this.allDue && this.due.isEmpty()) {
+				return;
+			}
+		}
+		sendDue();
+	}
+
+	/** Repeats the release of a grant of this instance that has denied an attempt. */
+	void deniedBy(LockKey key, LockHolder holder) {
+		Duration heldFor = holder.heldFor();
+		if (heldFor == null || heldFor.compareTo(SUSPICIOUS_AGE) < 0) {
+			return;
+		}
+		long grantedAt = this.ticker.nanos() - heldFor.toNanos();
+		synchronized (this) {
+			for (Release release : this.latest) {
+				if (release.mayEnd(key, holder.token(), grantedAt)) {
+					release.triedFor = holder.token();
+					this.due.add(release);
+				}
+			}
+		}
+		sendDue();
+	}
+
+	/** Records that a server has refused a command because it is a replica. */
+	synchronized void metReplica() {
+		this.epoch++;
+		this.allDue = true;
+	}
+
+	@Override
+	public void resumed() {
+		synchronized (this) {
+			if (this.subscribed) {
+				this.epoch++;
+				this.allDue = true;
+				this.retryAt = this.ticker.nanos();
+			}
+			this.subscribed = true;
+		}
+		sendDue();
+	}
+
+	private void sendDue() {
+		// A loop, because responses that are complete at once would overflow the stack.
+		for (List<Release> next = takeDue(); !next.isEmpty(); next = takeDue()) {
+			CompletableFuture<?> done = CompletableFuture
+				.allOf(next.stream().map(this::repeat).toArray(CompletableFuture<?>[]::new))
+				.thenRun(this::sent);
+			if (!done.isDone()) {
+				CompletionStage<?> ignored = done.thenRun(this::sendDue);
+				return;
+			}
+		}
+	}
+
+	private synchronized List<Release> takeDue() {
+		if (this.sending || this.ticker.nanos() - this.retryAt < 0) {
+			return List.of();
+		}
+		if (this.allDue) {
+			this.allDue = false;
+			List<Release> earlier = this.due.stream().limit(MOST).toList();
+			this.due.clear();
+			this.latest.stream().takeWhile(this::isRecent).forEach(this.due::add);
+			this.due.addAll(earlier);
+		}
+		List<Release> next = this.due.stream().limit(MAX_IN_FLIGHT).toList();
+		next.forEach(this.due::remove);
+		this.sending = !next.isEmpty();
+		return next;
+	}
+
+	private CompletableFuture<?> repeat(Release release) {
+		int sentIn = this.epoch;
+		return CompletableFuture.completedFuture(release.repetition)
+			.thenCompose((repetition) -> repetition.get().thenApply((reply) -> true))
+			.exceptionally((ex) -> {
+				if (RedisErrors.unwrapped(ex) instanceof LockBackendException failure && failure.isRetryable()) {
+					failed(release, sentIn);
+				}
+				return false;
+			});
+	}
+
+	private synchronized void failed(Release release, int sentIn) {
+		if (isRecent(release)) {
+			this.due.add(release);
+		}
+		// Otherwise the failure says nothing about the current master.
+		if (sentIn == this.epoch) {
+			this.retryAt = this.ticker.nanos() + RETRY_NANOS;
+		}
+	}
+
+	private synchronized void sent() {
+		this.sending = false;
+	}
+
+	private boolean isRecent(Release release) {
+		return this.activeNanos - release.activeNanos < KEPT_NANOS;
+	}
+
+	private static final class Release {
+
+		private final LockKey key;
+
+		private final long token;
+
+		private final Supplier<CompletionStage<?>> repetition;
+
+		private final long answeredAt;
+
+		private final long activeNanos;
+
+		/** The token of the last denying grant for which it was repeated. */
+		private long triedFor = LockBackend.ANY_GRANT;
+
+		Release(LockKey key, long token, Supplier<CompletionStage<?>> repetition, long answeredAt, long activeNanos) {
+			this.key = key;
+			this.token = token;
+			this.repetition = repetition;
+			this.answeredAt = answeredAt;
+			this.activeNanos = activeNanos;
+		}
+
+		/**
+		 * A denial does not name the owner. A release without a token is therefore tried
+		 * once for each grant that is older than it.
+		 */
+		boolean mayEnd(LockKey lock, long granted, long grantedAt) {
+			return (this.token == granted || (this.token == LockBackend.ANY_GRANT && this.triedFor != granted
+					&& this.answeredAt - grantedAt > 0)) && this.key.equals(lock);
+		}
+
+	}
+
+}

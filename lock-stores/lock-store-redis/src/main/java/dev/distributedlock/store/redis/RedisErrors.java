@@ -1,0 +1,130 @@
+package dev.distributedlock.store.redis;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.distributedlock.LockBackendException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The meaning of server errors, whichever client reports them. The code decides. Before
+ * Redis 7, errors within a script have a different wording, so the code is searched for
+ * in the text.
+ */
+final class RedisErrors {
+
+	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
+			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT)\\b");
+
+	// the text of Redis, without a code, for a command within a script
+	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
+
+	// the texts of Redis for the command that follows a script if grants must be
+	// replicated: on a replica, and on a master that is demoted during the command
+	private static final Pattern WAIT_ON_REPLICA = Pattern
+		.compile("WAIT cannot be used with replica|UNBLOCKED force unblock");
+
+	// the text of Redis, without a code, for a connection beyond 'maxclients'
+	private static final String TOO_MANY_CLIENTS = "max number of clients";
+
+	// the end of an error; Redis 7 appends the place in the script
+	private static final Pattern END = Pattern.compile("(\\.? script: \\w+, on @user_script:\\d+)?\\.?$");
+
+	private static final Map<String, String> NEXT_STEP = Map.of( //
+			"NOAUTH", "set a password for the Redis connection", //
+			"WRONGPASS", "correct the user name or password of the Redis connection", //
+			"NOPERM", "grant the Redis user the commands, keys and channels that locks need", //
+			"OOM", "the server's memory is full: raise 'maxmemory' or remove other data", //
+			"MISCONF", "the server refuses writes as it cannot save to disk: free disk space", //
+			"WRONGTYPE", "another application uses a key of the same name: choose another key prefix", //
+			"LOCKFORMAT", "a later version of this library has written the lock: upgrade this instance");
+
+	private static final Map<String, String> PASSING = Map.of( //
+			"READONLY", "this node is a replica, a failover may be under way", //
+			"LOADING", "the server is loading its data", //
+			"MASTERDOWN", "the replica has lost its master", //
+			"CLUSTERDOWN", "the cluster does not serve all slots", //
+			"TRYAGAIN", "slots of the cluster are being moved", //
+			"ASK", "slots of the cluster are being moved", //
+			"MOVED", "slots of the cluster have moved", //
+			"BUSY", "a script blocks the server", //
+			"NOREPLICAS", "too few replicas are connected to the master", //
+			"MAXCLIENTS", "the server accepts no more connections");
+
+	private RedisErrors() {
+	}
+
+	/** Returns whether the server has refused keys of different slots. */
+	static boolean isCrossSlot(Throwable failure) {
+		return String.valueOf(failure.getMessage()).contains("CROSSSLOT");
+	}
+
+	/**
+	 * Returns the failure of a stage, which may be wrapped.
+	 */
+	static Throwable unwrapped(Throwable failure) {
+		Throwable cause = failure;
+		while (cause instanceof CompletionException && cause.getCause() != null) {
+			cause = cause.getCause();
+		}
+		return cause;
+	}
+
+	/**
+	 * Returns the code of an error, or {@code null} if its text contains no known code.
+	 */
+	static @Nullable String code(String text) {
+		if (NO_PERMISSION.matcher(text).find()) {
+			return "NOPERM";
+		}
+		if (WAIT_ON_REPLICA.matcher(text).find()) {
+			return "READONLY";
+		}
+		if (text.contains(TOO_MANY_CLIENTS)) {
+			return "MAXCLIENTS";
+		}
+		Matcher matcher = CODE.matcher(text);
+		return matcher.find() ? matcher.group(1) : null;
+	}
+
+	/**
+	 * Returns whether an error says that the server is a replica.
+	 * @param text the text of the error
+	 */
+	static boolean isReadOnly(String text) {
+		return "READONLY".equals(code(text));
+	}
+
+	/**
+	 * Returns whether a reply says that the server is a replica, although the script did
+	 * not fail: each of several locks has an answer of its own.
+	 */
+	static boolean isReadOnly(LockScript script, @Nullable Object reply) {
+		return (script == LockScript.RENEW || script == LockScript.MANY) && reply instanceof List<?> answers
+				&& answers.stream().anyMatch((answer) -> answer instanceof String text && isReadOnly(text));
+	}
+
+	/**
+	 * Creates the exception for an error with a code.
+	 * @param what the failed action, as the beginning of a sentence
+	 * @param code the code
+	 * @param text the text of the error, without keys
+	 * @param cause the cause, without keys
+	 */
+	static LockBackendException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
+		String passing = (code != null) ? PASSING.get(code) : null;
+		if (passing != null) {
+			return new LockBackendException(what + code + ", " + passing + "; it is worth trying again", cause, true);
+		}
+		// Redisson removes some codes from the text.
+		String reason = (code == null || text.contains(code)) ? text : code + ' ' + text;
+		String step = (code != null) ? NEXT_STEP.get(code) : null;
+		return new LockBackendException(
+				what + END.matcher(reason).replaceFirst("") + ((step != null) ? ". Next step: " + step : ""), cause,
+				false);
+	}
+
+}

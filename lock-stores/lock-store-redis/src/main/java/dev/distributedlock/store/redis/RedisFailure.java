@@ -1,0 +1,163 @@
+package dev.distributedlock.store.redis;
+
+import java.io.IOException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.distributedlock.LockBackendException;
+import org.jspecify.annotations.Nullable;
+import org.redisson.RedissonShutdownException;
+import org.redisson.client.RedisAuthRequiredException;
+import org.redisson.client.RedisConnectionException;
+import org.redisson.client.RedisException;
+import org.redisson.client.RedisNodeNotFoundException;
+import org.redisson.client.RedisOutOfMemoryException;
+import org.redisson.client.RedisReconnectedException;
+import org.redisson.client.RedisTimeoutException;
+import org.redisson.client.RedisWrongPasswordException;
+
+/**
+ * Converts Redisson exceptions to {@link LockBackendException}.
+ * <p>
+ * The server's {@linkplain RedisErrors error codes} decide. Redisson has exception types
+ * for most of them, but looks at the first word only. The command and its arguments,
+ * which Redisson appends to a text, are removed.
+ */
+final class RedisFailure {
+
+	// appended by Redisson, and by Redis for an unknown command
+	private static final Pattern COMMAND = Pattern
+		.compile("[.,;]?\\s*\\b(?:(?:channel|[Cc]ommands?|params):? *[\\[(:]|with args beginning with)");
+
+	// With another text, only the server of one connection was replaced.
+	private static final String CLIENT_CLOSED = "Redisson is shutdown";
+
+	private static final int LONGEST_TEXT = 300;
+
+	private RedisFailure() {
+	}
+
+	/**
+	 * Creates the exception for a failed command.
+	 * @param action the failed action, as in {@link LockScript#action()}
+	 * @param failure the failure, possibly wrapped
+	 * @return the exception; the same if it is one already
+	 */
+	static LockBackendException of(String action, Throwable failure) {
+		Throwable cause = RedisErrors.unwrapped(failure);
+		if (cause instanceof LockBackendException known) {
+			return known;
+		}
+		String mismatch = RedissonVersion.mismatch(cause);
+		if (mismatch != null) {
+			return new LockBackendException(mismatch + ". Next step: " + RedissonVersion.ADVICE, cause, false);
+		}
+		String what = "Redis could not " + action + ": ";
+		return of(what, cause, withoutCommand(cause));
+	}
+
+	private static LockBackendException of(String what, Throwable cause, Throwable shown) {
+		if (cause instanceof RedissonShutdownException && CLIENT_CLOSED.equals(cause.getMessage())) {
+			return new LockBackendException(what + "the Redisson client has been shut down", shown, false);
+		}
+		String code = code(cause);
+		if (code == null && isTransport(cause)) {
+			return new LockBackendException(what + transport(cause), shown, true);
+		}
+		return RedisErrors.exception(what, code, text(cause), shown);
+	}
+
+	/**
+	 * Returns whether a server refused to write because it is a replica.
+	 * @param failure the failure, or {@code null} if there was none
+	 */
+	static boolean isReadOnly(@Nullable Throwable failure) {
+		return failure != null && "READONLY".equals(code(failure));
+	}
+
+	/** Returns whether the server does not know a script. */
+	static boolean isNoScript(Throwable failure) {
+		// Redisson has an exception for this only since 3.48.
+		return String.valueOf(RedisErrors.unwrapped(failure).getMessage()).startsWith("NOSCRIPT");
+	}
+
+	private static @Nullable String code(Throwable failure) {
+		// if connecting failed, the reason is in the cause
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof RedisWrongPasswordException) {
+				return "WRONGPASS";
+			}
+			if (t instanceof RedisAuthRequiredException) {
+				return "NOAUTH";
+			}
+			if (t instanceof RedisOutOfMemoryException) {
+				return "OOM";
+			}
+			if (t instanceof RedisException && !(t instanceof RedisTimeoutException)) {
+				String code = RedisErrors.code(text(t));
+				if (code != null) {
+					return code;
+				}
+			}
+		}
+		return null;
+	}
+
+	private static boolean isTransport(Throwable cause) {
+		for (Throwable t = cause; t != null; t = t.getCause()) {
+			if (t instanceof RedisTimeoutException || t instanceof RedisConnectionException
+					|| t instanceof RedisNodeNotFoundException || t instanceof RedisReconnectedException
+					|| t instanceof RedissonShutdownException || t instanceof CancellationException
+					|| t instanceof TimeoutException || t instanceof IOException) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static String transport(Throwable cause) {
+		return (cause instanceof RedisTimeoutException || cause instanceof TimeoutException)
+				? "no answer in time, the outcome is unknown" : "no connection (" + root(cause) + ")";
+	}
+
+	/**
+	 * Returns a failure that can be logged. Redisson's text contains the command with its
+	 * arguments, which include the key of the lock. The other failures of a batch are
+	 * suppressed exceptions of the first.
+	 */
+	private static Throwable withoutCommand(Throwable failure) {
+		Throwable cause = failure.getCause();
+		Throwable shown = (cause != null && cause != failure) ? withoutCommand(cause) : cause;
+		String message = failure.getMessage();
+		if (shown == cause && failure.getSuppressed().length == 0
+				&& (message == null || !COMMAND.matcher(message).find())) {
+			return failure;
+		}
+		RedisException copy = (failure instanceof RedisTimeoutException) ? new RedisTimeoutException(text(failure))
+				: new RedisException(failure.getClass().getSimpleName() + ": " + text(failure));
+		copy.initCause(shown);
+		copy.setStackTrace(failure.getStackTrace());
+		return copy;
+	}
+
+	private static String root(Throwable failure) {
+		Throwable root = failure;
+		while (root.getCause() != null && root.getCause() != root) {
+			root = root.getCause();
+		}
+		return text(root);
+	}
+
+	private static String text(Throwable failure) {
+		String message = failure.getMessage();
+		if (message == null) {
+			return failure.getClass().getSimpleName();
+		}
+		Matcher command = COMMAND.matcher(message);
+		String text = (command.find()) ? message.substring(0, command.start()) : message;
+		return (text.length() > LONGEST_TEXT) ? text.substring(0, LONGEST_TEXT) + "..." : text;
+	}
+
+}

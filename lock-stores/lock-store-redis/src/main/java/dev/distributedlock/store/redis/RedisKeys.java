@@ -1,0 +1,116 @@
+package dev.distributedlock.store.redis;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32;
+
+import dev.distributedlock.LockKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The names of all keys and channels in Redis. They are part of the wire format:
+ * instances that compute them differently do not exclude each other.
+ */
+final class RedisKeys {
+
+	private static final int BUCKETS = 64;
+
+	private final String prefix;
+
+	/** The beginnings of the names in each bucket, because every lock needs them. */
+	private final String[][] names = new String[BUCKETS][];
+
+	/**
+	 * Creates names.
+	 * @param prefix the prefix of all names
+	 */
+	RedisKeys(String prefix) {
+		Objects.requireNonNull(prefix, "'keyPrefix' must not be null");
+		if (prefix.isBlank() || prefix.chars().anyMatch((c) -> c == '{' || c == '}' || Character.isISOControl(c))) {
+			// a brace would move the hash tag, and the lock could end up on another node
+			// than its counter
+			throw new IllegalArgumentException(
+					"'keyPrefix' must not be blank or contain braces or control characters but was '" + prefix + "'");
+		}
+		this.prefix = prefix;
+		for (int i = 0; i < BUCKETS; i++) {
+			String bucket = bucket(i);
+			this.names[i] = new String[] { bucket + ":lock:", bucket + ":token", bucket + ":queue:",
+					bucket + ":asked:" };
+		}
+	}
+
+	/** Returns the keys of a lock, in the order in which scripts expect them. */
+	List<String> all(LockKey key) {
+		String[] begin = this.names[bucket(key)];
+		String end = key.value();
+		return List.of(begin[0].concat(end), begin[1], begin[2].concat(end), begin[3].concat(end));
+	}
+
+	String lock(LockKey key) {
+		return this.names[bucket(key)][0].concat(key.value());
+	}
+
+	/**
+	 * Returns the glob pattern of the names of locks.
+	 * @param within only locks whose key continues this one, {@code null} for all
+	 */
+	String locks(@Nullable LockKey within) {
+		return literal(this.prefix) + ":{b??}:lock:" + ((within != null) ? literal(within.value() + ':') : "") + '*';
+	}
+
+	private static String literal(String text) {
+		return text.replaceAll("[*?\\[\\]\\\\]", "\\\\$0");
+	}
+
+	/** Returns the key of a lock with a name. */
+	LockKey key(String lock) {
+		return LockKey.parse(lock.substring(bucket(0).length() + ":lock:".length()));
+	}
+
+	String token(LockKey key) {
+		return all(key).get(1);
+	}
+
+	String queue(LockKey key) {
+		return all(key).get(2);
+	}
+
+	String asked(LockKey key) {
+		return all(key).get(3);
+	}
+
+	/** Returns the keys of a lock that only a probe acquires. */
+	List<String> probe() {
+		String lock = bucket(0) + ":probe";
+		return List.of(lock, lock + ":token", lock + ":queue", lock + ":asked");
+	}
+
+	/** Returns a random key in each bucket. */
+	List<String> samples() {
+		return IntStream.range(0, BUCKETS).mapToObj((i) -> bucket(i) + ":probe:" + UUID.randomUUID()).toList();
+	}
+
+	String channel(String id) {
+		return this.prefix + ":grants:" + id;
+	}
+
+	/** Returns the channel of an instance in the slot of a bucket. */
+	String channel(int bucket, String id) {
+		return bucket(bucket) + ":grants:" + id;
+	}
+
+	static int bucket(LockKey key) {
+		CRC32 hash = new CRC32();
+		hash.update(key.value().getBytes(StandardCharsets.UTF_8));
+		return (int) (hash.getValue() % BUCKETS);
+	}
+
+	private String bucket(int number) {
+		return this.prefix + ":{b" + number / 10 + number % 10 + "}";
+	}
+
+}

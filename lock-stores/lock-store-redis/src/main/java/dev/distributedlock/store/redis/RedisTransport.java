@@ -1,0 +1,84 @@
+package dev.distributedlock.store.redis;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.redis.ScriptCall.Answer;
+
+/**
+ * What the store needs from a Redis client: running scripts on the master of their keys,
+ * finding keys, and receiving messages. A command is sent once; the engine decides when
+ * to repeat it. Stages fail with {@link LockBackendException}, without keys in the
+ * messages.
+ */
+interface RedisTransport {
+
+	/** How many names a server reads in one step of a search, within about 1 ms. */
+	int SEARCH_STEP = 1_000;
+
+	/**
+	 * The largest number of searches at a time. They go on when their callers have given
+	 * up.
+	 */
+	int MOST_SEARCHES = 10;
+
+	/** Sends a script. Does not throw: the answer receives all failures. */
+	void send(ScriptCall call);
+
+	/**
+	 * Runs a script that answers with a list of strings and integers, or with one of
+	 * them, which then is the only element.
+	 */
+	default CompletionStage<List<Object>> list(LockScript script, List<String> keys, String... arguments) {
+		CompletableFuture<List<Object>> result = new CompletableFuture<>();
+		send(new ScriptCall(script, keys, arguments, Answer.completing(result, (reply) -> reply)));
+		return result;
+	}
+
+	/** Runs a script that answers with 1 or 0. */
+	default CompletionStage<Boolean> test(LockScript script, List<String> keys, String... arguments) {
+		return list(script, keys, arguments).thenApply((reply) -> (Long) reply.get(0) == 1);
+	}
+
+	/**
+	 * Finds names of keys on all masters. Reads the whole database, in small steps,
+	 * unless enough names are found earlier.
+	 * @param pattern the glob pattern of the names
+	 * @param limit the maximum number of names
+	 */
+	CompletionStage<Set<String>> keys(String pattern, int limit);
+
+	/**
+	 * Returns whether one script may take and release several locks. Not if its keys must
+	 * belong to one slot.
+	 */
+	boolean batches();
+
+	/** Returns whether all keys of a script must belong to one slot. */
+	boolean isCluster();
+
+	/**
+	 * Returns whether the server that runs a script counts the subscribers of a channel,
+	 * as the scripts expect it: {@code "1"} if it counts all of them, {@code "2"} if it
+	 * may not count those from before a change of the master, and otherwise {@code "0"}.
+	 */
+	String countsListeners();
+
+	/**
+	 * Returns the channel on which this instance receives messages. Subscribes to it if
+	 * there is a listener.
+	 */
+	String channel();
+
+	/** Adds a listener for messages. */
+	Subscription subscribe(StoreListener listener);
+
+	/** Ends subscriptions, and returns or closes connections. */
+	CompletionStage<Void> close();
+
+}

@@ -1,0 +1,168 @@
+package dev.distributedlock.store.redis;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+import dev.distributedlock.Internal;
+import org.jspecify.annotations.Nullable;
+import org.redisson.api.RScript.ReturnType;
+import org.redisson.config.BaseConfig;
+import org.redisson.config.Config;
+import org.redisson.config.CredentialsResolver;
+
+/**
+ * The parts of the API that differ between Redisson 3 and 4. They are looked up by name
+ * while a client is set up, so that the same classes link against both versions.
+ * <p>
+ * An instance writes the settings that Redisson 4 has moved from the configuration of the
+ * servers to {@link Config}. It still has the old setters, but they log a warning.
+ */
+@Internal
+public final class RedissonApi {
+
+	/** The result type of a script that returns a number. */
+	public static final ReturnType LONG = returnType("LONG", "INTEGER");
+
+	/** The result type of a script that returns a list. */
+	static final ReturnType LIST = returnType("LIST", "MULTI");
+
+	private final Config config;
+
+	private final BaseConfig<?> servers;
+
+	/**
+	 * Creates a view of a configuration.
+	 * @param config the configuration
+	 * @param servers its servers, such as the result of {@link Config#useSingleServer()}
+	 */
+	public RedissonApi(Config config, BaseConfig<?> servers) {
+		this.config = config;
+		this.servers = servers;
+	}
+
+	/**
+	 * Sets the credentials.
+	 * @param username the user, {@code null} for the default user
+	 * @param password the password, {@code null} for none
+	 */
+	public void setLogin(@Nullable String username, @Nullable String password) {
+		set("setUsername", String.class, username);
+		set("setPassword", String.class, password);
+	}
+
+	/**
+	 * Sets credentials that depend on the server.
+	 * @param resolver supplies them
+	 */
+	public void setCredentialsResolver(CredentialsResolver resolver) {
+		set("setCredentialsResolver", CredentialsResolver.class, resolver);
+	}
+
+	/**
+	 * Sets the certificates and options for TLS.
+	 * @param trust verifies the servers
+	 * @param keys identifies the client
+	 * @param ciphers the cipher suites, {@code null} for the default
+	 * @param protocols the protocols, {@code null} for the default
+	 */
+	public void setTls(TrustManagerFactory trust, KeyManagerFactory keys, String @Nullable [] ciphers,
+			String @Nullable [] protocols) {
+		set("setSslTrustManagerFactory", TrustManagerFactory.class, trust);
+		set("setSslKeyManagerFactory", KeyManagerFactory.class, keys);
+		set("setSslCiphers", String[].class, ciphers);
+		set("setSslProtocols", String[].class, protocols);
+	}
+
+	/**
+	 * Replaces the name mapper, also in the setting of the servers, which takes
+	 * precedence.
+	 * @param mapper the new mapper
+	 */
+	public void setNameMapper(FrozenNameMapper mapper) {
+		if (!mapperOf(this.servers).isDirect()) {
+			invoke(method(BaseConfig.class, "setNameMapper", RedissonNameMapper.TYPE), this.servers,
+					RedissonNameMapper.DIRECT.target());
+		}
+		set("setNameMapper", RedissonNameMapper.TYPE, RedissonNameMapper.of(mapper).target());
+	}
+
+	private void set(String setter, Class<?> type, @Nullable Object value) {
+		if (value != null) {
+			Object target = isInConfig(setter) ? this.config : this.servers;
+			invoke(method(target.getClass(), setter, type), target, value);
+		}
+	}
+
+	/** Returns the mapper that a client with a configuration uses. */
+	static RedissonNameMapper nameMapper(Config config) {
+		return Stream.concat(new Servers(config).all(), Stream.of(config).filter((any) -> isInConfig("getNameMapper")))
+			.map(RedissonApi::mapperOf)
+			.filter((mapper) -> !mapper.isDirect())
+			.findFirst()
+			.orElse(RedissonNameMapper.DIRECT);
+	}
+
+	private static RedissonNameMapper mapperOf(Object settings) {
+		return new RedissonNameMapper(
+				Objects.requireNonNull(invoke(method(settings.getClass(), "getNameMapper"), settings)));
+	}
+
+	private static boolean isInConfig(String name) {
+		return Stream.of(Config.class.getMethods()).anyMatch((method) -> method.getName().equals(name));
+	}
+
+	private static ReturnType returnType(String name, String nameInRedisson3) {
+		return Stream.of(ReturnType.values())
+			.filter((type) -> type.name().equals(name))
+			.findFirst()
+			.orElseGet(() -> ReturnType.valueOf(nameInRedisson3));
+	}
+
+	/** Finds a method, and fails as a direct call of a missing one would. */
+	static Method method(Class<?> type, String name, Class<?>... parameters) {
+		try {
+			return type.getMethod(name, parameters);
+		}
+		catch (NoSuchMethodException ex) {
+			throw new NoSuchMethodError(ex.getMessage());
+		}
+	}
+
+	/** Calls a method that has no checked exceptions, and passes on what it throws. */
+	static @Nullable Object invoke(Method method, @Nullable Object target, Object... arguments) {
+		try {
+			return method.invoke(target, arguments);
+		}
+		catch (InvocationTargetException ex) {
+			if (ex.getCause() instanceof Error error) {
+				throw error;
+			}
+			throw (ex.getCause() instanceof RuntimeException failure) ? failure : new IllegalStateException(ex);
+		}
+		catch (IllegalAccessException ex) {
+			throw new LinkageError(method.toString(), ex);
+		}
+	}
+
+	/** Only subclasses can read the settings of the servers without changing them. */
+	private static final class Servers extends Config {
+
+		Servers(Config config) {
+			super(config);
+		}
+
+		Stream<Object> all() {
+			return Stream
+				.<Object>of(getSingleServerConfig(), getSentinelServersConfig(), getClusterServersConfig(),
+						getMasterSlaveServersConfig(), getReplicatedServersConfig())
+				.filter(Objects::nonNull);
+		}
+
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.distributedlock.store.redis;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+import org.redisson.config.BaseConfig;
+
+/**
+ * A {@code NameMapper} of Redisson. That interface is in {@code org.redisson.api} in
+ * version 3 and in {@code org.redisson.config} in version 4, so no class can name it.
+ *
+ * @param target the implementation of the interface
+ */
+record RedissonNameMapper(Object target) {
+
+	static final Class<?> TYPE = RedissonApi.method(BaseConfig.class, "getNameMapper").getReturnType();
+
+	/** The default, which leaves names as they are. */
+	static final RedissonNameMapper DIRECT = new RedissonNameMapper(
+			Objects.requireNonNull(RedissonApi.invoke(RedissonApi.method(TYPE, "direct"), null)));
+
+	private static final Method MAP = RedissonApi.method(TYPE, "map", String.class);
+
+	static RedissonNameMapper of(FrozenNameMapper frozen) {
+		return frozen.map("").isEmpty() ? DIRECT : new RedissonNameMapper(
+				Proxy.newProxyInstance(TYPE.getClassLoader(), new Class<?>[] { TYPE }, new Frozen(frozen)));
+	}
+
+	String map(String name) {
+		return (String) Objects.requireNonNull(RedissonApi.invoke(MAP, this.target, name), "It returned null");
+	}
+
+	boolean isDirect() {
+		return this.target.getClass() == DIRECT.target.getClass();
+	}
+
+	/** Returns whether the mapper is known to return the same on every thread. */
+	boolean isConstant() {
+		return isDirect() || (Proxy.isProxyClass(this.target.getClass())
+				&& Proxy.getInvocationHandler(this.target) instanceof Frozen);
+	}
+
+	/** Returns the name of the implementing class, for messages. */
+	String name() {
+		return this.target.getClass().getName();
+	}
+
+	private record Frozen(FrozenNameMapper mapper) implements InvocationHandler {
+
+		@Override
+		public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
+			return switch (method.getName()) {
+				case "map" -> this.mapper.map((String) arguments[0]);
+				case "unmap" -> this.mapper.unmap((String) arguments[0]);
+				case "equals" -> proxy == arguments[0];
+				default -> RedissonApi.invoke(method, this, arguments);
+			};
+		}
+
+	}
+
+}

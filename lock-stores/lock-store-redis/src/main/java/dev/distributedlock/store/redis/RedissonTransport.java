@@ -1,0 +1,205 @@
+package dev.distributedlock.store.redis;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.store.BlockingCalls;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import org.redisson.api.RKeys;
+import org.redisson.api.RScript;
+import org.redisson.api.RScript.Mode;
+import org.redisson.api.RScriptAsync;
+import org.redisson.api.RedissonClient;
+import org.redisson.api.options.KeysOptions;
+import org.redisson.api.options.KeysScanOptions;
+import org.redisson.api.options.OptionalOptions;
+import org.redisson.client.codec.StringCodec;
+
+/**
+ * Runs scripts and receives messages through Redisson. Scripts run by their SHA-1, and by
+ * their text where the server does not know them. All of them run on the master, because
+ * a replica does not know who holds a lock.
+ * <p>
+ * A command is sent once. Redisson would repeat it for many seconds, long after the
+ * engine has given up and cleaned up; the engine decides when to repeat.
+ */
+final class RedissonTransport implements RedisTransport {
+
+	private final RedissonClient client;
+
+	private final boolean cluster;
+
+	private final boolean single;
+
+	private final NameMapping mapping;
+
+	private final FirstContact contact;
+
+	private final RScript scripts;
+
+	private final ReplicatedScripts replicated;
+
+	private final GrantListeners listeners;
+
+	private final GrantChannel grants;
+
+	private final RKeys names;
+
+	/**
+	 * Redisson's asynchronous search ends too early, at the first step without a match.
+	 */
+	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MOST_SEARCHES,
+			(ex) -> RedisFailure.of(LockScript.DESCRIBE.action(), ex));
+
+	private volatile boolean metReplica;
+
+	RedissonTransport(RedissonClient client, RedisKeys keys, int replicas) {
+		this.client = client;
+		this.cluster = client.getConfig().isClusterConfig();
+		this.single = client.getConfig().isSingleConfig();
+		this.mapping = new NameMapping(client, keys);
+		this.contact = new FirstContact(client);
+		this.scripts = client.getScript(OptionalOptions.defaults().codec(StringCodec.INSTANCE).retryAttempts(0));
+		this.replicated = new ReplicatedScripts(client, this.mapping, replicas);
+		this.listeners = new GrantListeners(replicas > 0);
+		this.grants = this.mapping.call(() -> new GrantChannel(client, this.contact,
+				keys.channel(UUID.randomUUID().toString()), this.listeners));
+		this.names = client.getKeys(KeysOptions.defaults().retryAttempts(0));
+	}
+
+	@Override
+	public void send(ScriptCall call) {
+		if (this.contact.isMade()) {
+			run(call, /* bySha1= */ true);
+			return;
+		}
+		this.contact.make().whenComplete((made, ex) -> {
+			if (ex != null) {
+				failed(call, ex);
+			}
+			else {
+				run(call, /* bySha1= */ true);
+			}
+		});
+	}
+
+	private void run(ScriptCall call, boolean bySha1) {
+		boolean alone = !this.replicated.has(call.script());
+		CompletionStage<Object> answer;
+		try {
+			answer = this.mapping.send(() -> alone ? eval(this.scripts, call, bySha1) : this.replicated.run(call));
+		}
+		catch (Throwable ex) {
+			failed(call, ex);
+			return;
+		}
+		answer.whenComplete((value, ex) -> {
+			if (ex == null) {
+				answered(call, value);
+			}
+			else if (alone && bySha1 && RedisFailure.isNoScript(ex)) {
+				run(call, /* bySha1= */ false);
+			}
+			else {
+				failed(call, ex);
+			}
+		});
+	}
+
+	/** Runs a script by its SHA-1, which the server may not know, or by its text. */
+	@SuppressWarnings("unchecked")
+	static CompletionStage<Object> eval(RScriptAsync scripts, ScriptCall call, boolean bySha1) {
+		List<Object> keys = (List<Object>) (List<?>) call.keys();
+		Object[] arguments = call.arguments();
+		return bySha1 ? scripts.evalShaAsync(Mode.READ_WRITE, call.script().sha1(), RedissonApi.LIST, keys, arguments)
+				: scripts.evalAsync(Mode.READ_WRITE, call.script().text(), RedissonApi.LIST, keys, arguments);
+	}
+
+	@SuppressWarnings("unchecked")
+	private void answered(ScriptCall call, Object value) {
+		if (RedisErrors.isReadOnly(call.script(), value)) {
+			leaveReplica(call);
+		}
+		// Redisson does not turn an answer into a list that is none.
+		call.answer()
+			.accept((value instanceof List<?> parts) ? (List<Object>) parts : Collections.singletonList(value), null);
+	}
+
+	private void failed(ScriptCall call, Throwable ex) {
+		if (RedisFailure.isReadOnly(ex)) {
+			leaveReplica(call);
+		}
+		call.answer().fail(RedisFailure.of(call.script().action(), ex));
+	}
+
+	private void leaveReplica(ScriptCall call) {
+		this.metReplica = true;
+		DemotedMaster.leave(this.client, call.keys().get(0));
+	}
+
+	@Override
+	public CompletionStage<Set<String>> keys(String pattern, int limit) {
+		return this.searches.call(() -> this.mapping.call(() -> {
+			Set<String> found = new LinkedHashSet<>();
+			Iterator<String> matches = this.names
+				.getKeys(KeysScanOptions.defaults().pattern(pattern).chunkSize(SEARCH_STEP))
+				.iterator();
+			while (found.size() < limit && matches.hasNext()) {
+				found.add(matches.next());
+			}
+			return found;
+		}));
+	}
+
+	@Override
+	public boolean batches() {
+		return !this.cluster && !this.replicated.has(LockScript.TAKE);
+	}
+
+	@Override
+	public boolean isCluster() {
+		return this.cluster;
+	}
+
+	@Override
+	public String countsListeners() {
+		// Otherwise subscribers may be connected to another node than the one that counts
+		// them.
+		if (!this.single) {
+			return "0";
+		}
+		// A master that was demoted keeps its subscribers. They still get all messages,
+		// but its successor does not count them.
+		return this.metReplica ? "2" : "1";
+	}
+
+	@Override
+	public String channel() {
+		this.grants.ensure();
+		return this.grants.name();
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener) {
+		Subscription subscription = this.listeners.add(listener);
+		this.grants.join(listener);
+		return () -> {
+			subscription.close();
+			CompletionStage<Void> ignored = this.grants.settle();
+		};
+	}
+
+	@Override
+	public CompletionStage<Void> close() {
+		this.searches.close();
+		this.listeners.clear();
+		return this.grants.settle();
+	}
+
+}

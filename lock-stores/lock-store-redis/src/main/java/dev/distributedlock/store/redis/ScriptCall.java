@@ -1,0 +1,61 @@
+package dev.distributedlock.store.redis;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+import dev.distributedlock.LockBackendException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A script with its keys and arguments, and the receiver of its answer.
+ *
+ * @param script the script
+ * @param keys its keys, which must belong to one slot in a cluster
+ * @param arguments its arguments
+ * @param answer receives the outcome
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answer answer) {
+
+	/** Returns the same call with another receiver. */
+	ScriptCall answering(Answer other) {
+		return new ScriptCall(this.script, this.keys, this.arguments, other);
+	}
+
+	/**
+	 * Receives the outcome of a script, once, usually on a thread of the client.
+	 */
+	@FunctionalInterface
+	interface Answer {
+
+		/**
+		 * Receives a reply or a failure.
+		 * @param reply the strings, integers and lists that the script has returned;
+		 * empty if it has failed
+		 * @param failure why it has failed, without keys in the message
+		 */
+		void accept(List<Object> reply, @Nullable LockBackendException failure);
+
+		default void fail(LockBackendException failure) {
+			accept(List.of(), failure);
+		}
+
+		/**
+		 * Returns a receiver that completes a future with what it reads from the reply.
+		 */
+		static <T> Answer completing(CompletableFuture<T> result, Function<List<Object>, T> reader) {
+			return (reply, failure) -> {
+				try {
+					var ignored = (failure != null) ? result.completeExceptionally(failure)
+							: result.complete(reader.apply(reply));
+				}
+				catch (RuntimeException | Error ex) {
+					result.completeExceptionally(ex);
+				}
+			};
+		}
+
+	}
+
+}

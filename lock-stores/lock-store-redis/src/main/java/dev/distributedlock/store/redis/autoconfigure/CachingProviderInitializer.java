@@ -1,0 +1,48 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.util.Collection;
+import java.util.ServiceConfigurationError;
+import java.util.stream.Stream;
+
+import javax.cache.Caching;
+import javax.cache.spi.CachingProvider;
+
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Hides the JCache provider in Redisson's jar, so that the application keeps its caches.
+ * Spring Boot and Hibernate use a provider if it is the only one.
+ * <p>
+ * An application that uses this provider keeps it. It has Redisson's own starter, a file
+ * with the settings of these caches, or requests JCache and has no other provider. A
+ * provider that is requested by its name need not be visible.
+ */
+final class CachingProviderInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+	@Override
+	public void initialize(ConfigurableApplicationContext context) {
+		boolean used = Stream
+			.of("org/redisson/spring/starter/RedissonAutoConfiguration.class", "redisson-jcache.yaml",
+					"redisson-jcache.json")
+			.anyMatch((file) -> context.getResource("classpath:" + file).exists());
+		if (!used && ClassUtils.isPresent("javax.cache.Caching", context.getClassLoader())) {
+			hide("jcache".equalsIgnoreCase(context.getEnvironment().getProperty("spring.cache.type")));
+		}
+	}
+
+	private static void hide(boolean requested) {
+		try {
+			// This is the registry itself, not a copy.
+			if (Caching.getCachingProviders() instanceof Collection<CachingProvider> providers
+					&& (providers.size() > 1 || !requested)) {
+				providers.removeIf((provider) -> provider.getClass().getName().startsWith("org.redisson."));
+			}
+		}
+		catch (ServiceConfigurationError ex) {
+			// An application that uses caches fails with it by itself.
+		}
+	}
+
+}

@@ -1,0 +1,163 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.store.redis.LettuceLockBackend;
+import dev.distributedlock.store.redis.ManagedStore;
+import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
+import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Standalone;
+import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.resource.ClientResources;
+import io.lettuce.core.resource.DefaultClientResources;
+import io.lettuce.core.resource.Delay;
+import io.lettuce.core.resource.NettyCustomizer;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.data.redis.connection.RedisPassword;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/**
+ * Creates a Lettuce client that only the locks use. The application's own client is not
+ * used because it repeats commands after a reconnect.
+ */
+final class LettuceConnector {
+
+	private static final long SHUTDOWN_SECONDS = 2;
+
+	private static final Duration RECONNECT = Duration.ofMillis(200);
+
+	private final String keyPrefix;
+
+	private final Duration commandTimeout;
+
+	private final RedisLockBackendProperties properties;
+
+	LettuceConnector(DistributedLockProperties common, RedisLockBackendProperties properties) {
+		this.keyPrefix = common.keyPrefix();
+		this.commandTimeout = common.commandTimeoutOrDefault();
+		this.properties = properties;
+	}
+
+	/** Creates the client for the servers of a factory. Does not connect. */
+	LockRedisClient connect(ApplicationFactory source, Origin origin) {
+		return connect(source.lettuce(), origin);
+	}
+
+	/** Creates the client for a single server. Does not connect. */
+	LockRedisClient connect(RedisLocation location, Origin origin) {
+		Standalone server = (Standalone) location.servers();
+		RedisStandaloneConfiguration configuration = new RedisStandaloneConfiguration(server.node().host(),
+				server.node().port());
+		configuration.setDatabase(server.database());
+		configuration.setUsername(location.login().username());
+		configuration.setPassword(RedisPassword.of(location.login().password()));
+		return connect(new LettuceConnectionFactory(configuration,
+				location.login().tls() ? LettuceClientConfiguration.builder().useSsl().build()
+						: LettuceClientConfiguration.defaultConfiguration()),
+				origin);
+	}
+
+	private LockRedisClient connect(LettuceConnectionFactory factory, Origin origin) {
+		if (this.properties.replicas() != 0) {
+			throw new InvalidConfigurationPropertyValueException("distributed-lock.redis.replicas",
+					this.properties.replicas(),
+					"Only Redisson can wait for replicas: set 'distributed-lock.redis.client' to redisson");
+		}
+		LettuceTarget target = new LettuceTargetFactory(factory, this.commandTimeout).create();
+		ManagedStore store = ConfiguredValues.use("distributed-lock",
+				"key-prefix=" + this.keyPrefix + ", redis.replicas=0", () -> LettuceLockBackend
+					.managed(() -> client(target), LettuceConnector::shutDown, target.uris().get(0), this.keyPrefix));
+		return new LockRedisClient(store, target.description(), origin);
+	}
+
+	private AbstractRedisClient client(LettuceTarget target) {
+		ClientResources resources = resources(target.network(), this.properties);
+		ClientOptions options = target.options()
+			.mutate()
+			.socketOptions(sockets(target.options().getSocketOptions(), this.properties.connectTimeout()))
+			.build();
+		if (target.cluster()) {
+			RedisClusterClient client = RedisClusterClient.create(resources, target.uris());
+			client.setOptions(LettuceLockBackend.clusterOptions(options, this.commandTimeout));
+			return client;
+		}
+		RedisClient client = RedisClient.create(resources);
+		client.setOptions(LettuceLockBackend.options(options, this.commandTimeout));
+		return client;
+	}
+
+	private static ClientResources resources(@Nullable ClientResources network, RedisLockBackendProperties properties) {
+		NettyCustomizer channels = (network != null) ? network.nettyCustomizer()
+				: DefaultClientResources.DEFAULT_NETTY_CUSTOMIZER;
+		ClientResources.Builder builder = DefaultClientResources.builder()
+			.ioThreadPoolSize(properties.nettyThreads())
+			.computationThreadPoolSize(properties.threads())
+			// By default, a node of a cluster may stay unused for 30 s after it has
+			// returned.
+			.reconnectDelay(Delay.constant(RECONNECT))
+			.nettyCustomizer(new NettyCustomizer() {
+
+				// Otherwise the operating system could deliver an abandoned command
+				// minutes later.
+				@Override
+				public void afterBootstrapInitialized(Bootstrap bootstrap) {
+					channels.afterBootstrapInitialized(bootstrap);
+					bootstrap.option(ChannelOption.SO_LINGER, 0);
+				}
+
+				@Override
+				public void afterChannelInitialized(Channel channel) {
+					channels.afterChannelInitialized(channel);
+				}
+
+			});
+		if (network != null) {
+			builder.socketAddressResolver(network.socketAddressResolver())
+				.addressResolverGroup(network.addressResolverGroup());
+		}
+		return builder.build();
+	}
+
+	/**
+	 * Lettuce 7 finds silent connections within a minute by default. Lettuce 6 has no
+	 * keep-alive by default. Switching it on in Lettuce 7 would mean that of the
+	 * operating system, which begins after two hours.
+	 */
+	static SocketOptions sockets(SocketOptions application, Duration connectTimeout) {
+		SocketOptions.Builder sockets = SocketOptions.builder()
+			.connectTimeout(connectTimeout)
+			.tcpUserTimeout(application.getTcpUserTimeout());
+		SocketOptions defaults = SocketOptions.create();
+		if (application.isKeepAlive()
+				&& !application.getKeepAlive().getIdle().equals(defaults.getKeepAlive().getIdle())) {
+			return sockets.keepAlive(application.getKeepAlive()).build();
+		}
+		return defaults.isKeepAlive() ? sockets.build() : sockets.keepAlive(true).build();
+	}
+
+	private static void shutDown(AbstractRedisClient client) {
+		LockClient.closeInTime(() -> {
+			try {
+				client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+			}
+			finally {
+				Object ignored = client.getResources().shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
+			}
+		});
+	}
+
+}

@@ -1,0 +1,30 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.util.List;
+
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.resource.ClientResources;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The servers to which Lettuce connects.
+ *
+ * @param uris the address with credentials and database, or those of the nodes of a
+ * cluster
+ * @param cluster whether the servers are a cluster
+ * @param options the options of the application's client, such as protocol version and
+ * certificates
+ * @param network how the application's own client reaches these addresses, {@code null}
+ * if it has no resources of its own
+ * @param description describes the servers for messages, without secrets
+ */
+record LettuceTarget(List<RedisURI> uris, boolean cluster, ClientOptions options, @Nullable ClientResources network,
+		String description) {
+
+	@Override
+	public String toString() {
+		return this.description;
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Proves at startup that the locks are where the application's data is: writes a key
+ * through the client for locks, and deletes it through the application's own client.
+ */
+final class LocationCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(LocationCheck.class);
+
+	/** The application's client may connect for the first time. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+	private static final Duration KEY_LIFETIME = TIMEOUT.multipliedBy(3);
+
+	/** A failover or a repeated command can hide one key. */
+	private static final int ATTEMPTS = 3;
+
+	private LocationCheck() {
+	}
+
+	/**
+	 * Runs the check. If it cannot run, that is logged.
+	 * @param locks the client for locks
+	 * @param failFast whether to wait for the result; if not, a mismatch is only logged
+	 * @throws StoreStartupException if a client of the application uses another server or
+	 * database
+	 */
+	static void run(LockRedisClient locks, boolean failFast) {
+		for (ApplicationClient peer : locks.origin().peers()) {
+			CompletableFuture<Boolean> differs = CompletableFuture
+				.supplyAsync(() -> differs(locks, peer), LocationCheck::startThread)
+				.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+				.exceptionally((ex) -> {
+					logger.warn(
+							"Could not verify that distributed locks at {} use the same server and database as the "
+									+ "application's {}: {}",
+							locks.target(), peer.name(), RedisDiagnosis.reason(
+									(ex instanceof CompletionException && ex.getCause() != null) ? ex.getCause() : ex));
+					return false;
+				});
+			if (!failFast) {
+				Object ignored = differs.thenAccept((mismatch) -> log(mismatch, locks, peer));
+			}
+			else if (differs.join()) {
+				throw RedisDiagnosis.mismatch(locks, peer);
+			}
+		}
+	}
+
+	private static boolean differs(LockRedisClient locks, ApplicationClient peer) {
+		for (int i = 0; i < ATTEMPTS; i++) {
+			if (peer.delete(locks.store().mark(KEY_LIFETIME).toCompletableFuture().join())) {
+				return false;
+			}
+		}
+		return true;
+	}
+
+	private static void log(boolean mismatch, LockRedisClient locks, ApplicationClient peer) {
+		if (mismatch) {
+			StoreStartupException problem = RedisDiagnosis.mismatch(locks, peer);
+			logger.error("{} {}", problem.getMessage(), problem.action());
+		}
+	}
+
+	/**
+	 * The application's client may block for a minute. Like the threads that renew locks,
+	 * this one has no tenant.
+	 */
+	private static void startThread(Runnable task) {
+		new DaemonThreads("distributed-lock-redis-check").newThread(task).start();
+	}
+
+}

@@ -1,0 +1,37 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.util.List;
+
+import dev.distributedlock.store.redis.ManagedStore;
+
+/**
+ * The client that is created only for locks, with its store. The bean has this type
+ * instead of the client's, so that the client is never injected into other beans.
+ *
+ * @param store the store, which owns the client
+ * @param target describes the servers for messages, without secrets
+ * @param origin where its settings come from
+ */
+record LockRedisClient(ManagedStore store, String target, Origin origin) implements AutoCloseable {
+
+	/** Returns the current Redisson or Lettuce client. */
+	Object client() {
+		return this.store.client();
+	}
+
+	@Override
+	public void close() {
+		this.store.shutDown();
+	}
+
+	/**
+	 * Where the connection settings come from.
+	 *
+	 * @param advice what a failure to connect says first, empty for
+	 * {@code spring.data.redis.*}
+	 * @param peers the application's clients that must reach the same server and database
+	 */
+	record Origin(String advice, List<ApplicationClient> peers) {
+	}
+
+}

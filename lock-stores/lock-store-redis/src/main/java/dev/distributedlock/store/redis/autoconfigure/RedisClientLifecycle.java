@@ -1,0 +1,119 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.redis.ManagedStore;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Closes the connections for locks while the context is stopped, as a checkpoint of the
+ * JVM requires. They stay open while a lock is held or awaited, and are opened again by
+ * the next command.
+ */
+final class RedisClientLifecycle implements SmartLifecycle {
+
+	private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private static final long DRAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private final ObjectProvider<LockMonitor> registries;
+
+	private final ConfigurableApplicationContext context;
+
+	private final Duration timeout;
+
+	private volatile @Nullable ManagedStore store;
+
+	/** Disconnects again after locks were used in a stopped context. */
+	private volatile @Nullable Thread watcher;
+
+	private volatile boolean running;
+
+	RedisClientLifecycle(ObjectProvider<LockMonitor> registries, ConfigurableApplicationContext context,
+			Duration timeout) {
+		this.registries = registries;
+		this.context = context;
+		this.timeout = timeout;
+	}
+
+	/** Sets the store, which is only created if the application needs it. */
+	void manage(ManagedStore store) {
+		this.store = store;
+	}
+
+	@Override
+	public synchronized void start() {
+		ManagedStore stopped = (this.watcher != null) ? this.store : null;
+		this.watcher = null;
+		this.running = true;
+		if (stopped != null) {
+			// Otherwise the first lock would spend its time on connecting.
+			Throwable ignored = StoreProbe.problem(stopped.backend(), this.timeout);
+		}
+	}
+
+	@Override
+	public synchronized void stop() {
+		this.running = false;
+		ManagedStore managed = this.store;
+		if (managed == null || this.context.isClosed()) {
+			return;
+		}
+		List<LockMonitor> monitors = this.registries.stream().toList();
+		Ticker clock = Ticker.system();
+		long end = clock.nanos() + this.timeout.toNanos();
+		// An asynchronous release may still be in flight.
+		while (isUnused(monitors) && !managed.disconnect() && clock.nanos() - end < 0) {
+			LockSupport.parkNanos(DRAIN_NANOS);
+		}
+		Thread thread = new Thread(() -> {
+			do {
+				LockSupport.parkNanos(CHECK_NANOS);
+			}
+			while (disconnectIfStopped(managed, monitors));
+		}, "distributed-lock-redis-stopped");
+		thread.setDaemon(true);
+		this.watcher = thread;
+		thread.start();
+	}
+
+	private synchronized boolean disconnectIfStopped(ManagedStore managed, List<LockMonitor> monitors) {
+		boolean stopped = this.watcher == Thread.currentThread() && !this.context.isClosed();
+		if (stopped && isUnused(monitors)) {
+			managed.disconnect();
+		}
+		return stopped;
+	}
+
+	private static boolean isUnused(List<LockMonitor> monitors) {
+		return monitors.stream().allMatch((locks) -> locks.held().isEmpty() && locks.waiting().isEmpty());
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+	@Override
+	public boolean isPauseable() {
+		// The test context framework pauses contexts between test classes.
+		return false;
+	}
+
+	@Override
+	public int getPhase() {
+		// Stops after the registry, and after everything that acquires locks.
+		return -1;
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.redis.RedissonVersion;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+
+/**
+ * Reports why a Redisson client defined by the application or another starter could not
+ * be created, and a Redisson whose version does not fit. It may also be absent, so its
+ * exceptions are matched by name.
+ */
+// Before the analyzers of Spring Boot, one of which reports every missing method.
+@Order(Ordered.HIGHEST_PRECEDENCE)
+final class RedissonClientFailureAnalyzer implements FailureAnalyzer {
+
+	@Override
+	public @Nullable FailureAnalysis analyze(Throwable failure) {
+		// First, because the diagnosis of a failed probe would blame the server.
+		String mismatch = RedissonVersion.mismatch(failure);
+		if (mismatch != null) {
+			return new FailureAnalysis(mismatch + ".", RedissonVersion.ADVICE + "." + System.lineSeparator()
+					+ "An application with a LettuceConnectionFactory can also keep its Redisson and set 'distributed-lock.redis.client' to lettuce.",
+					failure);
+		}
+		boolean creation = false;
+		for (Throwable t = failure; t != null; t = t.getCause()) {
+			if (t instanceof StoreStartupException) {
+				return null;
+			}
+			creation |= t instanceof BeanCreationException;
+			if (creation && t.getClass().getName().startsWith("org.redisson.client.Redis")) {
+				return RedisDiagnosis.clientFailed(t);
+			}
+		}
+		return null;
+	}
+
+}

@@ -1,0 +1,141 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.store.redis.FrozenNameMapper;
+import dev.distributedlock.store.redis.ManagedStore;
+import dev.distributedlock.store.redis.ManagedStore.Marker;
+import dev.distributedlock.store.redis.RedissonApi;
+import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonVersion;
+import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
+import org.jspecify.annotations.Nullable;
+import org.redisson.Redisson;
+import org.redisson.api.RScript;
+import org.redisson.api.RedissonClient;
+import org.redisson.client.codec.StringCodec;
+import org.redisson.config.Config;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+/**
+ * Creates a small Redisson client that only the locks use.
+ */
+final class RedissonConnector {
+
+	private static final long SHUTDOWN_SECONDS = 2;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final String keyPrefix;
+
+	private final Duration commandTimeout;
+
+	private final RedisLockBackendProperties properties;
+
+	RedissonConnector(ConfigurableListableBeanFactory beans, DistributedLockProperties common,
+			RedisLockBackendProperties properties) {
+		this.beans = beans;
+		this.keyPrefix = common.keyPrefix();
+		this.commandTimeout = common.commandTimeoutOrDefault();
+		this.properties = properties;
+	}
+
+	/** Returns the application's only or primary client, {@code null} if it has none. */
+	@Nullable ApplicationRedisson bean() {
+		LockClient<RedissonClient> found = LockClient.ofTheApplication(this.beans.getBeanProvider(RedissonClient.class),
+				"");
+		return (found != null)
+				? describe(found.client(),
+						"RedissonClient bean '" + BeanNames.of(found.client(), RedissonClient.class, this.beans) + "'")
+				: null;
+	}
+
+	/** Returns the client of a factory, {@code null} if it is not Redisson's. */
+	@Nullable ApplicationRedisson behind(ApplicationFactory factory) {
+		return (factory.redissonClient() instanceof RedissonClient client) ? describe(client, factory.name()) : null;
+	}
+
+	private ApplicationRedisson describe(RedissonClient client, String name) {
+		Config config = client.getConfig();
+		if (config == null) {
+			throw RedisDiagnosis.mock();
+		}
+		RedissonVersion.check();
+		return new ApplicationRedisson(client, name,
+				new LockRedissonConfig(config, this.properties, this.commandTimeout));
+	}
+
+	LockRedisClient connect(ApplicationRedisson source, Origin origin) {
+		FrozenNameMapper names;
+		try {
+			names = checkingProperties(() -> FrozenNameMapper.of(source.config(), this.keyPrefix));
+		}
+		catch (IllegalStateException ex) {
+			throw RedisDiagnosis.nameMapper(source, ex);
+		}
+		source.config().api().setNameMapper(names);
+		String added = names.map("*");
+		return connect(new RedisTarget(source.config(), source.address() + " of the " + source.name()
+				+ (added.equals("*") ? "" : ", keys mapped to '" + added + "'")), origin);
+	}
+
+	LockRedisClient connect(RedisLocation location, Origin origin) {
+		RedissonVersion.check();
+		return connect(new RedisTargetFactory(location, this.properties, this.commandTimeout).create(), origin);
+	}
+
+	private LockRedisClient connect(RedisTarget target, Origin origin) {
+		AtomicBoolean restarted = new AtomicBoolean();
+		Supplier<RedissonClient> clients = () -> {
+			try {
+				return Redisson.create(restarted.getAndSet(true)
+						? new Config(target.config()).setLazyInitialization(true) : target.config());
+			}
+			catch (RuntimeException ex) {
+				throw RedisDiagnosis.unavailable(target.description(), origin, ex);
+			}
+		};
+		ManagedStore store = checkingProperties(() -> RedissonLockBackend.managed(clients,
+				(client) -> LockClient.closeInTime(() -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)),
+				this.keyPrefix, this.properties.replicas()));
+		return new LockRedisClient(store, target.description(), origin);
+	}
+
+	private <T> T checkingProperties(Supplier<T> creation) {
+		return ConfiguredValues.use("distributed-lock",
+				"key-prefix=" + this.keyPrefix + ", redis.replicas=" + this.properties.replicas(), creation);
+	}
+
+	/**
+	 * A Redisson client of the application.
+	 *
+	 * @param client the client
+	 * @param name the type and name of its bean
+	 * @param config a copy of its configuration for the locks
+	 */
+	record ApplicationRedisson(RedissonClient client, String name,
+			LockRedissonConfig config) implements ApplicationClient {
+
+		@Override
+		public String address() {
+			return this.config.describe();
+		}
+
+		@Override
+		public boolean delete(Marker marker) {
+			Long deleted = this.client.getScript(StringCodec.INSTANCE)
+				.eval(RScript.Mode.READ_WRITE, DELETE, RedissonApi.LONG, List.of(marker.name()), marker.storedName());
+			return deleted == 1;
+		}
+
+	}
+
+}

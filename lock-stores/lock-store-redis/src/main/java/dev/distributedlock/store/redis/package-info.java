@@ -1,0 +1,62 @@
+/**
+ * The store on Redis (or Valkey), through a Redisson or Lettuce client. The client
+ * provides connections, topology, TLS and pub/sub. The locking itself is done by a few
+ * constant scripts, each of which runs atomically on the server.
+ * <ul>
+ * <li><b>Exclusion</b>: an exclusive lock is a string, written only if the key does not
+ * exist. A lock that several owners may hold (readers, permits) is a hash with a field
+ * for each holder; a field is added only if all current holders allow it.</li>
+ * <li><b>Expiry</b>: the string lives as long as the lease, by the server's clock. A
+ * field of the hash records when its lease ends and is ignored after that time.</li>
+ * <li><b>Token</b>: {@code max(last + 1, server time in µs)}, kept in one counter for
+ * each of 64 buckets. It therefore keeps rising when the counters are lost (restart
+ * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more
+ * than the time the loss took. The counters are all that stays in Redis when no lock is
+ * held.</li>
+ * <li><b>Identity</b>: renewal and release identify a grant by owner and first token, so
+ * a lost grant cannot be mistaken for a later one to the same owner.</li>
+ * <li><b>Queue</b>: waiters are kept in a sorted set, ordered by the server's time of
+ * their first attempt. A release grants the lock to the first waiter and publishes the
+ * grant to the channel of its instance, so a change of holder takes one command and one
+ * message. Nothing is published for a lock without waiters.</li>
+ * </ul>
+ * <b>Not guaranteed:</b> Redis replicates asynchronously. A failover can lose the newest
+ * grants, and so can an eviction policy other than {@code noeviction}; then two holders
+ * exist until the first one's next renewal, and only the token tells them apart.
+ * <p>
+ * <b>Layout</b> for a key prefix {@code lock}. The braces keep the keys of a lock on one
+ * node of a cluster; the bucket is the CRC-32 of the key's UTF-8 form modulo 64.
+ *
+ * <pre>
+ * lock:{b07}:lock:&lt;key&gt;   string of lines: owner, first and last token, since (µs), instance;
+ *                         or hash: such lines for each owner, and a summary without a name
+ * lock:{b07}:queue:&lt;key&gt;  sorted set of waiters, expires ten seconds after the last attempt
+ * lock:{b07}:asked:&lt;key&gt;  hash of channels, and when their instances last tried again, expires
+ *                         after three seconds; with Sentinel, replicas or cluster
+ * lock:{b07}:token        the counter
+ * lock:{b00}:probe        written and deleted by the probe
+ * lock:{b00}:probe:&lt;id&gt;   written at startup, and deleted through the application's own client
+ * lock:{b07}:probe:&lt;id&gt;   written and deleted by the check for shards, expires after 30 seconds
+ * lock:grants:&lt;id&gt;        the channel of one instance
+ * </pre>
+ *
+ * <b>Needs</b> Redis 5 or later. A dedicated Redis 6 user needs at least these
+ * permissions:
+ *
+ * <pre>
+ * ACL SETUSER app on &gt;secret resetkeys ~lock:* resetchannels &amp;lock:* -&#64;all
+ *   +evalsha +eval +script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem
+ *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping
+ * </pre>
+ *
+ * A database other than 0 also requires {@code +select}. With {@code +info} the probe
+ * reports version and role, and warns about an eviction policy that may evict locks.
+ * Locks with several holders, Sentinel, replicas and clusters need {@code +hget +hset
+ * +hdel +hgetall}. Grants that count only when replicas have them need {@code +wait}.
+ * Listing all locks needs {@code +scan} and {@code +hgetall}. Sentinel and clusters also
+ * need their topology commands; see the documentation of the client.
+ */
+@NullMarked
+package dev.distributedlock.store.redis;
+
+import org.jspecify.annotations.NullMarked;

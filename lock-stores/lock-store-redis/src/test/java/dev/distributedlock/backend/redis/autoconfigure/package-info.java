@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on Redis.
- */
-@NullMarked
-package dev.distributedlock.backend.redis.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,46 @@
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockBackendException;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LettuceTransport} that need no server.
+ */
+class LettuceTransportTests {
+
+	private final CompletableFuture<StatefulRedisConnection<String, String>> connection = new CompletableFuture<>();
+
+	private final LettuceTransport<StatefulRedisConnection<String, String>> transport = new LettuceTransport<>(
+			() -> this.connection, LettuceTransportTests::commands, CompletableFuture::new, new RedisKeys("test"),
+			/* cluster= */ false, /* countsAllListeners= */ true);
+
+	private static RedisClusterAsyncCommands<String, String> commands(
+			StatefulRedisConnection<String, String> connection) {
+		throw new IllegalStateException("There is no server");
+	}
+
+	@Test
+	void searchesDoNotPileUp() {
+		for (int i = 0; i < RedisTransport.MOST_SEARCHES; i++) {
+			assertThat(this.transport.keys("*", 1).toCompletableFuture()).isNotDone();
+		}
+		assertThat(this.transport.keys("*", 1)).failsWithin(10, TimeUnit.SECONDS)
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOf(LockBackendException.class)
+			.withMessageContaining("try again later");
+		this.connection.completeExceptionally(new IllegalStateException("There is no server"));
+		assertThat(this.transport.keys("*", 1)).failsWithin(10, TimeUnit.SECONDS)
+			.withThrowableThat()
+			.havingCause()
+			.withMessageNotContaining("try again later");
+	}
+
+}

@@ -1,0 +1,47 @@
+package dev.distributedlock.store.redis;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link LockListing}.
+ */
+class LockListingTests {
+
+	private static final int RELEASED = 5;
+
+	private final RedisKeys keys = new RedisKeys("lock");
+
+	@Test
+	void locksThatEndDuringTheSearchDoNotHideOthers() {
+		RedisTransport transport = (RedisTransport) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> answer(method, arguments));
+		assertThat(new LockListing(this.keys, transport).list(null, RELEASED).toCompletableFuture().join())
+			.hasSize(RELEASED)
+			.extracting(StoredLock::waiters)
+			.containsOnly(List.of("instance"));
+	}
+
+	private CompletionStage<?> answer(Method method, Object[] arguments) {
+		if (method.getName().equals("keys")) {
+			return CompletableFuture.completedStage(IntStream.range(0, (int) arguments[1])
+				.mapToObj((number) -> this.keys.lock(LockKey.of("orders", number)))
+				.collect(Collectors.toSet()));
+		}
+		String lock = (String) ((List<?>) arguments[1]).get(0);
+		int number = Integer.parseInt(lock.substring(lock.lastIndexOf(':') + 1));
+		return CompletableFuture.completedStage((number < RELEASED) ? List.of(0L) : List.of(0L, "instance"));
+	}
+
+}

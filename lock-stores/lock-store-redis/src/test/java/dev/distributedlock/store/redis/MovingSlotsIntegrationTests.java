@@ -1,0 +1,98 @@
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.ContendedRun;
+import dev.distributedlock.testsupport.RedisCluster;
+import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.RedisVersion;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.cluster.RedisClusterClient;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.RedissonClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Locks of a cluster that change hands while their slots move from node to node.
+ */
+@Tag("proof")
+class MovingSlotsIntegrationTests {
+
+	private static final String PREFIX = "moving";
+
+	private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int ROUNDS = 6;
+
+	private RedisCluster cluster;
+
+	@BeforeEach
+	void start() {
+		RedisVersion.REDIS_7.assumePresent();
+		this.cluster = RedisCluster.start(RedisVersion.REDIS_7, 3);
+	}
+
+	@AfterEach
+	void stop() {
+		if (this.cluster != null) {
+			this.cluster.close();
+		}
+	}
+
+	@Test
+	void nobodyGetsInTwiceThroughRedisson() throws Exception {
+		RedissonClient client = Clients.connect(this.cluster);
+		try (RedissonLockBackend one = new RedissonLockBackend(client, PREFIX);
+				RedissonLockBackend two = new RedissonLockBackend(client, PREFIX)) {
+			moveUnderLoad(one, two);
+		}
+		finally {
+			client.shutdown(0, 2, TimeUnit.SECONDS);
+		}
+	}
+
+	@Test
+	void nobodyGetsInTwiceThroughLettuce() throws Exception {
+		RedisClusterClient client = RedisClusterClient.create(RedisURI.create(this.cluster.first().url()));
+		client.setOptions(LettuceLockBackend.clusterOptions(TIMEOUT));
+		try (LettuceLockBackend one = new LettuceLockBackend(client, PREFIX);
+				LettuceLockBackend two = new LettuceLockBackend(client, PREFIX)) {
+			moveUnderLoad(one, two);
+		}
+		finally {
+			client.shutdown(Duration.ZERO, TIMEOUT);
+		}
+	}
+
+	private void moveUnderLoad(LockBackend one, LockBackend two) throws Exception {
+		RedisKeys keys = new RedisKeys(PREFIX);
+		List<Integer> slots = Stream
+			.of(LockKey.of("run", 0), LockKey.of("run", 1), LockKey.of("run", 2), LockKey.of("kept"))
+			.map((key) -> this.cluster.slot(keys.lock(key)))
+			.toList();
+		ContendedRun run = ContendedRun.of(one, two, () -> {
+			for (int i = 0; i < ROUNDS; i++) {
+				for (int slot : slots) {
+					List<RedisServer> masters = this.cluster.masters();
+					this.cluster.move(slot,
+							masters.get((masters.indexOf(this.cluster.owner(slot)) + 1) % masters.size()));
+				}
+				TimeUnit.MILLISECONDS.sleep(1500);
+			}
+			return null;
+		});
+		System.out.println("Slots moved " + ROUNDS * slots.size() + " times: " + run);
+		run.assertSafe();
+		assertThat(run.kept()).as("a lock was kept throughout in %s", run).isTrue();
+	}
+
+}

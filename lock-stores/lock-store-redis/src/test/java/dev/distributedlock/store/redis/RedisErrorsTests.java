@@ -1,0 +1,56 @@
+package dev.distributedlock.store.redis;
+
+import io.lettuce.core.RedisCommandExecutionException;
+import org.junit.jupiter.api.Test;
+import org.redisson.RedissonShutdownException;
+import org.redisson.client.RedisException;
+import org.redisson.client.RedisOutOfMemoryException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RedisErrors}.
+ */
+class RedisErrorsTests {
+
+	@Test
+	void masterThatIsDemotedWhileItWaitsForReplicasIsWorthATry() {
+		RedisException failure = new RedisException("UNBLOCKED force unblock from blocking operation, "
+				+ "instance state changed (master -> replica?). channel: [id: 0x1] command: (WAIT), params: [1, 1000]");
+		assertThat(RedisFailure.isReadOnly(failure)).isTrue();
+		assertThat(RedisFailure.of("acquire a lock", failure).isRetryable()).isTrue();
+	}
+
+	@Test
+	void messageSaysTheReasonAndTheNextStepAndNotThePlaceInTheScript() {
+		String text = "OOM command not allowed when used memory > 'maxmemory'. script: db8d8f63, on @user_script:14.";
+		String message = "Redis could not acquire a lock: OOM command not allowed when used memory > 'maxmemory'. "
+				+ "Next step: the server's memory is full: raise 'maxmemory' or remove other data";
+		assertThat(RedisFailure.of("acquire a lock", new RedisException(text))).hasMessage(message);
+		assertThat(LettuceFailure.of("acquire a lock", new RedisCommandExecutionException(text))).hasMessage(message);
+		assertThat(RedisFailure.of("acquire a lock", new RedisOutOfMemoryException(text.substring(4))))
+			.hasMessage(message);
+	}
+
+	/** Redisson says so of the connections to a master that was replaced. */
+	@Test
+	void onlyTheEndOfTheWholeClientIsNotWorthATry() {
+		assertThat(RedisFailure.of("acquire a lock",
+				new RedissonShutdownException("Redis client 10.0.0.1/10.0.0.1:6379 is shutdown")))
+			.hasMessageContaining("no connection")
+			.matches((ex) -> ex.isRetryable());
+		assertThat(RedisFailure.of("acquire a lock", new RedissonShutdownException("Redisson is shutdown")))
+			.hasMessageContaining("the Redisson client has been shut down")
+			.matches((ex) -> !ex.isRetryable());
+	}
+
+	@Test
+	void serverWithoutRoomForAnotherConnectionIsWorthATry() {
+		RedisException failure = new RedisException(
+				"ERR max number of clients reached. channel: [id: 0x1] command: (PING), params: []");
+		assertThat(RedisFailure.of("acquire a lock", failure)).hasMessageContaining("MAXCLIENTS")
+			.hasMessageNotContaining("PING")
+			.matches((ex) -> ex.isRetryable());
+	}
+
+}

@@ -1,0 +1,108 @@
+package dev.distributedlock.store.redis;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.Objects;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.RedisServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.RedissonClient;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * The contract between an instance whose scripts are those of the first release and one
+ * of today, as in a rolling upgrade. Never change the scripts below {@code format-1},
+ * which run in production, but only the two that adapt their arguments.
+ */
+@Tag("proof")
+class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {
+
+	private static RedisStand stand;
+
+	private static FirstRelease firstRelease;
+
+	RollingUpgradeIntegrationTests() {
+		super(stand, (prefix) -> firstRelease.store(stand.firstClient(), prefix),
+				(prefix) -> new RedissonLockBackend(stand.secondClient(), prefix),
+				(prefix) -> new RedissonLockBackend(stand.orphan(), prefix));
+	}
+
+	@BeforeAll
+	static void connect() {
+		firstRelease = new FirstRelease();
+		stand = RedisStand.on(RedisServer.shared(), firstRelease);
+	}
+
+	@AfterAll
+	static void disconnect() throws Exception {
+		if (stand != null) {
+			stand.close();
+		}
+	}
+
+	@Test
+	void lockOfALaterFormatIsRefused() {
+		RedisServer server = RedisServer.shared();
+		LockKey key = LockKey.of("upgrade", 1);
+		String name = new RedisKeys("later").lock(key);
+		server.send("SET", name, "owner\n1\n2\n3\n\ninstance\nmore\n2", "PX", "10000");
+		try (LockBackend store = new RedissonLockBackend(stand.secondClient(), "later")) {
+			assertThatThrownBy(() -> store.holder(key).toCompletableFuture().join())
+				.hasCauseInstanceOf(LockBackendException.class)
+				.hasMessageContaining("LOCKFORMAT 2")
+				.hasMessageContaining("upgrade this instance");
+		}
+		finally {
+			server.send("DEL", name);
+		}
+	}
+
+	/** Loads the store's classes once more, over other scripts. */
+	private static final class FirstRelease extends URLClassLoader {
+
+		private static final String STORE = RedissonLockBackend.class.getPackageName() + '.';
+
+		private FirstRelease() {
+			super(new URL[] { Objects.requireNonNull(FirstRelease.class.getResource("/format-1/")),
+					RedissonLockBackend.class.getProtectionDomain().getCodeSource().getLocation() },
+					FirstRelease.class.getClassLoader());
+		}
+
+		private LockBackend store(RedissonClient client, String prefix) {
+			try {
+				return (LockBackend) loadClass(RedissonLockBackend.class.getName())
+					.getConstructor(RedissonClient.class, String.class)
+					.newInstance(client, prefix);
+			}
+			catch (ReflectiveOperationException ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		@Override
+		protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+			if (!name.startsWith(STORE)) {
+				return super.loadClass(name, resolve);
+			}
+			synchronized (getClassLoadingLock(name)) {
+				Class<?> loaded = findLoadedClass(name);
+				return (loaded != null) ? loaded : findClass(name);
+			}
+		}
+
+		@Override
+		public URL getResource(String name) {
+			URL own = findResource(name);
+			return (own != null) ? own : super.getResource(name);
+		}
+
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.distributedlock.store.redis;
+
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+import net.bytebuddy.ByteBuddy;
+import org.redisson.config.Config;
+
+import org.springframework.test.util.ReflectionTestUtils;
+
+/**
+ * Puts the environment and the tenant of the current thread before each name. A generated
+ * subclass implements the {@code NameMapper} of the Redisson on the class path.
+ */
+public class TenantMapper {
+
+	private static final ThreadLocal<String> TENANT = new InheritableThreadLocal<>();
+
+	private final UnaryOperator<String> mapping;
+
+	public TenantMapper(UnaryOperator<String> mapping) {
+		this.mapping = mapping;
+	}
+
+	public static <T> T as(String tenant, Supplier<T> action) {
+		TENANT.set(tenant);
+		try {
+			return action.get();
+		}
+		finally {
+			TENANT.remove();
+		}
+	}
+
+	/** Gives a configuration this mapper, which fails without a required tenant. */
+	public static Config set(Config config, boolean required) {
+		return set(config, (name) -> map(name, required));
+	}
+
+	/** Uses the setting of the servers, which is deprecated in Redisson 4. */
+	public static void setOnServers(Config config) {
+		set(servers(config), (name) -> map(name, false));
+	}
+
+	static <T> T set(T settings, UnaryOperator<String> mapping) {
+		try {
+			Object mapper = new ByteBuddy().subclass(TenantMapper.class)
+				.implement(RedissonNameMapper.TYPE)
+				.make()
+				.load(TenantMapper.class.getClassLoader())
+				.getLoaded()
+				.getConstructor(UnaryOperator.class)
+				.newInstance(mapping);
+			boolean version3 = RedissonNameMapper.TYPE.getPackageName().equals("org.redisson.api");
+			Object target = (version3 && settings instanceof Config config) ? servers(config) : settings;
+			ReflectionTestUtils.invokeMethod(target, "setNameMapper", mapper);
+			return settings;
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static Object servers(Config config) {
+		return config.isSentinelConfig() ? config.useSentinelServers()
+				: config.isClusterConfig() ? config.useClusterServers() : config.useSingleServer();
+	}
+
+	private static String map(String name, boolean required) {
+		String tenant = TENANT.get();
+		if (tenant == null && required) {
+			throw new IllegalStateException("No tenant");
+		}
+		return "staging:" + ((tenant != null) ? "tenant-" + tenant + ":" : "") + name;
+	}
+
+	public String map(String name) {
+		return this.mapping.apply(name);
+	}
+
+	public String unmap(String name) {
+		return name.replaceFirst("^staging:(tenant-\\w+:)?", "");
+	}
+
+}

@@ -1,0 +1,93 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+import javax.cache.Caching;
+import javax.cache.spi.CachingProvider;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.redisson.jcache.JCachingProvider;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link CachingProviderInitializer}.
+ */
+class CachingProviderInitializerTests {
+
+	@TempDir
+	private Path jar;
+
+	@Test
+	void applicationWithoutProviderHasNoneAfterwards() throws IOException {
+		assertThat(providers()).isEmpty();
+	}
+
+	@Test
+	void providerOfTheApplicationIsTheOnlyOne() throws IOException {
+		provide(Own.class);
+		assertThat(providers()).containsExactly(Own.class);
+		assertThat(providers("--spring.cache.type=jcache")).containsExactly(Own.class);
+	}
+
+	@Test
+	void applicationThatUsesTheCachesOfRedissonKeepsThem() throws IOException {
+		assertThat(providers("--spring.cache.type=jcache")).containsExactly(JCachingProvider.class);
+		Files.createFile(this.jar.resolve("redisson-jcache.yaml"));
+		assertThat(providers()).containsExactly(JCachingProvider.class);
+	}
+
+	@Test
+	void providerThatCannotBeUsedDoesNotPreventTheStart() throws IOException {
+		provide(CachingProviderInitializerTests.class);
+		start(() -> {
+		});
+	}
+
+	private void provide(Class<?> provider) throws IOException {
+		Path services = Files.createDirectories(this.jar.resolve("META-INF/services"));
+		Files.writeString(services.resolve(CachingProvider.class.getName()), provider.getName());
+	}
+
+	/** Returns the providers that the libraries of a running application find. */
+	private List<Class<?>> providers(String... arguments) throws IOException {
+		List<Class<?>> found = new ArrayList<>();
+		start(() -> Caching.getCachingProviders().forEach((provider) -> found.add(provider.getClass())), arguments);
+		return found;
+	}
+
+	private void start(Runnable running, String... arguments) throws IOException {
+		Thread thread = Thread.currentThread();
+		ClassLoader before = thread.getContextClassLoader();
+		try (URLClassLoader classes = new URLClassLoader(new URL[] { this.jar.toUri().toURL() }, before)) {
+			thread.setContextClassLoader(classes);
+			new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE).run(arguments).close();
+			running.run();
+		}
+		finally {
+			thread.setContextClassLoader(before);
+		}
+	}
+
+	/** A provider of the application. */
+	public static final class Own extends JCachingProvider {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Application {
+
+	}
+
+}

@@ -1,0 +1,123 @@
+package dev.distributedlock.store.redlock;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of an owner to get the votes of the stores, and the resulting grant.
+ */
+final class Ballot {
+
+	/*-
+	 * Guarded by the monitor of this object:
+	 *
+	 *   OPEN --granted--> GRANTED --end--> OVER
+	 *     `-----------------end-----------^
+	 *
+	 * The stores know each attempt by its own id, so a late vote or release of one
+	 * attempt cannot affect the votes of the owner's next one. Votes are released only
+	 * when the attempt is OVER, and none of them counts from then on. A vote that arrives
+	 * before is recorded, so that renewals and the release name its token. A vote that
+	 * arrives later is released by the thread that receives it.
+	 */
+
+	private final AcquireCommand command;
+
+	private final String id;
+
+	private final CompletableFuture<AcquireResult> outcome = new CompletableFuture<>();
+
+	private final long[] tokens;
+
+	private @Nullable Acquired grant;
+
+	private long until;
+
+	private boolean over;
+
+	Ballot(AcquireCommand command, String id, int stores, long until) {
+		this.command = command;
+		this.id = id;
+		this.tokens = new long[stores];
+		this.until = until;
+	}
+
+	/** Returns what the owner has asked for. */
+	AcquireCommand command() {
+		return this.command;
+	}
+
+	LockKey key() {
+		return this.command.key();
+	}
+
+	/** Returns the owner, as the stores know it. */
+	String id() {
+		return this.id;
+	}
+
+	/** Returns the outcome, which may still be open. */
+	CompletionStage<AcquireResult> outcome() {
+		return this.outcome;
+	}
+
+	void complete(@Nullable AcquireResult result, @Nullable Throwable failure) {
+		if (failure != null) {
+			this.outcome.completeExceptionally(failure);
+		}
+		else {
+			this.outcome.complete(result);
+		}
+	}
+
+	/** Records the vote of a store. */
+	synchronized void voted(int store, long token) {
+		this.tokens[store] = token;
+	}
+
+	/**
+	 * Records the agreed grant.
+	 * @return {@code false} if the attempt has ended meanwhile
+	 */
+	synchronized boolean granted(Acquired grant) {
+		this.grant = grant;
+		return !this.over;
+	}
+
+	synchronized void renewed(long until) {
+		if (until - this.until > 0) {
+			this.until = until;
+		}
+	}
+
+	synchronized void end() {
+		this.over = true;
+	}
+
+	synchronized boolean isOver() {
+		return this.over;
+	}
+
+	/** Returns whether a token names this grant, ended or not. */
+	synchronized boolean isNamedBy(long token) {
+		return token == LockBackend.ANY_GRANT || (this.grant != null && this.grant.token() == token);
+	}
+
+	/** Returns whether the leases of all votes have ended. */
+	synchronized boolean hasExpired(long now) {
+		return now - this.until > 0;
+	}
+
+	/** Returns the token of a store, or {@code ANY_GRANT} if its vote is not known. */
+	synchronized long token(int store) {
+		return (this.tokens[store] != 0) ? this.tokens[store] : LockBackend.ANY_GRANT;
+	}
+
+}

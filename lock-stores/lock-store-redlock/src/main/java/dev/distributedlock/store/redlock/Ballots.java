@@ -1,0 +1,84 @@
+package dev.distributedlock.store.redlock;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.store.AcquireCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The attempts of this instance: the latest one of each owner, and their releases.
+ */
+final class Ballots {
+
+	private final Quorum quorum;
+
+	private final ConcurrentMap<String, Ballot> latest = new ConcurrentHashMap<>();
+
+	private final List<OwedReleases> releases;
+
+	private final AtomicLong numbers = new AtomicLong();
+
+	Ballots(Quorum quorum) {
+		this.quorum = quorum;
+		this.releases = IntStream.range(0, quorum.size()).mapToObj((i) -> new OwedReleases(quorum, i)).toList();
+	}
+
+	/** Creates an attempt with an id of its own. */
+	Ballot create(AcquireCommand command) {
+		return new Ballot(command, command.owner() + ':' + this.numbers.incrementAndGet(), this.quorum.size(),
+				this.quorum.endOf(command.lease()));
+	}
+
+	/**
+	 * Adds an attempt, unless its owner has one that is under way or was granted.
+	 * @return that other attempt, or {@code null} if the new one was added
+	 */
+	@Nullable Ballot addIfAbsent(Ballot ballot) {
+		String owner = ballot.command().owner();
+		Ballot known = this.latest.putIfAbsent(owner, ballot);
+		if (known != null && (known.isOver() || known.hasExpired(this.quorum.time().nanos()))) {
+			giveBack(known);
+			return addIfAbsent(ballot);
+		}
+		return known;
+	}
+
+	/** Returns the latest attempt of an owner, if the token names its grant. */
+	@Nullable Ballot of(String owner, long token) {
+		Ballot ballot = this.latest.get(owner);
+		return (ballot != null && ballot.isNamedBy(token)) ? ballot : null;
+	}
+
+	/** Removes an attempt whose release a majority has confirmed. */
+	void remove(Ballot ballot) {
+		this.latest.remove(ballot.command().owner(), ballot);
+	}
+
+	/** Ends an attempt and releases it on all stores, without waiting for answers. */
+	void giveBack(Ballot ballot) {
+		ballot.end();
+		remove(ballot);
+		for (int store = 0; store < this.quorum.size(); store++) {
+			release(store, ballot);
+		}
+	}
+
+	/**
+	 * Releases an attempt that is over on one store, and later again if the store does
+	 * not answer.
+	 */
+	CompletionStage<Boolean> release(int store, Ballot ballot) {
+		return this.releases.get(store).release(ballot);
+	}
+
+	/** Removes attempts that have also expired in the stores. */
+	void sweep(long now) {
+		this.latest.values().removeIf((ballot) -> ballot.hasExpired(now));
+	}
+
+}

@@ -1,0 +1,239 @@
+package dev.distributedlock.store.redlock;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.redlock.Poll.Answers;
+import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acquires locks: gets the votes of a majority of the stores, and agrees on a token.
+ */
+final class Election {
+
+	/*-
+	 * With n stores, q = n/2 + 1 of them decide.
+	 *
+	 * All stores are asked at the same time, each with a proposed token that is larger
+	 * than all tokens this instance has seen, and than the clocks (µs) of stores that
+	 * answer in time. q grants win. If q stores gave the same first token, all of them
+	 * have stored the range and the grant costs one round trip; this is normal, unless a
+	 * clock or counter of a store is ahead. Otherwise the largest first token T becomes
+	 * the grant's, and T + tokens - 1 is written back to a majority before the grant is
+	 * announced. Every later majority has a store in common with that one, which
+	 * continues from there.
+	 *
+	 * If the votes are split, the owner that has the vote of the first store keeps its
+	 * votes and asks again, while the others release theirs. So a free lock is not denied
+	 * to all.
+	 *
+	 * Without q grants, the attempt is released on all stores, including those that did
+	 * not answer. With fewer than q answers, the outcome is unknown, never a denial.
+	 */
+
+	/** The pause before the first repetition; each further one is twice as long. */
+	private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
+
+	private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(32);
+
+	private final Quorum quorum;
+
+	private final Ballots ballots;
+
+	private final InstantSource clock;
+
+	// the largest token that this instance has proposed or was granted, for any lock
+	private final AtomicLong highest = new AtomicLong();
+
+	// the stores that did not answer their latest question in time
+	private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
+
+	Election(Quorum quorum, Ballots ballots, InstantSource clock) {
+		this.quorum = quorum;
+		this.ballots = ballots;
+		this.clock = clock;
+	}
+
+	/** Asks for the votes of an attempt, and releases them if it is not granted. */
+	CompletionStage<AcquireResult> decide(Ballot ballot) {
+		return attempt(ballot, SHORTEST_PAUSE).whenComplete((result, failure) -> {
+			if (!(result instanceof Acquired)) {
+				this.ballots.giveBack(ballot);
+			}
+			ballot.complete(result, failure);
+		});
+	}
+
+	private CompletionStage<AcquireResult> attempt(Ballot ballot, long pause) {
+		if (ballot.isOver()) {
+			return released(null);
+		}
+		Duration lease = ballot.command().lease();
+		ballot.renewed(this.quorum.endOf(lease));
+		AcquireCommand proposal = proposal(ballot, lease);
+		return this.quorum.<AcquireResult>ask((store) -> ask(store, proposal, ballot), this::isDecided)
+			.thenCompose((answers) -> {
+				if (isGranted(answers)) {
+					return agree(ballot, answers);
+				}
+				if (isAnswered(answers) && answers.value(first(answers)) instanceof Acquired
+						&& pause <= LONGEST_PAUSE) {
+					return later(pause).thenCompose((now) -> attempt(ballot, 2 * pause));
+				}
+				return refuse(answers);
+			});
+	}
+
+	/**
+	 * Asks a store that has no vote for a grant, which a majority has just renewed. Its
+	 * vote may have expired while it was away. Otherwise, a grant that lasts would be
+	 * lost when another store is away later.
+	 */
+	void regain(int store, Ballot ballot, Duration lease) {
+		if (!ballot.isOver()) {
+			ask(store, proposal(ballot, lease), ballot);
+		}
+	}
+
+	private AcquireCommand proposal(Ballot ballot, Duration lease) {
+		AcquireCommand command = ballot.command();
+		return new AcquireCommand(command.key(), ballot.id(), command.instance(), lease,
+				/* waiting= */ false, command.tokens(), command.maxHolders(), propose());
+	}
+
+	private CompletionStage<Void> later(long pause) {
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		this.quorum.time().after(pause, () -> end.complete(null));
+		return end;
+	}
+
+	private CompletionStage<AcquireResult> ask(int store, AcquireCommand proposal, Ballot ballot) {
+		Member member = this.quorum.members().get(store);
+		if (!member.mayVote()) {
+			return tooYoung(member);
+		}
+		long end = this.quorum.endOf(this.quorum.storeTimeout());
+		return member.store().acquire(proposal).whenComplete((result, failure) -> {
+			if (failure == null && end - this.quorum.time().nanos() > 0) {
+				this.silent.remove(store);
+			}
+			else {
+				this.silent.add(store);
+			}
+			if (result instanceof Acquired vote) {
+				ballot.voted(store, vote.token());
+			}
+			if (ballot.isOver() && !(result instanceof Denied)) {
+				// It may have voted after the release, even if the answer is lost.
+				this.ballots.release(store, ballot);
+			}
+		}).thenCompose((result) -> {
+			// It may have restarted while the command was under way.
+			boolean valid = result instanceof Denied || member.mayVote();
+			return valid ? CompletableFuture.completedStage(result) : tooYoung(member);
+		});
+	}
+
+	private static CompletionStage<AcquireResult> tooYoung(Member member) {
+		return Quorum.failed("The store '" + member.store().name()
+				+ "' has started too recently to vote: it may have forgotten what it granted", null);
+	}
+
+	/**
+	 * Returns whether further answers cannot change the outcome, or can only come from
+	 * stores that were silent before.
+	 */
+	private boolean isDecided(Answers<AcquireResult> answers) {
+		boolean denied = this.quorum.isBlocking(answers.count(Denied.class::isInstance));
+		return isGranted(answers) || (isAnswered(answers) && answers.missing()
+			.allMatch((store) -> this.silent.contains(store) || (denied && store > first(answers))));
+	}
+
+	/** Returns the first store that has answered. */
+	private static int first(Answers<AcquireResult> answers) {
+		return answers.where((result) -> true).findFirst().orElseThrow();
+	}
+
+	private boolean isGranted(Answers<AcquireResult> answers) {
+		return answers.count(Acquired.class::isInstance) >= this.quorum.majority();
+	}
+
+	private boolean isAnswered(Answers<AcquireResult> answers) {
+		return answers.count((result) -> true) >= this.quorum.majority();
+	}
+
+	private CompletionStage<AcquireResult> agree(Ballot ballot, Answers<AcquireResult> answers) {
+		int[] voters = answers.where(Acquired.class::isInstance).toArray();
+		long first = Arrays.stream(voters)
+			.mapToLong((voter) -> ((Acquired) answers.value(voter)).token())
+			.max()
+			.orElseThrow();
+		long last = first + ballot.command().tokens() - 1;
+		int equal = answers.count((result) -> result instanceof Acquired acquired && acquired.token() == first
+				&& acquired.lastToken() >= last);
+		CompletionStage<Boolean> written = (equal >= this.quorum.majority()) ? CompletableFuture.completedStage(true)
+				: writeBack(ballot, voters, last);
+		return written.thenCompose((done) -> {
+			this.highest.accumulateAndGet(last, Math::max);
+			Acquired grant = new Acquired(first, last);
+			if (done && ballot.granted(grant)) {
+				return CompletableFuture.completedStage(grant);
+			}
+			return done ? released(answers.failure())
+					: Quorum.failed("The token could not be written to a majority of the stores", answers.failure());
+		});
+	}
+
+	private static CompletionStage<AcquireResult> released(@Nullable Throwable cause) {
+		return Quorum.failed("The owner has released the lock meanwhile", cause);
+	}
+
+	/** Stores the tokens of a grant in a majority. */
+	private CompletionStage<Boolean> writeBack(Ballot ballot, int[] voters, long last) {
+		Predicate<Answers<Boolean>> isWritten = (
+				answers) -> answers.count(Boolean::booleanValue) >= this.quorum.majority();
+		return Poll
+			.<Boolean>ask(voters.length,
+					(i) -> this.quorum.store(voters[i]).raiseTokens(ballot.key(), ballot.id(), last), isWritten,
+					this.quorum.time(), this.quorum.storeTimeout())
+			.thenApply(isWritten::test);
+	}
+
+	private CompletionStage<AcquireResult> refuse(Answers<AcquireResult> answers) {
+		if (!isAnswered(answers)) {
+			return Quorum.failed(
+					"Only " + answers.count((result) -> true) + " of " + this.quorum.size() + " stores answered",
+					answers.failure());
+		}
+		LockHolder holder = answers.where((result) -> result instanceof Denied denied && denied.holder() != null)
+			.mapToObj((store) -> Objects.requireNonNull(((Denied) answers.value(store)).holder()))
+			// The grant has the largest token of its votes.
+			.max(Comparator.comparingLong(LockHolder::token))
+			.orElse(null);
+		return CompletableFuture.completedStage(new Denied(holder, Long.MAX_VALUE));
+	}
+
+	private long propose() {
+		long micros = ChronoUnit.MICROS.between(Instant.EPOCH, this.clock.instant().plus(this.quorum.storeTimeout()));
+		return this.highest.accumulateAndGet(micros, (seen, now) -> Math.max(seen + 1, now));
+	}
+
+}

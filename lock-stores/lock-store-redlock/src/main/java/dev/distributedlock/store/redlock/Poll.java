@@ -1,0 +1,157 @@
+package dev.distributedlock.store.redlock;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.store.Timeline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks several stores the same question, until their answers are decisive or the time is
+ * up.
+ *
+ * @param <T> the type of the answers
+ */
+final class Poll<T> {
+
+	/*-
+	 * Answers arrive on any thread. The state is guarded by the monitor of this object,
+	 * which is released before the outcome is completed, so that dependent actions run
+	 * outside it. Answers that arrive after the decision have no effect here.
+	 */
+
+	private final Predicate<Answers<T>> decided;
+
+	private final CompletableFuture<Answers<T>> outcome = new CompletableFuture<>();
+
+	private final @Nullable Object[] values;
+
+	private final @Nullable Throwable[] failures;
+
+	private int open;
+
+	private Poll(int stores, Predicate<Answers<T>> decided) {
+		this.decided = decided;
+		this.values = new @Nullable Object[stores];
+		this.failures = new @Nullable Throwable[stores];
+		this.open = stores;
+	}
+
+	/**
+	 * Asks all stores at the same time.
+	 * @param stores the number of stores
+	 * @param question asks one of them; may throw
+	 * @param decided tests whether the answers so far are decisive
+	 * @param time the clock
+	 * @param timeout how long to wait for answers
+	 * @return the decisive answers, or those that came in time; never fails
+	 */
+	static <T> CompletableFuture<Answers<T>> ask(int stores, IntFunction<CompletionStage<T>> question,
+			Predicate<Answers<T>> decided, Timeline time, Duration timeout) {
+		Poll<T> poll = new Poll<>(stores, decided);
+		Runnable timer = time.after(timeout.toNanos(), poll::close);
+		for (int i = 0; i < stores; i++) {
+			int store = i;
+			CompletionStage<T> answer;
+			try {
+				answer = question.apply(store);
+			}
+			catch (RuntimeException | Error ex) {
+				answer = CompletableFuture.failedStage(ex);
+			}
+			answer.whenComplete((value, failure) -> poll.answered(store, value, failure));
+		}
+		CompletionStage<Answers<T>> end = poll.outcome;
+		end.whenComplete((answers, failure) -> timer.run());
+		return poll.outcome;
+	}
+
+	private void answered(int store, @Nullable T value, @Nullable Throwable failure) {
+		Answers<T> answers;
+		synchronized (this) {
+			this.values[store] = value;
+			this.failures[store] = (value != null || failure != null) ? failure
+					: new IllegalStateException("It returned no result");
+			this.open--;
+			answers = answers();
+		}
+		if (answers.open == 0 || this.decided.test(answers)) {
+			this.outcome.complete(answers);
+		}
+	}
+
+	private void close() {
+		Answers<T> answers;
+		synchronized (this) {
+			for (int i = 0; i < this.values.length; i++) {
+				if (this.values[i] == null && this.failures[i] == null) {
+					this.failures[i] = new TimeoutException("It did not answer in time");
+				}
+			}
+			answers = answers();
+		}
+		this.outcome.complete(answers);
+	}
+
+	@SuppressWarnings("unchecked")
+	private Answers<T> answers() {
+		return new Answers<>((List<@Nullable T>) Arrays.asList(this.values.clone()),
+				Arrays.asList(this.failures.clone()), this.open);
+	}
+
+	/**
+	 * The answers of the stores so far.
+	 *
+	 * @param <T> their type
+	 * @param values the answer of each store, {@code null} if there is none
+	 * @param failures the failure of each store, {@code null} if there is none
+	 * @param open how many have not answered yet
+	 */
+	record Answers<T>(List<@Nullable T> values, List<@Nullable Throwable> failures, int open) {
+
+		/** Returns how many stores gave an answer that fulfills a condition. */
+		int count(Predicate<? super T> condition) {
+			return (int) where(condition).count();
+		}
+
+		/** Returns the indexes of the stores whose answer fulfills a condition. */
+		IntStream where(Predicate<? super T> condition) {
+			return IntStream.range(0, this.values.size()).filter((i) -> {
+				T value = this.values.get(i);
+				return value != null && condition.test(value);
+			});
+		}
+
+		/** Returns the indexes of the stores that have not answered yet. */
+		IntStream missing() {
+			return IntStream.range(0, this.values.size())
+				.filter((i) -> this.values.get(i) == null && this.failures.get(i) == null);
+		}
+
+		T value(int store) {
+			return Objects.requireNonNull(this.values.get(store));
+		}
+
+		/**
+		 * Returns a failure of a store, if there was one. Silence tells the least, so it
+		 * is only returned if no store gave a reason.
+		 */
+		@Nullable Throwable failure() {
+			return this.failures.stream()
+				.filter(Objects::nonNull)
+				.min(Comparator.comparing(TimeoutException.class::isInstance))
+				.orElse(null);
+		}
+
+	}
+
+}

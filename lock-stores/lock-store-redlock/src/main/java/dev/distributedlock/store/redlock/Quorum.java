@@ -1,0 +1,90 @@
+package dev.distributedlock.store.redlock;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.redlock.Poll.Answers;
+import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stores, and the decisions of their majority.
+ *
+ * @param members the stores
+ * @param storeTimeout how long to wait for their answers
+ * @param time the clock
+ */
+record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
+
+	Quorum {
+		members = List.copyOf(members);
+		if (members.size() < 3 || members.size() % 2 == 0) {
+			throw new IllegalArgumentException("A quorum needs an odd number of at least 3 independent stores, but got "
+					+ members.size() + ": an even number tolerates no more failures than one less");
+		}
+		if (storeTimeout.isNegative() || storeTimeout.isZero()) {
+			throw new IllegalArgumentException("'storeTimeout' must be positive but was " + storeTimeout);
+		}
+	}
+
+	/** Returns the number of stores. */
+	int size() {
+		return this.members.size();
+	}
+
+	/** Returns how many stores form a majority. */
+	int majority() {
+		return size() / 2 + 1;
+	}
+
+	/** Returns whether the given number of stores leaves no majority to the others. */
+	boolean isBlocking(int stores) {
+		return stores > size() - majority();
+	}
+
+	LockBackend store(int index) {
+		return this.members.get(index).store();
+	}
+
+	/** Returns the reading of the clock at which a lease that begins now ends. */
+	long endOf(Duration lease) {
+		return this.time.nanos() + Math.min(TimeUnit.NANOSECONDS.convert(lease), Long.MAX_VALUE / 2);
+	}
+
+	/** Asks all stores at the same time, until their answers are decisive. */
+	<T> CompletableFuture<Answers<T>> ask(IntFunction<CompletionStage<T>> question, Predicate<Answers<T>> decided) {
+		return Poll.ask(size(), question, decided, this.time, this.storeTimeout);
+	}
+
+	/** Returns the answer of a majority; fails if there is none. */
+	CompletionStage<Boolean> vote(IntFunction<CompletionStage<Boolean>> question) {
+		return ask(question, (answers) -> verdict(answers) != null).thenCompose((answers) -> {
+			Boolean verdict = verdict(answers);
+			return (verdict != null) ? CompletableFuture.completedStage(verdict)
+					: failed("No majority of the " + size() + " stores answered", answers.failure());
+		});
+	}
+
+	private @Nullable Boolean verdict(Answers<Boolean> answers) {
+		if (answers.count(Boolean::booleanValue) >= majority()) {
+			return true;
+		}
+		return isBlocking(answers.count((answer) -> !answer)) ? false : null;
+	}
+
+	static <T> CompletionStage<T> failed(String reason, @Nullable Throwable cause) {
+		String message = (cause != null && cause.getMessage() != null) ? reason + " (" + cause.getMessage() + ')'
+				: reason;
+		return CompletableFuture
+			.failedStage(new LockBackendException(message, cause, /* retryable= */ true));
+	}
+
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package dev.distributedlock.backend.redlock.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

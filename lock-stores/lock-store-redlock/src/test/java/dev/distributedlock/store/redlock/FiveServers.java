@@ -1,0 +1,62 @@
+package dev.distributedlock.store.redlock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.testsupport.RedisServer;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
+
+/**
+ * Five independent Redis servers, and the clients that are connected to them.
+ */
+final class FiveServers implements AutoCloseable {
+
+	private final List<RedisServer> servers = Stream.generate(() -> RedisServer.start()).limit(5).toList();
+
+	private final List<RedissonClient> clients = new ArrayList<>();
+
+	RedisServer get(int number) {
+		return this.servers.get(number);
+	}
+
+	/** Kills all of them. */
+	void kill() {
+		this.servers.forEach(RedisServer::kill);
+	}
+
+	/** Connects an instance of an application, by a client for each server. */
+	List<RedissonClient> connect() {
+		List<RedissonClient> connected = this.servers.stream().map(FiveServers::connect).toList();
+		this.clients.addAll(connected);
+		return connected;
+	}
+
+	private static RedissonClient connect(RedisServer server) {
+		Config config = new Config();
+		config.setThreads(2).setNettyThreads(2);
+		config.useSingleServer()
+			.setAddress(server.url())
+			.setConnectionMinimumIdleSize(1)
+			.setConnectionPoolSize(4)
+			.setTimeout(10_000)
+			.setConnectTimeout(10_000);
+		return Redisson.create(config);
+	}
+
+	/** Returns the store of each client, over keys with a prefix. */
+	static List<RedissonLockBackend> stores(List<RedissonClient> clients, String prefix) {
+		return clients.stream().map((client) -> new RedissonLockBackend(client, prefix)).toList();
+	}
+
+	@Override
+	public void close() {
+		this.clients.forEach((client) -> client.shutdown(0, 1, TimeUnit.SECONDS));
+		this.servers.forEach(RedisServer::close);
+	}
+
+}

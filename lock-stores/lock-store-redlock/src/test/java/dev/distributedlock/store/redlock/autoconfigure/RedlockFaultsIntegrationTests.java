@@ -1,0 +1,72 @@
+package dev.distributedlock.store.redlock.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.ContendedRun;
+import dev.distributedlock.testsupport.RedisServer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Two instances compete for locks while servers are killed, which lose their data.
+ */
+@Tag("proof")
+class RedlockFaultsIntegrationTests {
+
+	private final List<RedisServer> servers = Stream.generate(() -> RedisServer.start()).limit(5).toList();
+
+	private final ApplicationContextRunner instance = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(RedlockLockBackendAutoConfiguration.class))
+		.withPropertyValues("distributed-lock.backend=redlock",
+				// longer than the leases of the run
+				"distributed-lock.redlock.restart-delay=5s", "distributed-lock.redlock.store-timeout=1s",
+				"distributed-lock.redlock.fail-fast=false", "distributed-lock.redlock.addresses="
+						+ this.servers.stream().map(RedisServer::url).collect(Collectors.joining(",")));
+
+	@AfterEach
+	void stop() {
+		this.servers.forEach(RedisServer::close);
+	}
+
+	@Test
+	void noGrantIsWrongWhileTwoOfFiveServersAtATimeAreKilled() {
+		this.instance.run((first) -> this.instance.run((second) -> {
+			List<LockBackend> stores = List.of(first.getBean(LockBackend.class), second.getBean(LockBackend.class));
+			stores.forEach(RedlockFaultsIntegrationTests::awaitAllVotes);
+			ContendedRun run = ContendedRun.of(stores.get(0), stores.get(1), () -> {
+				for (int i = 0; i < 6; i += 2) {
+					RedisServer one = this.servers.get(i % 5);
+					RedisServer other = this.servers.get((i + 1) % 5);
+					one.kill();
+					other.kill();
+					one.launch();
+					other.launch();
+					stores.forEach(RedlockFaultsIntegrationTests::awaitAllVotes);
+				}
+				return null;
+			});
+			assertThat(run.overlaps()).as(run.toString()).isZero();
+			assertThat(run.falls()).as(run.toString()).isZero();
+			assertThat(run.sections()).as(run.toString()).isGreaterThan(100);
+		}));
+	}
+
+	private static void awaitAllVotes(LockBackend store) {
+		Awaitility.await("all servers vote")
+			.atMost(Duration.ofMinutes(1))
+			.ignoreExceptions()
+			.until(() -> store.probe().toCompletableFuture().join().get("stores"), "5 of 5"::equals);
+	}
+
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.distributedlock.store.redlock.autoconfigure;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.RenewCommand;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of the renewal of many locks together.
+ */
+public interface BatchRenewalsContract extends BackendSubject {
+
+	@Test
+	default void everyLockOfALargeBatchIsRenewed() {
+		List<RenewCommand> batch = new ArrayList<>();
+		List<CompletionStage<AcquireResult>> grants = new ArrayList<>();
+		// A database on a busy machine needs minutes for so many.
+		Duration lease = LONG.multipliedBy(10);
+		for (int i = 0; i < 2345; i++) {
+			RenewCommand command = new RenewCommand(newKey(), newOwner(), LockBackend.ANY_GRANT, lease.multipliedBy(3));
+			grants
+				.add(backend().acquire(new AcquireCommand(command.key(), command.owner(), "instance-1", lease, false)));
+			batch.add(command);
+			if (i % 500 == 0) {
+				// Stores with blocking clients limit the number of waiting commands.
+				grants.forEach(this::await);
+			}
+		}
+		assertThat(grants).allSatisfy((grant) -> assertThat(await(grant)).isInstanceOf(Acquired.class));
+		assertThat(renewed(batch)).isEqualTo(Collections.nCopies(batch.size(), true));
+		for (int i = 0; i < batch.size(); i += 67) {
+			isKeptForMoreThan(batch.get(i).key(), lease);
+		}
+		List<CompletionStage<Boolean>> releases = batch.stream()
+			.map((command) -> backend().release(command.key(), command.owner()))
+			.toList();
+		assertThat(releases).allSatisfy((release) -> assertThat(await(release)).isTrue());
+	}
+
+	@Test
+	default void eachRenewalOfABatchHasItsOwnAnswer() {
+		List<RenewCommand> batch = new ArrayList<>();
+		List<Boolean> expected = new ArrayList<>();
+		for (int i = 0; i < 41; i++) {
+			LockKey key = newKey();
+			String owner = newOwner();
+			boolean free = i % 5 == 1;
+			boolean foreign = i % 5 == 2;
+			boolean lost = i % 5 == 3;
+			long token = free ? 1 : acquire(key, foreign ? newOwner() : owner, LONG);
+			batch.add(new RenewCommand(key, owner, lost ? token + 1 : token, LONG.multipliedBy(3)));
+			expected.add(!free && !foreign && !lost);
+		}
+		assertThat(renewed(batch)).isEqualTo(expected);
+		for (int i = 0; i < batch.size(); i++) {
+			Duration remaining = store().remaining(batch.get(i).key()).orElse(Duration.ZERO);
+			assertThat(remaining.compareTo(LONG) > 0).as("lock " + i).isEqualTo(expected.get(i));
+		}
+	}
+
+	@Test
+	default void renewalInABatchNeverShortensALease() {
+		LockKey longer = newKey();
+		LockKey shorter = newKey();
+		String one = newOwner();
+		String other = newOwner();
+		acquire(longer, one, LONG.multipliedBy(3));
+		acquire(shorter, other, LONG);
+		assertThat(renewed(List.of(new RenewCommand(longer, one, LockBackend.ANY_GRANT, LONG),
+				new RenewCommand(shorter, other, LockBackend.ANY_GRANT, LONG))))
+			.containsExactly(true, true);
+		isKeptForMoreThan(longer, LONG.multipliedBy(2));
+	}
+
+	@Test
+	default void emptyBatchIsAnswered() {
+		assertThat(renewed(List.of())).isEmpty();
+	}
+
+	private List<Boolean> renewed(List<RenewCommand> batch) {
+		return backend().renewAll(batch).stream().map(this::await).toList();
+	}
+
+}

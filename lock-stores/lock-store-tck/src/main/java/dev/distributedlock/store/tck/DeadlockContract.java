@@ -1,0 +1,112 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.Deadlock;
+import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockDeadlockException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.StoreFeature;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that deadlocks between instances are resolved. The engine keeps its notes in the
+ * names of holders, so a store passes if {@link LockBackend#holder} returns the first 250
+ * characters of such a name unchanged.
+ */
+public interface DeadlockContract extends BackendSubject {
+
+	/** Takes about two seconds, because a caller waits for one before it searches. */
+	@Test
+	@Tag("merge")
+	default void eachOfTwentyDeadlocksAtATimeHasOneVictim() {
+		resolveDeadlocks(1);
+	}
+
+	@Test
+	@Tag("proof")
+	default void deadlocksAreResolvedAgainAndAgain() {
+		resolveDeadlocks(4);
+	}
+
+	private void resolveDeadlocks(int batches) {
+		try (DefaultLockRegistry one = registry(backend(), "instance-1");
+				DefaultLockRegistry two = registry(otherInstance(), "instance-2")) {
+			for (int batch = 0; batch < batches; batch++) {
+				List<List<CompletableFuture<Boolean>>> cycles = startCycles(List.of(one, two));
+				long start = System.nanoTime();
+				for (List<CompletableFuture<Boolean>> calls : cycles) {
+					assertThat(calls.stream().map(this::await)).as("whether each call of a cycle is a victim")
+						.containsOnlyOnce(true);
+				}
+				System.out.printf("%s: 20 deadlocks resolved in %d ms%n", backend().name(),
+						Duration.ofNanos(System.nanoTime() - start).toMillis());
+			}
+			List<Deadlock> reported = new ArrayList<>(one.deadlocks());
+			reported.addAll(two.deadlocks());
+			assertThat(reported).hasSizeBetween(20, 20 * batches)
+				.allSatisfy((deadlock) -> assertThat(deadlock.cycle()).allMatch((lock) -> lock.name().equals("cycle"))
+					.extracting(Deadlock.Member::instance)
+					.containsOnly("instance-1", "instance-2"));
+			eventually("no note is left").until(() -> store().entries().isEmpty());
+		}
+	}
+
+	private DefaultLockRegistry registry(LockBackend backend, String instance) {
+		return DefaultLockRegistry.builder(backend)
+			.instance(instance)
+			.commandTimeout(patience())
+			.deadlockDetection(DeadlockDetection.FAIL)
+			.build();
+	}
+
+	/** Starts cycles of two, three and four calls, and of two readers that write. */
+	private List<List<CompletableFuture<Boolean>>> startCycles(List<DefaultLockRegistry> instances) {
+		List<List<CompletionStage<LockLease>>> grants = IntStream.range(0, 20).mapToObj((cycle) -> {
+			boolean readers = cycle % 4 == 3 && backend().traits().has(StoreFeature.SHARED);
+			return IntStream.range(0, 2 + cycle % 4 % 3).mapToObj((call) -> {
+				LockRequest request = LockRequest.of("cycle", newOwner()).leaseTime(LONG).waitTime(patience());
+				return instances.get(call % 2).acquireAsync(readers ? request.shared() : request);
+			}).toList();
+		}).toList();
+		List<List<LockLease>> held = grants.stream().map((cycle) -> cycle.stream().map(this::await).toList()).toList();
+		return held.stream()
+			.map((leases) -> IntStream.range(0, leases.size())
+				.mapToObj((call) -> cross(instances.get(call % 2), leases.get(call),
+						leases.get((call + 1) % leases.size())))
+				.toList())
+			.toList();
+	}
+
+	/**
+	 * Waits for the lock of the next call, releases both, and tells if it was a victim.
+	 */
+	private CompletableFuture<Boolean> cross(DefaultLockRegistry instance, LockLease held, LockLease next) {
+		// On a loaded machine, the last cycle may have to wait for all others.
+		Duration waitTime = patience().multipliedBy(10);
+		LockRequest wanted = new LockRequest("cycle", next.key(), LockRequest.of("cycle").waitTime(waitTime).options());
+		CompletionStage<LockLease> wait;
+		try (LockContext.Scope scope = LockContext.holdWhileWaiting(List.of(held))) {
+			wait = instance.acquireAsync(wanted);
+		}
+		return wait.thenCompose(LockLease::closeAsync)
+			.thenApply((closed) -> false)
+			.exceptionallyCompose((failure) -> (failure.getCause() instanceof LockDeadlockException)
+					? CompletableFuture.completedStage(true) : CompletableFuture.failedStage(failure))
+			.thenCompose((victim) -> held.closeAsync().thenApply((closed) -> victim))
+			.toCompletableFuture();
+	}
+
+}

@@ -1,0 +1,84 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Denied;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of a store that can look up the holder of a lock.
+ */
+public interface HolderLookupContract extends DeadlockContract {
+
+	@Test
+	default void freeLockHasNoHolder() {
+		assertThat(await(backend().holder(newKey()))).isEmpty();
+	}
+
+	@Test
+	default void holderIsToldToEveryInstance() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, LONG);
+		LockHolder holder = await(otherInstance().holder(key)).orElseThrow();
+		assertThat(holder.instance()).isEqualTo("instance-1");
+		assertThat(holder.token()).isEqualTo(token);
+		if (holder.heldFor() != null) {
+			assertThat(holder.heldFor()).isBetween(Duration.ZERO, Duration.ofSeconds(20));
+		}
+		if (holder.remaining() != null) {
+			assertThat(holder.remaining()).isBetween(Duration.ofMillis(1), LONG);
+		}
+		await(backend().release(key, owner));
+		assertThat(await(otherInstance().holder(key))).isEmpty();
+	}
+
+	@Test
+	default void timeOfHoldingGrowsIfItIsKnown() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		acquire(key, owner, LONG);
+		eventually("held for longer than a moment").until(() -> {
+			Duration heldFor = await(backend().holder(key)).orElseThrow().heldFor();
+			return heldFor == null || heldFor.toMillis() >= 50;
+		});
+		await(backend().release(key, owner));
+	}
+
+	@Test
+	default void renewalKeepsTheNameOfTheHolder() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, LONG);
+		AcquireCommand another = new AcquireCommand(newKey(), newOwner(), "instance-2", LONG, false);
+		await(backend().acquire(another));
+		assertThat(await(backend().renew(key, owner, token, LONG.multipliedBy(2)))).isTrue();
+		assertThat(await(backend().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
+		acquire(key, owner, LONG.multipliedBy(3));
+		assertThat(await(backend().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
+		await(backend().release(another.key(), another.owner()));
+		await(backend().release(key, owner));
+	}
+
+	@Test
+	default void deniedAttemptTellsTheHolder() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, LONG);
+		Denied denied = (Denied) attempt(key, newOwner(), LONG);
+		LockHolder holder = Objects.requireNonNull(denied.holder());
+		assertThat(holder.instance()).isEqualTo("instance-1");
+		assertThat(holder.token()).isEqualTo(token);
+		if (holder.remaining() != null) {
+			assertThat(holder.remaining()).isBetween(Duration.ofMillis(1), LONG);
+		}
+		await(backend().release(key, owner));
+	}
+
+}

@@ -1,0 +1,52 @@
+package dev.distributedlock.store.tck;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of a store that reports grants that have ended without a release.
+ */
+public interface LossContract extends BackendSubject {
+
+	/**
+	 * Takes a lock away from its holder without using the backend, as an operator would.
+	 * @param key the lock
+	 */
+	void evict(LockKey key);
+
+	@Test
+	default void lossIsToldToTheInstanceOfTheOwner() {
+		LockKey key = newKey();
+		LockKey released = newKey();
+		List<String> lost = new CopyOnWriteArrayList<>();
+		StoreListener listener = new StoreListener() {
+
+			@Override
+			public void lost(LockKey which, String owner) {
+				lost.add(which.value() + " of " + owner);
+			}
+
+		};
+		try (Subscription subscription = backend().subscribe(listener, Ticker.system())) {
+			String owner = newOwner();
+			String other = newOwner();
+			acquire(key, owner, LONG);
+			acquire(released, other, LONG);
+			await(backend().release(released, other));
+			evict(key);
+			Awaitility.await("the message").atMost(patience()).until(() -> !lost.isEmpty());
+			assertThat(lost).as("and none that were released").containsOnly(key.value() + " of " + owner);
+			assertThat(await(backend().release(key, owner))).isFalse();
+		}
+	}
+
+}

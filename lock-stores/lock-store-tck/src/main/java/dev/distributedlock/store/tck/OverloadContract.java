@@ -1,0 +1,69 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that overload ends when the load ends. The engine limits the commands in flight,
+ * so a store passes unless it hides its backlog, for example by failing commands early
+ * and executing them nevertheless, or serves renewals last.
+ */
+public interface OverloadContract extends BackendSubject {
+
+	/**
+	 * Returns the number of calls that arrive at the same time. It should be more than
+	 * the store can serve in two seconds.
+	 * @return the number
+	 */
+	default int burst() {
+		return 3_000;
+	}
+
+	/**
+	 * Returns how soon after a burst the store must serve calls again.
+	 * @return the time
+	 */
+	default Duration recovery() {
+		return Duration.ofSeconds(10);
+	}
+
+	@Test
+	default void burstCostsNoHeldLockAndEndsWithTheLoad() {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(backend())
+			.commandTimeout(Duration.ofSeconds(2))
+			.build()) {
+			LockLease held = await(registry.acquireAsync(
+					LockRequest.of("held", newOwner()).leaseTime(Duration.ofSeconds(10)).waitTime(patience())));
+
+			CompletableFuture<?>[] calls = IntStream.range(0, burst())
+				.mapToObj((i) -> registry.acquireAsync(tryOnce()).thenCompose(LockLease::closeAsync))
+				.map((call) -> call.toCompletableFuture().exceptionally((refused) -> null))
+				.toArray(CompletableFuture<?>[]::new);
+			await(CompletableFuture.allOf(calls));
+
+			eventually("ten calls in a row, and a renewal").atMost(recovery())
+				.ignoreExceptionsInstanceOf(LockBackendException.class)
+				.untilAsserted(() -> {
+					IntStream.range(0, 10).forEach((i) -> registry.acquire(tryOnce()).close());
+					held.extend(Duration.ofSeconds(20));
+				});
+			assertThat(held.isValid()).as("the lock that was held during the burst").isTrue();
+			held.close();
+			eventually("nothing is left").until(() -> store().entries().isEmpty());
+		}
+	}
+
+	private LockRequest tryOnce() {
+		return LockRequest.of("burst", newOwner()).waitTime(Duration.ZERO);
+	}
+
+}

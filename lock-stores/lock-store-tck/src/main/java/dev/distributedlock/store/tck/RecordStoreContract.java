@@ -1,0 +1,300 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.record.RecordLockBackend;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * All tests of a {@link RecordStore}: its five operations, and the whole contract of
+ * locks on it. Each test needs a place without values, such as a new prefix.
+ */
+@SuppressWarnings("NullAway.Init")
+public abstract class RecordStoreContract extends LockBackendContract implements SharedQueueContract,
+		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract, LostRepliesContract {
+
+	private RecordStore records;
+
+	private LockBackend first;
+
+	private LockBackend second;
+
+	private LockBackend observer;
+
+	/**
+	 * Creates a store on the values of the current test.
+	 * @param instance 0 or 1; if possible, each has a client and a server of its own
+	 * @return the store, which the test closes
+	 */
+	protected abstract RecordStore open(int instance);
+
+	/**
+	 * Creates a store whose server cannot be reached.
+	 * @return the store, which the test closes
+	 */
+	protected abstract RecordStore openUnreachable();
+
+	/**
+	 * Creates a store on the values of the current test whose replies can be lost.
+	 * Override it for every client that connects over a network: the default skips the
+	 * test of lost replies.
+	 * @return the connection
+	 */
+	protected LossyConnection<RecordStore> openLossy() {
+		return Assumptions.abort("Lost replies are not tested: override openLossy()");
+	}
+
+	@Override
+	public final LossyConnection<LockBackend> openLossyBackend() {
+		LossyConnection<RecordStore> lossy = openLossy();
+		return new LossyConnection<>(backend(lossy.store(), patience()), lossy.dropReplies(), lossy.cleanup());
+	}
+
+	@BeforeEach
+	final void openStores() {
+		this.first = backend(open(0), patience());
+		this.second = backend(open(1), patience());
+		this.records = open(1);
+		this.observer = backend(this.records, patience());
+	}
+
+	private static LockBackend backend(RecordStore store, Duration timeout) {
+		return new RecordLockBackend("records", store, StoreTraits.builder().commandTimeout(timeout), 0);
+	}
+
+	@AfterEach
+	final void closeStores() {
+		List.of(this.first, this.second, this.observer).forEach(LockBackend::close);
+	}
+
+	/**
+	 * Returns a store on the values of the current test.
+	 * @return the store, which is closed after the test
+	 */
+	public final RecordStore records() {
+		return this.records;
+	}
+
+	@Override
+	public final LockBackend backend() {
+		return this.first;
+	}
+
+	@Override
+	public final LockBackend otherInstance() {
+		return this.second;
+	}
+
+	@Override
+	public final LockBackend unreachable() {
+		return backend(openUnreachable(), Duration.ofMillis(500));
+	}
+
+	@Override
+	public final StoreView store() {
+		return new StoreView() {
+
+			@Override
+			public Optional<Duration> remaining(LockKey key) {
+				return await(RecordStoreContract.this.observer.holder(key)).map(LockHolder::remaining);
+			}
+
+			@Override
+			public Set<String> entries() {
+				return await(RecordStoreContract.this.records.list("", 1_000)).keySet();
+			}
+
+		};
+	}
+
+	private Stored write(LockKey key, Stored seen, @Nullable String next) {
+		Outcome outcome = await(this.records.swap(new Swap(key, seen, next)));
+		assertThat(outcome.written()).as("written").isTrue();
+		assertThat(outcome.stored().value()).isEqualTo(next);
+		assertThat(await(this.records.read(key))).isEqualTo(outcome.stored());
+		return outcome.stored();
+	}
+
+	private void isRefused(LockKey key, Stored seen, Stored actual) {
+		assertThat(await(this.records.swap(new Swap(key, seen, "late")))).isEqualTo(Outcome.refused(actual));
+		if (seen.exists()) {
+			assertThat(await(this.records.swap(new Swap(key, seen, null)))).isEqualTo(Outcome.refused(actual));
+		}
+		assertThat(await(this.records.read(key))).isEqualTo(actual);
+	}
+
+	@Test
+	void valueIsChangedOnlyIfItIsTheOneThatWasSeen() {
+		LockKey key = newKey();
+		Stored created = write(key, Stored.NONE, "$one\n\"1\"");
+		isRefused(key, Stored.NONE, created);
+		Stored replaced = write(key, created, "two");
+		assertThat(replaced.version()).isGreaterThan(created.version());
+		isRefused(key, created, replaced);
+		assertThat(write(key, replaced, null)).isEqualTo(Stored.NONE);
+		isRefused(key, replaced, Stored.NONE);
+	}
+
+	/** Otherwise, tokens would fall, and a late write would replace another's lock. */
+	@Test
+	void valueThatIsCreatedAgainIsAnotherOneWithALargerVersion() {
+		LockKey key = newKey();
+		Stored first = write(key, Stored.NONE, "same");
+		write(key, first, null);
+		Stored second = write(key, Stored.NONE, "same");
+		assertThat(second.version()).isGreaterThan(first.version());
+		isRefused(key, first, second);
+	}
+
+	@Test
+	void valuesThatAreWrittenTogetherAreConfirmedOnlyIfAllWereUnchanged() {
+		List<Swap> swaps = new ArrayList<>();
+		for (int i = 0; i < 64; i++) {
+			LockKey key = newKey();
+			swaps.add(new Swap(key, write(key, Stored.NONE, "old"), "new " + i));
+		}
+		List<Stored> written = await(this.records.swapAll(swaps));
+		if (!written.isEmpty()) {
+			assertThat(written).isEqualTo(swaps.stream().map((swap) -> await(this.records.read(swap.key()))).toList())
+				.extracting(Stored::value)
+				.isEqualTo(swaps.stream().map(Swap::next).toList());
+			Swap current = new Swap(swaps.get(0).key(), written.get(0), "newer");
+			Swap old = new Swap(swaps.get(1).key(), swaps.get(1).seen(), "late");
+			assertThat(await(this.records.swapAll(List.of(current, old)))).isEmpty();
+			assertThat(await(this.records.read(old.key()))).isEqualTo(written.get(1));
+		}
+	}
+
+	@Test
+	void watchReportsWhatIsStoredAndThenItsChanges() {
+		LockKey key = newKey();
+		Stored created = write(key, Stored.NONE, "one");
+		Queue<Stored> reported = new ConcurrentLinkedQueue<>();
+		try (Subscription watch = this.records.watch(key, reported::add)) {
+			eventually("what is stored").until(() -> reported.contains(created));
+			write(key, created, null);
+			Stored again = write(key, Stored.NONE, "two");
+			eventually("the change").until(() -> reported.contains(again));
+		}
+	}
+
+	@Test
+	void listHasTheValuesWhoseKeysStartWithAText() {
+		Stored one = write(LockKey.of("orders", "ä 1"), Stored.NONE, "one");
+		Stored two = write(LockKey.of("orders", "\uD83D\uDD12"), Stored.NONE, "two");
+		write(LockKey.of("orders2"), Stored.NONE, "other");
+		write(LockKey.of("orders", 3), write(LockKey.of("orders", 3), Stored.NONE, "removed"), null);
+		assertThat(await(this.records.list("orders:", 10))).isEqualTo(
+				Map.of(LockKey.of("orders", "ä 1").value(), one, LockKey.of("orders", "\uD83D\uDD12").value(), two));
+		assertThat(await(this.records.list("", 2))).hasSize(2);
+	}
+
+	@Test
+	void pagesCoverAllValues() {
+		List<String> keys = Stream.of("b", "a", "ab", "ä", "\uFFEE", "\uD83D\uDD12", "Z")
+			.map((part) -> LockKey.of("orders", part))
+			.peek((key) -> write(key, Stored.NONE, "value"))
+			.map(LockKey::value)
+			.toList();
+		Set<String> found = new HashSet<>();
+		Map<String, Stored> page = await(this.records.listAfter("", 2));
+		for (int pages = 0; page.size() == 2 && pages < keys.size(); pages++) {
+			found.addAll(page.keySet());
+			page = await(this.records.listAfter(Collections.max(page.keySet()), 2));
+		}
+		found.addAll(page.keySet());
+		assertThat(page).as("the last page").hasSizeLessThan(2);
+		assertThat(found).containsExactlyInAnyOrderElementsOf(keys);
+	}
+
+	@Test
+	void thousandReadersFitIntoASmallValue() {
+		LockKey key = newKey();
+		List<String> owners = Stream.generate(this::newOwner).limit(1_000).toList();
+		IntFunction<LockBackend> instance = (i) -> (i % 2 == 0) ? backend() : otherInstance();
+
+		List<Long> tokens = IntStream.range(0, owners.size())
+			.mapToObj((i) -> instance.apply(i)
+				.acquire(new AcquireCommand(key, owners.get(i), "reader", LONG, false, 1, LockRequest.SHARED)))
+			.toList()
+			.stream()
+			.map((answer) -> ((Acquired) await(answer)).token())
+			.toList();
+
+		assertThat(tokens).doesNotHaveDuplicates();
+		assertThat(await(this.records.read(key)).value()).hasSizeLessThan(2_000);
+		assertThat(IntStream.range(0, owners.size())
+			.mapToObj((i) -> instance.apply(i).release(key, owners.get(i), tokens.get(i)))
+			.toList()).allMatch(this::await);
+		assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Acquired.class);
+	}
+
+	@Test
+	void waitersStopWritingBehindALongHolder() {
+		LockKey key = newKey();
+		acquire(key, newOwner(), LONG);
+		List<AcquireCommand> waiters = Stream.generate(
+				() -> new AcquireCommand(key, newOwner(), "standby", LONG, /* waiting= */ true))
+			.limit(5)
+			.toList();
+		Visit everything = new Visit(key, Map.of(), Set.of(), waiters.size());
+		AtomicReference<Object> last = new AtomicReference<>(key);
+
+		// Otherwise, an instance writes at least once a second.
+		eventually("no more writes").pollInterval(Duration.ofMillis(200)).during(Duration.ofMillis(1_500)).until(() -> {
+			waiters.forEach((waiter) -> await(otherInstance().acquire(waiter)));
+			List<Object> stored = List.of(await(this.records.read(key)),
+					this.records.waitingRoom().map((room) -> await(room.visit(everything)).first()).orElse(List.of()));
+			return stored.equals(last.getAndSet(stored));
+		});
+	}
+
+	@Test
+	void valueOfALaterVersionIsLeftAloneAndStopsNoOtherLock() {
+		LockKey later = newKey();
+		LockKey other = newKey();
+		Stored foreign = write(later, Stored.NONE, "lock/2 7");
+		acquire(other, newOwner(), LONG);
+		assertThatThrownBy(() -> attempt(later, newOwner(), LONG))
+			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isFalse())
+			.hasMessageContaining("later version");
+		assertThat(await(backend().list(null, 10))).extracting(StoredLock::key).containsExactly(other);
+		assertThat(await(this.records.read(later))).isEqualTo(foreign);
+	}
+
+}

@@ -1,0 +1,148 @@
+package dev.distributedlock.store.tck;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.RenewCommand;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of the places of readers, writers and holders of permits in the queue of a store.
+ */
+public interface SharedQueueContract extends SharedGrantsContract, WaitQueueContract {
+
+	@Test
+	default void readersDoNotOvertakeAWriterThatWaits() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			AcquireCommand reader = tries(key, LockRequest.SHARED);
+			granted(backend(), reader);
+			AcquireCommand writer = waits(key, ALONE);
+			denied(otherInstance(), writer);
+			AcquireCommand late = tries(key, LockRequest.SHARED);
+			denied(backend(), late);
+			await(backend().release(key, reader.owner()));
+			assertThat(recorder.awaitGrant(writer.owner(), patience()).acquired().contested()).isFalse();
+			denied(backend(), late);
+			await(otherInstance().release(key, writer.owner()));
+			granted(backend(), late);
+			await(backend().release(key, late.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void allReadersInFrontAreGrantedAtOnce() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			AcquireCommand writer = tries(key, ALONE);
+			granted(backend(), writer);
+			List<AcquireCommand> readers = new ArrayList<>();
+			for (int i = 0; i < 5; i++) {
+				readers.add(waits(key, LockRequest.SHARED));
+				denied(otherInstance(), readers.get(i));
+			}
+			AcquireCommand next = waits(key, ALONE);
+			denied(otherInstance(), next);
+			AcquireCommand behind = waits(key, LockRequest.SHARED);
+			denied(otherInstance(), behind);
+			await(backend().release(key, writer.owner()));
+			readers.forEach((reader) -> recorder.awaitGrant(reader.owner(), patience()));
+			// Together, because all of their grants end after seconds otherwise.
+			otherInstance()
+				.renewAll(readers.stream()
+					.map((reader) -> new RenewCommand(key, reader.owner(), LockBackend.ANY_GRANT, LONG))
+					.toList())
+				.forEach((renewed) -> assertThat(await(renewed)).isTrue());
+			assertThat(recorder.grants).hasSize(5);
+			List<Long> tokens = recorder.grants.stream().map((grant) -> grant.acquired().token()).toList();
+			assertThat(tokens).doesNotHaveDuplicates().isSorted();
+			for (AcquireCommand reader : readers) {
+				assertThat(recorder.isGranted(next.owner())).isFalse();
+				assertThat(await(otherInstance().release(key, reader.owner()))).isTrue();
+			}
+			recorder.awaitGrant(next.owner(), patience());
+			assertThat(recorder.isGranted(behind.owner())).isFalse();
+			await(otherInstance().release(key, next.owner()));
+			recorder.awaitGrant(behind.owner(), patience());
+			await(otherInstance().release(key, behind.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void permitsAreGrantedInTheOrderOfTheFirstAttempts() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			List<AcquireCommand> holders = List.of(tries(key, 2), tries(key, 2));
+			holders.forEach((holder) -> granted(backend(), holder));
+			List<AcquireCommand> waiters = List.of(waits(key, 2), waits(key, 2), waits(key, 2));
+			waiters.forEach((waiter) -> denied(otherInstance(), waiter));
+			for (int i = 0; i < 3; i++) {
+				assertThat(recorder.grants).hasSize(i);
+				LockBackend instance = (i < 2) ? backend() : otherInstance();
+				String releases = (i < 2) ? holders.get(i).owner() : waiters.get(0).owner();
+				assertThat(await(instance.release(key, releases))).isTrue();
+				recorder.awaitGrant(waiters.get(i).owner(), patience());
+			}
+			waiters.subList(1, 3).forEach((waiter) -> await(otherInstance().release(key, waiter.owner())));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void writerThatLeavesTheQueueLetsTheReadersIn() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			AcquireCommand reader = tries(key, LockRequest.SHARED);
+			granted(backend(), reader);
+			AcquireCommand writer = waits(key, ALONE);
+			denied(otherInstance(), writer);
+			AcquireCommand late = waits(key, LockRequest.SHARED);
+			denied(otherInstance(), late);
+			assertThat(await(otherInstance().release(key, writer.owner()))).isFalse();
+			recorder.awaitGrant(late.owner(), patience());
+			await(backend().release(key, reader.owner()));
+			await(otherInstance().release(key, late.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void exchangeForAReaderGrantsToTheReadersBehind() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			AcquireCommand writer = tries(key, ALONE);
+			granted(backend(), writer);
+			AcquireCommand behind = waits(key, LockRequest.SHARED);
+			denied(otherInstance(), behind);
+			AcquireCommand next = waits(key, LockRequest.SHARED);
+			Exchange exchange = await(backend().exchange(writer.owner(), LockBackend.ANY_GRANT, next));
+			assertThat(exchange.released()).isTrue();
+			assertThat(exchange.next()).isInstanceOf(Acquired.class);
+			recorder.awaitGrant(behind.owner(), patience());
+			await(backend().release(key, next.owner()));
+			await(otherInstance().release(key, behind.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	private AcquireCommand waits(LockKey key, int maxHolders) {
+		return command(key, maxHolders, LONG, true);
+	}
+
+}

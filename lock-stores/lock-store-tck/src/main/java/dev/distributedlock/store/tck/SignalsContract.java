@@ -1,0 +1,46 @@
+package dev.distributedlock.store.tck;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of a store that reports locks that have become free.
+ */
+public interface SignalsContract extends BackendSubject {
+
+	@Test
+	default void instanceThatWaitsIsToldOfARelease() {
+		LockKey key = newKey();
+		Set<LockKey> free = ConcurrentHashMap.newKeySet();
+		StoreListener listener = new StoreListener() {
+
+			@Override
+			public void mayBeFree(LockKey which) {
+				free.add(which);
+			}
+
+		};
+		try (Subscription subscription = otherInstance().subscribe(listener, Ticker.system())) {
+			String owner = newOwner();
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = new AcquireCommand(key, newOwner(), "instance-2", LONG,
+					/* waiting= */ true);
+			assertThat(await(otherInstance().acquire(waiter))).isInstanceOf(Denied.class);
+			assertThat(free).doesNotContain(key);
+			await(backend().release(key, owner));
+			eventually("the message").until(() -> free.contains(key));
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+}

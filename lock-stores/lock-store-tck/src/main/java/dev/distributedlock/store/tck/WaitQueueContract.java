@@ -1,0 +1,407 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListener.Grant;
+import dev.distributedlock.store.Ticker;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests of a store that has a queue of waiters.
+ */
+public interface WaitQueueContract extends BackendSubject {
+
+	/**
+	 * Counts the messages that the store has sent since a fixed time, such as its start.
+	 * @return the number of messages, negative if they cannot be counted, for example
+	 * where waiters poll for their grants
+	 */
+	default long messagesSent() {
+		return -1;
+	}
+
+	@Test
+	default void subscriptionTellsWhenItIsActive() {
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(backend(), recorder)) {
+			assertThat(recorder.resumed.get()).isPositive();
+		}
+	}
+
+	@Test
+	default void releaseGrantsToTheWaiterAndTellsIt() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			long token = acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			assertThat(recorder.grants).isEmpty();
+			await(backend().release(key, owner));
+			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			assertThat(grant.key()).isEqualTo(key);
+			assertThat(grant.acquired().token()).isGreaterThan(token);
+			assertThat(grant.acquired().lastToken() - grant.acquired().token()).isBetween(0L, waiter.tokens() - 1L);
+			assertThat(attempt(key, newOwner(), LONG)).as("held by the waiter").isInstanceOf(Denied.class);
+			assertThat(await(otherInstance().release(key, waiter.owner()))).isTrue();
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void grantIsClaimedByARenewal() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			isKeptForAtMost(key, grant.lease());
+			assertThat(await(otherInstance().renew(key, waiter.owner(), LockBackend.ANY_GRANT, LONG))).isTrue();
+			isKeptForMoreThan(key, LONG.dividedBy(2));
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void granteeThatHasDiedDoesNotHoldUpTheOthersForItsLease() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			assertThat(grant.lease()).isLessThan(Duration.ofSeconds(10));
+			isKeptForAtMost(key, Duration.ofSeconds(10));
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void momentFromWhichALeaseCountsIsAReadingOfTheSubscribersTicker() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			long before = Ticker.system().nanos();
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			if (grant.since() != null) {
+				assertThat(grant.since() - before).isPositive();
+				assertThat(Ticker.system().nanos() - grant.since()).isNotNegative();
+			}
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void repeatedAttemptOfTheGranteeAnswersTheSameAndClaims() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			// The server of this instance may learn of the release a moment later.
+			Acquired acquired = (Acquired) eventually("the grant").until(() -> await(otherInstance().acquire(waiter)),
+					Acquired.class::isInstance);
+			// An instance that polls for its grants may stop when it has the answer.
+			recorder.grants.stream()
+				.filter((grant) -> grant.owner().equals(waiter.owner()))
+				.forEach((grant) -> assertThat(grant.acquired()).isEqualTo(acquired));
+			isKeptForMoreThan(key, LONG.dividedBy(2));
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void grantsComeInTheOrderOfTheFirstAttempts() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription one = subscribe(backend(), recorder);
+				Subscription other = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			List<AcquireCommand> waiters = new ArrayList<>();
+			for (int i = 0; i < 6; i++) {
+				waiters.add(enlist(instance(i), key));
+			}
+			// repeated in another order; the places do not change
+			for (int i = 5; i >= 0; i--) {
+				assertThat(await(instance(i).acquire(waiters.get(i)))).isInstanceOf(Denied.class);
+			}
+			await(backend().release(key, owner));
+			for (int i = 0; i < 6; i++) {
+				Grant grant = recorder.awaitGrant(waiters.get(i).owner(), patience());
+				assertThat(recorder.grants).hasSize(i + 1);
+				assertThat(grant.acquired().contested()).isEqualTo(i < 5);
+				await(instance(i).release(key, waiters.get(i).owner()));
+			}
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void nobodyOvertakesTheQueueWhenALeaseHasEnded() {
+		LockKey key = newKey();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			AcquireCommand waiter = command(key);
+			eventually("a waiter that comes before the lease ends").until(() -> {
+				long askedAt = System.nanoTime();
+				acquire(key, newOwner(), shortLease());
+				boolean waits = await(otherInstance().acquire(waiter)) instanceof Denied;
+				if (!waits) {
+					shortLeaseMayHaveEnded(askedAt);
+					await(otherInstance().release(key, waiter.owner()));
+				}
+				return waits;
+			});
+			eventually("the lease ends, and the next attempt detects it").until(() -> {
+				assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Denied.class);
+				return recorder.isGranted(waiter.owner());
+			});
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void waiterThatReleasesLeavesTheQueue() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			AcquireCommand leaves = enlist(otherInstance(), key);
+			AcquireCommand stays = enlist(otherInstance(), key);
+			assertThat(await(otherInstance().release(key, leaves.owner()))).isFalse();
+			await(backend().release(key, owner));
+			recorder.awaitGrant(stays.owner(), patience());
+			assertThat(recorder.isGranted(leaves.owner())).isFalse();
+			await(otherInstance().release(key, stays.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void exchangeLetsWaitersGoFirst() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription one = subscribe(backend(), recorder);
+				Subscription other = subscribe(otherInstance(), recorder)) {
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			AcquireCommand next = command(key);
+			Exchange exchange = await(backend().exchange(owner, LockBackend.ANY_GRANT, next));
+			assertThat(exchange.released()).isTrue();
+			assertThat(exchange.next()).isInstanceOf(Denied.class);
+			recorder.awaitGrant(waiter.owner(), patience());
+			await(otherInstance().release(key, waiter.owner()));
+			recorder.awaitGrant(next.owner(), patience());
+			await(backend().release(key, next.owner()));
+			assertThat(store().entries()).isEmpty();
+		}
+	}
+
+	@Test
+	default void exchangeWithoutWaitersGrantsAtOnce() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, Duration.ofSeconds(30));
+		AcquireCommand next = command(key);
+		Exchange exchange = await(backend().exchange(owner, LockBackend.ANY_GRANT, next));
+		assertThat(exchange.released()).isTrue();
+		assertThat(((Acquired) exchange.next()).token()).isGreaterThan(token);
+		isKeptForMoreThan(key, Duration.ofSeconds(31));
+		assertThat(await(backend().release(key, owner))).isFalse();
+		assertThat(await(backend().release(key, next.owner()))).isTrue();
+	}
+
+	@Test
+	default void exchangeOfALockThatIsNotHeldSaysSo() {
+		LockKey key = newKey();
+		String holder = newOwner();
+		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-1", LONG, false);
+		acquire(key, holder, LONG);
+		Exchange exchange = await(backend().exchange(newOwner(), LockBackend.ANY_GRANT, next));
+		assertThat(exchange.released()).isFalse();
+		assertThat(exchange.next()).isInstanceOf(Denied.class);
+		await(backend().release(key, holder));
+		Exchange free = await(backend().exchange(holder, LockBackend.ANY_GRANT, next));
+		assertThat(free.released()).isFalse();
+		assertThat(free.next()).isInstanceOf(Acquired.class);
+		await(backend().release(key, next.owner()));
+	}
+
+	@Test
+	default void exchangeOfAnotherGrantToTheOwnerReleasesNothing() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-1", LONG, false);
+		long token = acquire(key, owner, LONG);
+		Exchange refused = await(backend().exchange(owner, token + 1, next));
+		assertThat(refused.released()).isFalse();
+		assertThat(refused.next()).isInstanceOf(Denied.class);
+		Exchange exchange = await(backend().exchange(owner, token, next));
+		assertThat(exchange.released()).isTrue();
+		assertThat(exchange.next()).isInstanceOf(Acquired.class);
+		await(backend().release(key, next.owner()));
+	}
+
+	@Test
+	default void everyListenerOfAnInstanceIsTold() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder one = new Recorder();
+		Recorder two = new Recorder();
+		try (Subscription first = subscribe(otherInstance(), one);
+				Subscription second = subscribe(otherInstance(), two)) {
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			one.awaitGrant(waiter.owner(), patience());
+			two.awaitGrant(waiter.owner(), patience());
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void nothingIsSentForALockThatNobodyWaitsFor() {
+		Assumptions.assumeTrue(messagesSent() >= 0, "messages cannot be counted");
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder recorder = new Recorder();
+		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
+			long before = messagesSent();
+			acquire(key, owner, LONG);
+			assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Denied.class);
+			await(backend().release(key, owner));
+			assertThat(messagesSent()).isEqualTo(before);
+			assertThat(store().holds(key)).as("not granted to a caller that does not wait").isFalse();
+			// checks the counter itself: a message to a waiter must be counted
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			eventually("the message").until(() -> messagesSent() > before);
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void closedSubscriptionIsToldNothing() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		Recorder closed = new Recorder();
+		Recorder open = new Recorder();
+		try (Subscription remaining = subscribe(otherInstance(), open)) {
+			subscribe(otherInstance(), closed).close();
+			acquire(key, owner, LONG);
+			AcquireCommand waiter = enlist(otherInstance(), key);
+			await(backend().release(key, owner));
+			open.awaitGrant(waiter.owner(), patience());
+			assertThat(closed.grants).isEmpty();
+			await(otherInstance().release(key, waiter.owner()));
+		}
+	}
+
+	@Test
+	default void subscriptionWorksAgainAfterTheLastOneWasClosed() {
+		for (int i = 0; i < 3; i++) {
+			releaseGrantsToTheWaiterAndTellsIt();
+		}
+	}
+
+	private LockBackend instance(int number) {
+		return (number % 2 == 0) ? backend() : otherInstance();
+	}
+
+	private AcquireCommand enlist(LockBackend backend, LockKey key) {
+		AcquireCommand command = command(key);
+		assertThat(await(backend.acquire(command))).isInstanceOf(Denied.class);
+		return command;
+	}
+
+	private AcquireCommand command(LockKey key) {
+		return new AcquireCommand(key, newOwner(), "instance\nof two lines", LONG, true, 5, 1);
+	}
+
+	/**
+	 * Records the messages that it receives.
+	 */
+	final class Recorder implements StoreListener {
+
+		final CopyOnWriteArrayList<Grant> grants = new CopyOnWriteArrayList<>();
+
+		final List<String> ended = new CopyOnWriteArrayList<>();
+
+		final AtomicInteger resumed = new AtomicInteger();
+
+		@Override
+		public void granted(Grant grant) {
+			// A message may arrive twice, for example if both instances are the same.
+			this.grants.addIfAbsent(grant);
+		}
+
+		@Override
+		public void lost(LockKey key, String owner) {
+			this.ended.add(key.value() + " of " + owner + " lost");
+		}
+
+		@Override
+		public void revoked(LockKey key, String owner) {
+			this.ended.add(key.value() + " of " + owner + " revoked");
+		}
+
+		@Override
+		public void resumed() {
+			this.resumed.incrementAndGet();
+		}
+
+		boolean isGranted(String owner) {
+			return this.grants.stream().anyMatch((grant) -> grant.owner().equals(owner));
+		}
+
+		Grant awaitGrant(String owner, Duration patience) {
+			// Often, because the grant ends after seconds unless the test goes on.
+			Awaitility.await("the grant")
+				.atMost(patience)
+				.pollInterval(Duration.ofMillis(20))
+				.until(() -> isGranted(owner));
+			return this.grants.stream().filter((grant) -> grant.owner().equals(owner)).findFirst().orElseThrow();
+		}
+
+		/**
+		 * Returns how often the subscription was resumed.
+		 * @return the count
+		 */
+		public int resumptions() {
+			return this.resumed.get();
+		}
+
+	}
+
+}

@@ -1,5 +1,0 @@
-/** The contract on the state machine alone, without a server. */
-@NullMarked
-package dev.distributedlock.backend.log;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The contract of stores finds the bugs that are planted for it. */
-@NullMarked
-package dev.distributedlock.backend.tck;
-
-import org.jspecify.annotations.NullMarked;

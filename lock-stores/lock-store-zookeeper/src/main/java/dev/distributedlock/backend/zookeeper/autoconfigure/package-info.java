@@ -1,9 +1,0 @@
-/**
- * Auto-configuration of the store on ZooKeeper.
- */
-@Internal
-@NullMarked
-package dev.distributedlock.backend.zookeeper.autoconfigure;
-
-import dev.distributedlock.Internal;
-import org.jspecify.annotations.NullMarked;

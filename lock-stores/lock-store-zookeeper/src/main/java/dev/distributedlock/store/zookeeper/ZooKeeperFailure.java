@@ -1,0 +1,63 @@
+package dev.distributedlock.store.zookeeper;
+
+import dev.distributedlock.LockBackendException;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.KeeperException.Code;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts ZooKeeper return codes to exceptions of this library.
+ */
+final class ZooKeeperFailure {
+
+	private ZooKeeperFailure() {
+	}
+
+	/** Returns the exception for a return code. */
+	static LockBackendException of(int returnCode) {
+		Code code = Code.get(returnCode);
+		// Without the path, which contains the key.
+		KeeperException cause = KeeperException.create((code != null) ? code : Code.SYSTEMERROR);
+		String name = (code != null) ? code.name() : Integer.toString(returnCode);
+		return new LockBackendException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));
+	}
+
+	static LockBackendException notConnected(Exception cause) {
+		return new LockBackendException("ZooKeeper is not connected (" + cause.getMessage() + ')', cause,
+				/* retryable= */ true);
+	}
+
+	static LockBackendException tooManyToList(int locks) {
+		return new LockBackendException(
+				"ZooKeeper has " + locks + " nodes of locks, too many to list. "
+						+ "Raise the system property jute.maxbuffer of this application",
+				null, /* retryable= */ false);
+	}
+
+	private static boolean isRetryable(@Nullable Code code) {
+		if (code == null) {
+			return false;
+		}
+		return switch (code) {
+			case CONNECTIONLOSS, OPERATIONTIMEOUT, SESSIONEXPIRED, SESSIONMOVED, NOTREADONLY, NONODE, NODEEXISTS,
+					RUNTIMEINCONSISTENCY, REQUESTTIMEOUT, THROTTLEDOP ->
+				true;
+			default -> false;
+		};
+	}
+
+	private static String hint(@Nullable Code code) {
+		if (code == null) {
+			return "";
+		}
+		return switch (code) {
+			case NOAUTH -> ": the client may not use the nodes of the locks; check its credentials and their ACL";
+			case AUTHFAILED -> ": the credentials of the client are wrong";
+			case INVALIDACL -> ": the ACL of the root of the locks cannot be used for other nodes";
+			case MARSHALLINGERROR -> ": the answer may be larger than jute.maxbuffer";
+			case QUOTAEXCEEDED -> ": there is a quota on the nodes of the locks";
+			default -> "";
+		};
+	}
+
+}

@@ -1,0 +1,172 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import dev.distributedlock.store.LockBackend.Subscription;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult.SetDataResult;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.WatcherType;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands of a client as stages, without the retries of Curator. A command for a
+ * node that does not exist is answered with {@code null}.
+ */
+final class ZooKeeperNodes {
+
+	private static final Set<Code> REFUSALS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
+
+	private final CuratorFramework curator;
+
+	ZooKeeperNodes(CuratorFramework curator) {
+		this.curator = curator;
+	}
+
+	/** Writes all or nothing. */
+	CompletionStage<Transaction> write(List<Op> operations) {
+		return this.<Transaction>send((client, answer) -> client.multi(operations, (code, path, context, results) -> {
+			if (REFUSALS.stream().anyMatch((refusal) -> refusal.intValue() == code)) {
+				answer.complete(new Transaction(Code.get(code), List.of()));
+			}
+			else {
+				answer.read(code,
+						() -> new Transaction(Code.OK,
+								results.stream()
+									.filter(SetDataResult.class::isInstance)
+									.map((result) -> ((SetDataResult) result).getStat())
+									.toList()));
+			}
+		}, null)).thenApply(Objects::requireNonNull);
+	}
+
+	CompletionStage<@Nullable Node> read(String path) {
+		return send((client, answer) -> client.getData(path, false,
+				(code, asked, context, data, state) -> answer.read(code, () -> new Node(text(data), state)), null));
+	}
+
+	private static String text(byte @Nullable [] data) {
+		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";
+	}
+
+	CompletionStage<@Nullable List<ACL>> acl(String path) {
+		return send((client, answer) -> client.getACL(path, new Stat(),
+				(code, asked, context, acl, state) -> answer.read(code, () -> acl), null));
+	}
+
+	/**
+	 * Returns the names of the children of a node.
+	 * @param count their number
+	 * @param nameBytes the assumed length of a name in the answer
+	 */
+	CompletionStage<@Nullable List<String>> children(String path, int count, int nameBytes) {
+		return send((client, answer) -> {
+			int longestAnswer = client.getClientConfig()
+				.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
+			// The client closes its connection when it receives a longer answer.
+			if (count > longestAnswer / nameBytes) {
+				answer.completeExceptionally(ZooKeeperFailure.tooManyToList(count));
+			}
+			else {
+				client.getChildren(path, false, (code, asked, context, names) -> answer.read(code, () -> names), null);
+			}
+		});
+	}
+
+	/**
+	 * Ensures that the next reads show the latest writes. The server may not have them
+	 * yet, especially after a change of server.
+	 */
+	CompletionStage<?> sync(String path) {
+		return send(
+				(client, answer) -> client.sync(path, (code, asked, context) -> answer.read(code, () -> true), null));
+	}
+
+	/** Returns whether the server names no members of an ensemble. */
+	CompletionStage<Boolean> namesNoMembers() {
+		// Clients may not be allowed to read the members.
+		return this
+			.<Boolean>send((client, answer) -> client.getConfig(false,
+					(code, path, context, members, state) -> answer
+						.complete(code == Code.OK.intValue() && text(members).isEmpty()),
+					null))
+			.thenApply(Boolean.TRUE::equals);
+	}
+
+	/** Calls back when the watch has begun, and for each event of the given types. */
+	Subscription watch(String path, Predicate<EventType> types, Runnable changed) {
+		Watcher watcher = (event) -> {
+			if (types.test(event.getType())) {
+				changed.run();
+			}
+		};
+		send((client, answer) -> client.addWatch(path, watcher, AddWatchMode.PERSISTENT,
+				(code, asked, context) -> changed.run(), null));
+		// Removing only one watcher would leave the watch on the server.
+		return () -> send((client, answer) -> client.removeAllWatches(path, WatcherType.Any,
+				/* local= */ true, (code, asked, context) -> answer.complete(code), null));
+	}
+
+	private <T> CompletionStage<@Nullable T> send(BiConsumer<ZooKeeper, Answer<T>> command) {
+		Answer<T> answer = new Answer<>();
+		try {
+			command.accept(this.curator.getZookeeperClient().getZooKeeper(), answer);
+		}
+		catch (Exception ex) {
+			answer.completeExceptionally(ZooKeeperFailure.notConnected(ex));
+		}
+		return answer;
+	}
+
+	/**
+	 * A node.
+	 *
+	 * @param data its data
+	 * @param state its state
+	 */
+	record Node(String data, Stat state) {
+	}
+
+	/**
+	 * The outcome of a transaction.
+	 *
+	 * @param code {@code OK}, or which condition was not met
+	 * @param written the states of the nodes whose data it has set
+	 */
+	record Transaction(Code code, List<Stat> written) {
+	}
+
+	private static final class Answer<T> extends CompletableFuture<@Nullable T> {
+
+		void read(int code, Supplier<T> value) {
+			if (code == Code.OK.intValue()) {
+				complete(value.get());
+			}
+			else if (code == Code.NONODE.intValue()) {
+				complete(null);
+			}
+			else {
+				completeExceptionally(ZooKeeperFailure.of(code));
+			}
+		}
+
+	}
+
+}

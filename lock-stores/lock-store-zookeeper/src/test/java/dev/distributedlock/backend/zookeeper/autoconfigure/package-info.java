@@ -1,7 +1,0 @@
-/**
- * Tests of the auto-configuration of the store on ZooKeeper.
- */
-@NullMarked
-package dev.distributedlock.backend.zookeeper.autoconfigure;
-
-import org.jspecify.annotations.NullMarked;

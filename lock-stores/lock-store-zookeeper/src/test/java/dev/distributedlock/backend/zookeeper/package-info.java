@@ -1,7 +1,0 @@
-/**
- * Tests of the store on ZooKeeper, on real servers in this JVM.
- */
-@NullMarked
-package dev.distributedlock.backend.zookeeper;
-
-import org.jspecify.annotations.NullMarked;

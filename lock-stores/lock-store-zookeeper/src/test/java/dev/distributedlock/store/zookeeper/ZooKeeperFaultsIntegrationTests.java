@@ -1,0 +1,73 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.testsupport.FaultsContract;
+import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Faults of three servers of ZooKeeper.
+ */
+class ZooKeeperFaultsIntegrationTests extends FaultsContract {
+
+	@TempDir
+	private Path directory;
+
+	private ZooKeeperEnsemble ensemble;
+
+	private CuratorFramework looker;
+
+	@BeforeEach
+	void start() throws IOException {
+		this.ensemble = closing(new ZooKeeperEnsemble(this.directory));
+		this.looker = closing(client(ports()));
+	}
+
+	private static CuratorFramework client(List<Integer> ports) {
+		return ZooKeeperServers
+			.client(ports.stream().map((port) -> "127.0.0.1:" + port).collect(Collectors.joining(",")), 6_000);
+	}
+
+	@Override
+	protected List<Integer> ports() {
+		return this.ensemble.ports();
+	}
+
+	@Override
+	protected LockBackend open(List<Integer> ports) {
+		return new ZooKeeperLockBackend(closing(client(ports)));
+	}
+
+	@Override
+	protected Collection<String> entries() {
+		return ZooKeeperServers.children(this.looker, ZooKeeperLockBackendOptions.DEFAULT_ROOT + "/locks");
+	}
+
+	@Override
+	protected int leader() {
+		return this.ensemble.leader();
+	}
+
+	@Override
+	protected void kill(int node) {
+		this.ensemble.kill(node);
+	}
+
+	@Override
+	protected void restart(int node) {
+		this.ensemble.start(node);
+	}
+
+	@Override
+	protected void signal(int node, String signal) {
+		this.ensemble.signal(node, signal);
+	}
+
+}

@@ -1,0 +1,7 @@
+/**
+ * Tests of the store on ZooKeeper, on real servers in this JVM.
+ */
+@NullMarked
+package dev.distributedlock.store.zookeeper;
+
+import org.jspecify.annotations.NullMarked;

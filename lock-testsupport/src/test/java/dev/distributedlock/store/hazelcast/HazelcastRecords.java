@@ -1,0 +1,123 @@
+package dev.distributedlock.store.hazelcast;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import com.hazelcast.core.HazelcastException;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.HazelcastInstanceNotActiveException;
+import com.hazelcast.map.IMap;
+import com.hazelcast.query.Predicates;
+import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.BlockingCalls;
+import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.record.RecordPoll;
+import dev.distributedlock.store.record.RecordStore;
+
+/**
+ * Keeps locks in a map of Hazelcast, as {@code <version>:<value>}. Hazelcast has no
+ * revision of the whole cluster, so a removed value leaves {@code <version>} behind, from
+ * which the next one counts on. The map must have no near cache, no reads from backups
+ * and no eviction, which are the defaults.
+ */
+public final class HazelcastRecords implements RecordStore {
+
+	private final IMap<String, String> map;
+
+	/**
+	 * Drops calls whose deadline has passed. The queue has room for the renewals of all
+	 * held locks, which may coincide.
+	 */
+	private final BlockingCalls calls = new BlockingCalls("hazelcast", 8, 10_000, HazelcastRecords::failure);
+
+	private final RecordPoll poll = new RecordPoll((keys) -> this.calls.call(() -> readAll(keys)));
+
+	public HazelcastRecords(HazelcastInstance hazelcast) {
+		this.map = hazelcast.getMap("distributed-lock");
+	}
+
+	@Override
+	public CompletionStage<Outcome> swap(Swap swap) {
+		String key = swap.key().value();
+		return this.calls.call(() -> {
+			// Read first: Stored.NONE does not tell the version of a removed value.
+			String entry = this.map.get(key);
+			while (stored(entry).version() == swap.seen().version()) {
+				long version = version(entry) + 1;
+				String next = (swap.next() != null) ? version + ":" + swap.next() : Long.toString(version);
+				if ((entry != null) ? this.map.replace(key, entry, next) : this.map.putIfAbsent(key, next) == null) {
+					return swap.written(version);
+				}
+				entry = this.map.get(key);
+			}
+			return Outcome.refused(stored(entry));
+		});
+	}
+
+	@Override
+	public CompletionStage<Stored> read(LockKey key) {
+		return this.calls.call(() -> stored(this.map.get(key.value())));
+	}
+
+	@Override
+	public Subscription watch(LockKey key, Consumer<Stored> changed) {
+		// The events of a map can get lost unnoticed, so ask instead.
+		return this.poll.watch(key, changed);
+	}
+
+	@Override
+	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
+		return this.calls.call(() -> {
+			// The members leave out the removed values, which have no colon.
+			Map<String, Stored> found = new HashMap<>();
+			this.map.entrySet(Predicates.like("this", "%:%"))
+				.stream()
+				.filter((entry) -> entry.getKey().startsWith(start))
+				.limit(limit)
+				.forEach((entry) -> found.put(entry.getKey(), stored(entry.getValue())));
+			return found;
+		});
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.calls.call(() -> {
+			// A write that changes nothing, as no entry is empty. Split-brain protection
+			// refuses it like any other.
+			this.map.replace("probe", "", "");
+			return Map.of("map", this.map.getName());
+		});
+	}
+
+	/** The Hazelcast instance belongs to the application, and stays open. */
+	@Override
+	public void close() {
+		this.calls.close();
+	}
+
+	private Map<String, Stored> readAll(Set<String> keys) {
+		Map<String, Stored> found = new HashMap<>();
+		this.map.getAll(keys).forEach((key, entry) -> found.put(key, stored(entry)));
+		return found;
+	}
+
+	private static Stored stored(String entry) {
+		int colon = (entry != null) ? entry.indexOf(':') : -1;
+		return (colon < 0) ? Stored.NONE : new Stored(version(entry), entry.substring(colon + 1));
+	}
+
+	private static long version(String entry) {
+		return (entry != null) ? Long.parseLong(entry.split(":", 2)[0]) : 0;
+	}
+
+	/** Names only the type of the cause, whose message may contain a key. */
+	private static LockBackendException failure(Throwable cause) {
+		boolean retryable = cause instanceof HazelcastException || cause instanceof HazelcastInstanceNotActiveException;
+		return new LockBackendException("Hazelcast failed with " + cause.getClass().getSimpleName(), cause, retryable);
+	}
+
+}
