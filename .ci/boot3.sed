@@ -41,7 +41,7 @@ s#autoconfigure[.]health[.]LockHealthContributorAutoConfiguration#boot3.Boot3Hea
 s#\bLockHealthContributorAutoConfiguration\b#dev.distributedlock.boot3.Boot3HealthAutoConfiguration#
 s#distributedlock[.]health[.]LockHealthIndicator;#distributedlock.boot3.Boot3HealthIndicator;#
 s#\bLockHealthIndicator\b#dev.distributedlock.boot3.Boot3HealthIndicator#g
-s#\bRedisLockBackendAutoConfiguration[.]class#&, dev.distributedlock.boot3.Boot3RedisAutoConfiguration.class#
+s#\bRedisLockStoreAutoConfiguration[.]class#&, dev.distributedlock.boot3.Boot3RedisAutoConfiguration.class#
 s#\bLockProblemDetailsAutoConfiguration[.]class#&, dev.distributedlock.boot3.Boot3ErrorPagesAutoConfiguration.class#
 
 # Advice in messages

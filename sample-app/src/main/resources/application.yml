@@ -120,7 +120,7 @@ spring:
     activate:
       on-profile: redlock
 distributed-lock:
-  backend: redlock
+  store: redlock
   redlock:
     addresses: redis://127.0.0.1:6391, redis://127.0.0.1:6392, redis://127.0.0.1:6393
     restart-delay: 0s
@@ -131,14 +131,14 @@ spring:
     activate:
       on-profile: jdbc
 distributed-lock:
-  backend: jdbc
+  store: jdbc
 ---
 spring:
   config:
     activate:
       on-profile: zookeeper
 distributed-lock:
-  backend: zookeeper
+  store: zookeeper
   zookeeper:
     connect-string: 127.0.0.1:2181
 ---
@@ -147,7 +147,7 @@ spring:
     activate:
       on-profile: etcd
 distributed-lock:
-  backend: etcd
+  store: etcd
   etcd:
     endpoints: http://127.0.0.1:2379
 ---
@@ -156,7 +156,7 @@ spring:
     activate:
       on-profile: consul
 distributed-lock:
-  backend: consul
+  store: consul
   consul:
     url: http://127.0.0.1:8500
 ---
@@ -167,14 +167,14 @@ spring:
     activate:
       on-profile: kubernetes
 distributed-lock:
-  backend: kubernetes
+  store: kubernetes
 ---
 spring:
   config:
     activate:
       on-profile: kafka
 distributed-lock:
-  backend: kafka
+  store: kafka
   kafka:
     bootstrap-servers: 127.0.0.1:9092
     create-topics: true
@@ -188,7 +188,7 @@ spring:
     activate:
       on-profile: rabbitmq
 distributed-lock:
-  backend: rabbitmq
+  store: rabbitmq
   rabbitmq:
     uris: rabbitmq-stream://127.0.0.1:5552
     create-streams: true
@@ -202,7 +202,7 @@ spring:
     activate:
       on-profile: raft
 distributed-lock:
-  backend: raft
+  store: raft
   raft:
     id: shop-${server.port}
     peers: shop-8080=127.0.0.1:9870, shop-8081=127.0.0.1:9871, shop-8082=127.0.0.1:9872
@@ -222,7 +222,7 @@ spring:
     # Must exist: create keyspace shop with replication = {'class': 'SimpleStrategy', 'replication_factor': 1}
     keyspace-name: shop
 distributed-lock:
-  backend: cassandra
+  store: cassandra
   cassandra:
     create-table: true
 ---
@@ -233,4 +233,4 @@ spring:
   mongodb:
     uri: mongodb://127.0.0.1:27017/shop
 distributed-lock:
-  backend: mongodb
+  store: mongodb

@@ -1,2 +1,2 @@
 distributed-lock:
-  backend: jdbc
+  store: jdbc

@@ -90,7 +90,7 @@ public final class LeaseLock implements Lock {
 		try {
 			return tryLock(FOREVER);
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			if (ex.isRetryable()) {
 				return false;
 			}
@@ -100,7 +100,7 @@ public final class LeaseLock implements Lock {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws LockBackendException if the store failed or did not answer
+	 * @throws LockStoreException if the store failed or did not answer
 	 */
 	@Override
 	public boolean tryLock() {
@@ -121,7 +121,7 @@ public final class LeaseLock implements Lock {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws LockBackendException if the store failed or did not answer
+	 * @throws LockStoreException if the store failed or did not answer
 	 */
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {

@@ -75,7 +75,7 @@ public interface LockLease extends AutoCloseable {
 	 * @throws IllegalArgumentException if the store does not support leases of that
 	 * length
 	 * @throws LockLostException if the lease was lost
-	 * @throws LockBackendException if the store did not answer; the lease is as long as
+	 * @throws LockStoreException if the store did not answer; the lease is as long as
 	 * before, or longer
 	 * @throws IllegalStateException if it was closed
 	 */
@@ -120,7 +120,7 @@ public interface LockLease extends AutoCloseable {
 	 * earlier. Blocks for one round trip if the current lease is shorter.
 	 * @param time the minimum time
 	 * @throws LockLostException if the lock is no longer held
-	 * @throws LockBackendException if the store did not confirm the time. Later renewals
+	 * @throws LockStoreException if the store did not confirm the time. Later renewals
 	 * ask for it; if this lease is closed before, the lock is only held for the rest of
 	 * its lease
 	 * @see LockRequest#holdAtLeast(Duration)

@@ -40,7 +40,7 @@ public interface LockMonitor {
 	 * Asks the store which instance holds a lock. Blocks for one round trip.
 	 * @param key the identity of the lock
 	 * @return the holder, empty if the lock is free or the store does not know
-	 * @throws LockBackendException if the store does not answer
+	 * @throws LockStoreException if the store does not answer
 	 */
 	Optional<LockHolder> findHolder(LockKey key);
 
@@ -52,7 +52,7 @@ public interface LockMonitor {
 	 * as all locks with a name; {@code null} for all
 	 * @param limit the maximum number of locks to return from each store
 	 * @return the locks by the name of their store, in any order
-	 * @throws LockBackendException if a store does not answer
+	 * @throws LockStoreException if a store does not answer
 	 * @throws UnsupportedOperationException if no store can list its locks
 	 */
 	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
@@ -67,11 +67,11 @@ public interface LockMonitor {
 	 * @param limit the maximum number of locks to return from each store
 	 * @param silent receives the name of each store that does not answer, and its failure
 	 * @return the locks by the name of their store, in any order
-	 * @throws LockBackendException if no store answers
+	 * @throws LockStoreException if no store answers
 	 * @throws UnsupportedOperationException if no store can list its locks
 	 */
 	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit,
-			BiConsumer<String, LockBackendException> silent) {
+			BiConsumer<String, LockStoreException> silent) {
 		return stored(within, limit);
 	}
 
@@ -81,7 +81,7 @@ public interface LockMonitor {
 	 * @param key the identity of the lock
 	 * @param token a fencing token of the grant
 	 * @return {@code false} if no grant with that token holds the lock
-	 * @throws LockBackendException if the store does not answer; the grant may have ended
+	 * @throws LockStoreException if the store does not answer; the grant may have ended
 	 * @throws UnsupportedOperationException if the store cannot end grants
 	 */
 	default boolean revokeGrant(LockKey key, long token) {

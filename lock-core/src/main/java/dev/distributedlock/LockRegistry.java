@@ -62,7 +62,7 @@ public interface LockRegistry {
 	 * @throws LockBusyException if another holder kept the lock for the whole wait time
 	 * @throws LockInterruptedException if the thread was interrupted before or while
 	 * waiting; its interrupt flag stays set and no lock is left behind
-	 * @throws LockBackendException if the store failed or did not answer in time; nothing
+	 * @throws LockStoreException if the store failed or did not answer in time; nothing
 	 * stays locked for longer than the lease time
 	 * @throws LockShutdownException if the registry is closed, or is closed while waiting
 	 * @throws LockDeadlockException if the caller shares the lock and requests it
@@ -81,7 +81,7 @@ public interface LockRegistry {
 	 * @param request what to lock
 	 * @return the lease, or empty if another holder kept the lock for the whole wait time
 	 * @throws LockInterruptedException as for {@link #acquire}
-	 * @throws LockBackendException as for {@link #acquire}
+	 * @throws LockStoreException as for {@link #acquire}
 	 * @throws LockShutdownException as for {@link #acquire}
 	 * @throws LockDeadlockException as for {@link #acquire}
 	 * @throws LockLostException as for {@link #acquire}

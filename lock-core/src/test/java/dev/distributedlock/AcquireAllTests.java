@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +38,7 @@ class AcquireAllTests {
 	private static final Duration LONG = Duration.ofMinutes(1);
 
 	// The configured wait time of this name is long, but must not extend a deadline.
-	private final DefaultLockRegistry locks = DefaultLockRegistry.builder(new InMemoryLockBackend())
+	private final DefaultLockRegistry locks = DefaultLockRegistry.builder(new InMemoryLockStore())
 		.settings(new LockSettings(LockOptions.builder().waitTime(LONG).build(),
 				Map.of("c", LockOptions.builder().waitTime(LONG).build())))
 		.build();
@@ -78,18 +78,16 @@ class AcquireAllTests {
 
 	@Test
 	void oneThatAListenerClosesLeavesNothingLocked() {
-		DefaultLockRegistry closing = DefaultLockRegistry.builder(new InMemoryLockBackend())
-			.listener(new LockListener() {
+		DefaultLockRegistry closing = DefaultLockRegistry.builder(new InMemoryLockStore()).listener(new LockListener() {
 
-				@Override
-				public void acquired(LockLease lease, Duration waited) {
-					if (lease.name().equals("b")) {
-						lease.close();
-					}
+			@Override
+			public void acquired(LockLease lease, Duration waited) {
+				if (lease.name().equals("b")) {
+					lease.close();
 				}
+			}
 
-			})
-			.build();
+		}).build();
 		List<LockRequest> wanted = List.of(A.waitTime(Duration.ofMillis(20)), B.waitTime(Duration.ofMillis(20)));
 		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> closing.acquireAll(wanted));
 		assertThat(closing.held()).isEmpty();
@@ -132,7 +130,7 @@ class AcquireAllTests {
 		AtomicLong nanos = new AtomicLong();
 		LockSettings settings = new LockSettings(LockOptions.builder().waitTime(Duration.ofSeconds(waitTime)).build(),
 				Map.of());
-		DefaultLockRegistry slow = DefaultLockRegistry.builder(new InMemoryLockBackend()).listener(new LockListener() {
+		DefaultLockRegistry slow = DefaultLockRegistry.builder(new InMemoryLockStore()).listener(new LockListener() {
 
 			@Override
 			public void acquired(LockLease lease, Duration waited) {

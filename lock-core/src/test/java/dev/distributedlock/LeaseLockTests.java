@@ -12,9 +12,9 @@ import java.util.concurrent.locks.Lock;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class LeaseLockTests {
 
 	private static final LockRequest ORDER = LockRequest.of("orders", 42);
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final DefaultLockRegistry here = DefaultLockRegistry.builder(this.store).build();
 
@@ -177,20 +177,20 @@ class LeaseLockTests {
 		registry.close();
 	}
 
-	private LockBackend awayAtFirst() {
+	private LockStore awayAtFirst() {
 		AtomicInteger failures = new AtomicInteger(3);
-		return new DelegatingLockBackend(this.store) {
+		return new DelegatingLockStore(this.store) {
 
 			@Override
 			public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-				return (failures.getAndDecrement() > 0) ? CompletableFuture.failedStage(
-						new LockBackendException("away", null, /* retryable= */ true)) : super.acquire(command);
+				return (failures.getAndDecrement() > 0) ? CompletableFuture
+					.failedStage(new LockStoreException("away", null, /* retryable= */ true)) : super.acquire(command);
 			}
 
 		};
 	}
 
-	private static DefaultLockRegistry configured(LockBackend store, Duration waitTime) {
+	private static DefaultLockRegistry configured(LockStore store, Duration waitTime) {
 		return DefaultLockRegistry.builder(store)
 			.settings(new LockSettings(LockOptions.NONE,
 					Map.of("orders", LockOptions.builder().waitTime(waitTime).build())))

@@ -4,7 +4,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
@@ -18,7 +18,7 @@ class LockContextScopeTests {
 
 	@Test
 	void scopeThatIsClosedTwiceEndsItselfOnly() {
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			try (LockLease lease = registry.acquire(LockRequest.of("orders", 42))) {
 				LockContext.Scope scope = LockContext.attach(lease);
 				scope.close();
@@ -35,7 +35,7 @@ class LockContextScopeTests {
 				new Class<?>[] { LockLease.class }, (proxy, method, arguments) -> {
 					throw new IllegalStateException("planned by test");
 				});
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			LockLease lease = registry.acquire(LockRequest.of("orders", 42)).detach();
 			assertThatIllegalStateException().isThrownBy(() -> LockContext.attachAll(List.of(broken, lease)));
 			assertThat(LockContext.leases()).isEmpty();
@@ -45,8 +45,8 @@ class LockContextScopeTests {
 
 	@Test
 	void endOfAllLeasesLeavesTheOneOutsideOfThemInTheMdc() {
-		try (DefaultLockRegistry shown = DefaultLockRegistry.builder(new InMemoryLockBackend()).mdc(true).build();
-				DefaultLockRegistry hidden = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry shown = DefaultLockRegistry.builder(new InMemoryLockStore()).mdc(true).build();
+				DefaultLockRegistry hidden = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			LockLease middle = shown.acquire(LockRequest.of("orders", 42)).detach();
 			LockLease inner = hidden.acquire(LockRequest.of("orders", 42)).detach();
 			try (LockLease outer = shown.acquire(LockRequest.of("stock", 7))) {

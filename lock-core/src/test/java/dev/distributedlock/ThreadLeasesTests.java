@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ class ThreadLeasesTests {
 
 	@Test
 	void behavesLikeAListWhicheverScopeIsClosedByWhicheverThread() {
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			// Two leases for each key.
 			List<LockLease> leases = IntStream.range(0, 12)
 				.mapToObj((i) -> registry.acquire(LockRequest.of("orders", i / 2).shared()).detach())

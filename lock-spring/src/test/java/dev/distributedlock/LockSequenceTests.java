@@ -57,11 +57,11 @@ class LockSequenceTests {
 		Registry registry = new Registry((request) -> {
 			if (request.equals(B)) {
 				this.locks.state(State.LOST_WHILE_HELD);
-				throw new LockBackendException("down", null, true);
+				throw new LockStoreException("down", null, true);
 			}
 			return CompletableFuture.completedFuture(this.locks.acquire(request));
 		});
-		assertThatExceptionOfType(LockBackendException.class)
+		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> new LockSequence(registry, List.of(A, B)).acquire())
 			.satisfies((ex) -> assertThat(ex.getSuppressed()).hasExactlyElementsOfTypes(LockLostException.class));
 		assertThat(this.locks.releases()).containsExactly(A.key());
@@ -97,12 +97,12 @@ class LockSequenceTests {
 	void registryThatThrowsFailsTheFutureAfterTheRollBack() {
 		CompletableFuture<LockLeases> result = acquireAsync((request) -> {
 			if (request.equals(C)) {
-				throw new LockBackendException("down", null, true);
+				throw new LockStoreException("down", null, true);
 			}
 			return CompletableFuture.completedFuture(this.locks.acquire(request));
 		});
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> result.get(10, TimeUnit.SECONDS))
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		assertThat(this.locks.releases()).containsExactly(B.key(), A.key());
 	}
 
@@ -217,7 +217,7 @@ class LockSequenceTests {
 	void callerDoesNotWaitForARollBackThatFailsAltogether() {
 		Registry registry = new Registry((request) -> {
 			if (request.equals(B)) {
-				throw new LockBackendException("down", null, true);
+				throw new LockStoreException("down", null, true);
 			}
 			return CompletableFuture.completedFuture(endingOnce(this.locks.acquire(request)));
 		});

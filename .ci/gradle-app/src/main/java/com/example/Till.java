@@ -9,7 +9,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 public class Till {
 
 	public static void main(String[] arguments) {
-		try (var context = new SpringApplicationBuilder(Till.class).properties("distributed-lock.backend=in-memory").run()) {
+		try (var context = new SpringApplicationBuilder(Till.class).properties("distributed-lock.store=in-memory").run()) {
 			System.out.println(context.getBean(Till.class).pay(4711));
 		}
 	}

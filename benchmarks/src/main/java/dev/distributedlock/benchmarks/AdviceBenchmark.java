@@ -21,7 +21,7 @@ import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockOperationSource;
 import dev.distributedlock.observation.LockMetrics;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -209,13 +209,13 @@ public class AdviceBenchmark {
 		}
 
 		private static LockRegistry registry(LockListener... listeners) {
-			LockRegistryBuilder builder = DefaultLockRegistry.builder(new InMemoryLockBackend());
+			LockRegistryBuilder builder = DefaultLockRegistry.builder(new InMemoryLockStore());
 			List.of(listeners).forEach(builder::listener);
 			return builder.build();
 		}
 
 		private static LockMetrics meters() {
-			LockMetrics metrics = new LockMetrics(() -> InMemoryLockBackend.NAME, () -> List.of("orders"));
+			LockMetrics metrics = new LockMetrics(() -> InMemoryLockStore.NAME, () -> List.of("orders"));
 			metrics.bindTo(new SimpleMeterRegistry());
 			return metrics;
 		}

@@ -10,8 +10,8 @@ import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 
@@ -136,8 +136,8 @@ final class DatabaseUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockBackend openStore(String url) {
-		JdbcLockBackend store = new JdbcLockBackend(closing(pool(url)));
+	LockStore openStore(String url) {
+		JdbcLockStore store = new JdbcLockStore(closing(pool(url)));
 		store.createTable();
 		return store;
 	}

@@ -8,8 +8,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.etcd.EtcdLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.etcd.EtcdLockStore;
 import dev.distributedlock.testsupport.EtcdServer;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
@@ -66,8 +66,8 @@ final class EtcdUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockBackend openStore(String url) {
-		return new EtcdLockBackend(connect(url));
+	LockStore openStore(String url) {
+		return new EtcdLockStore(connect(url));
 	}
 
 }

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.Rival.Hold;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.kafka.KafkaLockBackend;
-import dev.distributedlock.store.kafka.KafkaLockBackendOptions;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.kafka.KafkaLockStore;
+import dev.distributedlock.store.kafka.KafkaLockStoreOptions;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -111,9 +111,9 @@ final class KafkaUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockBackend open() {
-		return new KafkaLockBackend(Map.of("bootstrap.servers", this.servers),
-				KafkaLockBackendOptions.defaults().creatingTopics(this.brokers).withAnswerTimeout(PATIENCE));
+	LockStore open() {
+		return new KafkaLockStore(Map.of("bootstrap.servers", this.servers),
+				KafkaLockStoreOptions.defaults().creatingTopics(this.brokers).withAnswerTimeout(PATIENCE));
 	}
 
 	/**

@@ -6,8 +6,8 @@ import java.util.List;
 import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoDatabase;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.mongodb.MongoLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.mongodb.MongoLockStore;
 import dev.distributedlock.testsupport.MongoServer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
@@ -53,8 +53,8 @@ final class MongoUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockBackend openStore(String url) {
-		MongoLockBackend store = new MongoLockBackend(connect(url), MongoLockBackend.DEFAULT_COLLECTION, PATIENCE);
+	LockStore openStore(String url) {
+		MongoLockStore store = new MongoLockStore(connect(url), MongoLockStore.DEFAULT_COLLECTION, PATIENCE);
 		store.createIndex();
 		return store;
 	}

@@ -12,9 +12,9 @@ import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.stream.Environment;
 import dev.distributedlock.benchmarks.Rival.Hold;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.rabbitmq.RabbitLockBackend;
-import dev.distributedlock.store.rabbitmq.RabbitLockBackendOptions;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.rabbitmq.RabbitLockStore;
+import dev.distributedlock.store.rabbitmq.RabbitLockStoreOptions;
 import dev.distributedlock.testsupport.RabbitServer;
 
 /**
@@ -43,9 +43,9 @@ final class RabbitUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockBackend open() {
-		return new RabbitLockBackend(Environment.builder().uri(this.server.urls().get(0)),
-				RabbitLockBackendOptions.defaults().withAnswerTimeout(PATIENCE));
+	LockStore open() {
+		return new RabbitLockStore(Environment.builder().uri(this.server.urls().get(0)),
+				RabbitLockStoreOptions.defaults().withAnswerTimeout(PATIENCE));
 	}
 
 	/**

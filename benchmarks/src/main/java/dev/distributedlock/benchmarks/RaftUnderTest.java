@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.raft.RaftLockBackend;
-import dev.distributedlock.store.raft.RaftLockBackendOptions;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.raft.RaftLockStore;
+import dev.distributedlock.store.raft.RaftLockStoreOptions;
 import dev.distributedlock.testsupport.RedisServer;
 
 import org.springframework.util.FileSystemUtils;
@@ -28,7 +28,7 @@ final class RaftUnderTest extends StoreUnderTest {
 
 	private final Path folder;
 
-	private LockBackend last;
+	private LockStore last;
 
 	private int opened;
 
@@ -40,9 +40,9 @@ final class RaftUnderTest extends StoreUnderTest {
 		closing(() -> this.last.close());
 	}
 
-	private LockBackend peer(int number) {
-		return new RaftLockBackend(
-				RaftLockBackendOptions.builder("n" + number, this.peers, this.folder.resolve("n" + number))
+	private LockStore peer(int number) {
+		return new RaftLockStore(
+				RaftLockStoreOptions.builder("n" + number, this.peers, this.folder.resolve("n" + number))
 					.bindAddress("127.0.0.1")
 					.volatileStorage(true)
 					.answerTimeout(PATIENCE)
@@ -65,7 +65,7 @@ final class RaftUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockBackend open() {
+	LockStore open() {
 		int number = this.opened++;
 		if (number < PEERS - 1) {
 			return peer(number);

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -49,8 +49,8 @@ final class RedissonUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockBackend openStore(String url) {
-		return new RedissonLockBackend(connect(url), "lock");
+	LockStore openStore(String url) {
+		return new RedissonLockStore(connect(url), "lock");
 	}
 
 }

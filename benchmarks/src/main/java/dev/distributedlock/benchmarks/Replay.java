@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 /**
  * Measures how long a new instance of a store on a log takes until it answers, because it
@@ -32,7 +32,7 @@ final class Replay {
 	 * @param records how many
 	 */
 	void write(int records) throws Exception {
-		try (LockBackend writer = this.store.open()) {
+		try (LockStore writer = this.store.open()) {
 			for (int written = 0; written < records; written += 2 * TOGETHER) {
 				int from = written;
 				CompletableFuture
@@ -44,7 +44,7 @@ final class Replay {
 		}
 	}
 
-	private static CompletionStage<Boolean> pair(LockBackend store, String owner) {
+	private static CompletionStage<Boolean> pair(LockStore store, String owner) {
 		LockKey key = LockKey.of(owner);
 		return store
 			.acquire(new AcquireCommand(key, owner, "replay", LEASE, /* waiting= */ false))
@@ -56,7 +56,7 @@ final class Replay {
 		double[] millis = new double[count];
 		for (int i = 0; i < count; i++) {
 			long start = System.nanoTime();
-			try (LockBackend started = this.store.open()) {
+			try (LockStore started = this.store.open()) {
 				started.probe().toCompletableFuture().join();
 				millis[i] = (System.nanoTime() - start) / 1e6;
 			}

@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 /**
  * A store on one server, which instances can also reach through a {@link ProxyProcess}.
@@ -22,7 +22,7 @@ abstract class ServerUnderTest extends StoreUnderTest {
 	abstract Lock open(String rival, String url) throws Exception;
 
 	/** Opens an instance of our store. */
-	abstract LockBackend openStore(String url) throws Exception;
+	abstract LockStore openStore(String url) throws Exception;
 
 	/** Returns how long a rival keeps the server busy after its last call. */
 	Duration pauseAfter(String rival) {
@@ -35,7 +35,7 @@ abstract class ServerUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	final LockBackend open() throws Exception {
+	final LockStore open() throws Exception {
 		return openStore(url());
 	}
 

@@ -15,7 +15,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.benchmarks.Rival.Lock;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
 
 /**
@@ -58,7 +58,7 @@ abstract class StoreUnderTest implements AutoCloseable {
 	abstract Lock open(String rival) throws Exception;
 
 	/** Opens an instance of our store. */
-	abstract LockBackend open() throws Exception;
+	abstract LockStore open() throws Exception;
 
 	/** Returns whether a new instance has to read a log before it answers. */
 	boolean isLog() {
@@ -81,7 +81,7 @@ abstract class StoreUnderTest implements AutoCloseable {
 	}
 
 	/** Opens an instance of an application that locks with this library. */
-	final Lock ours(LockBackend store, LockOptions options) {
+	final Lock ours(LockStore store, LockOptions options) {
 		LockRegistry registry = closing(
 				DefaultLockRegistry.builder(closing(store)).settings(new LockSettings(options, Map.of())).build());
 		return (key) -> {

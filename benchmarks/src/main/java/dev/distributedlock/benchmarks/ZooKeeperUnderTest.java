@@ -3,8 +3,8 @@ package dev.distributedlock.benchmarks;
 import java.util.List;
 
 import dev.distributedlock.benchmarks.Rival.Lock;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.zookeeper.ZooKeeperLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -69,8 +69,8 @@ final class ZooKeeperUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockBackend openStore(String url) throws InterruptedException {
-		return new ZooKeeperLockBackend(connect(url));
+	LockStore openStore(String url) throws InterruptedException {
+		return new ZooKeeperLockStore(connect(url));
 	}
 
 	/** A call of Curator. */

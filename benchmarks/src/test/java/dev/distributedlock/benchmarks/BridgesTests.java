@@ -8,7 +8,7 @@ import java.util.concurrent.locks.Lock;
 import dev.distributedlock.LeaseLock;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("merge")
 class BridgesTests {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final DefaultLockRegistry locks = DefaultLockRegistry.builder(this.store).build();
 

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
@@ -40,8 +40,8 @@ class ChangeFromShedLockTests {
 		.withBean(Previous.class);
 
 	private final ApplicationContextRunner next = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory")
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+		.withPropertyValues("distributed-lock.store=in-memory")
+		.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class))
 		.withUserConfiguration(ShedLockConfiguration.class)
 		.withBean(Next.class);

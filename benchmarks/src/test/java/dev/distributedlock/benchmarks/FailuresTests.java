@@ -3,7 +3,7 @@ package dev.distributedlock.benchmarks;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.benchmarks.Rival.Hold;
 import org.junit.jupiter.api.Test;
 
@@ -47,8 +47,8 @@ class FailuresTests {
 		assertThat(this.failures.reset()).isEqualTo(3);
 	}
 
-	private static LockBackendException failure() {
-		return new LockBackendException("out of order", null, true);
+	private static LockStoreException failure() {
+		return new LockStoreException("out of order", null, true);
 	}
 
 }

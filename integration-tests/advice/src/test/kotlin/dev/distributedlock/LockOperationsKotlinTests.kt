@@ -1,6 +1,6 @@
 package dev.distributedlock
 
-import dev.distributedlock.store.memory.InMemoryLockBackend
+import dev.distributedlock.store.memory.InMemoryLockStore
 import dev.distributedlock.engine.DefaultLockRegistry
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatExceptionOfType
@@ -14,7 +14,7 @@ class LockOperationsKotlinTests {
 
 	private val request = LockRequest.of("orders", 42)
 
-	private val registry = DefaultLockRegistry.builder(InMemoryLockBackend()).build()
+	private val registry = DefaultLockRegistry.builder(InMemoryLockStore()).build()
 
 	private val locks: LockOperations = LockTemplate(registry)
 

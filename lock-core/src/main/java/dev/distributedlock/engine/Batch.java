@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 
 import dev.distributedlock.CommandGroup;
 import dev.distributedlock.HeldPool;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Refused;
 import org.jspecify.annotations.Nullable;
@@ -196,7 +196,7 @@ final class Batch {
 	void throwIfFailed(boolean timeIsUp) {
 		Waiter waiter = this.waiters.get(this.delivered);
 		if (waiter.decision instanceof Refused refused
-				&& refused.exception().get() instanceof LockBackendException failure
+				&& refused.exception().get() instanceof LockStoreException failure
 				&& (!failure.isRetryable() || (timeIsUp && this.delivered == 0))) {
 			throw this.acquirer.notAcquired(waiter, failure);
 		}

@@ -2,10 +2,10 @@ package dev.distributedlock.engine;
 
 import java.util.Queue;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Admission.Kind;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.StoreState.Command;
@@ -81,7 +81,7 @@ final class Bid implements Admission.Turn {
 	@Nullable LockHolder holder;
 
 	/** The failure of the latest attempt. */
-	@Nullable LockBackendException trouble;
+	@Nullable LockStoreException trouble;
 
 	private @Nullable Grant grant;
 
@@ -177,7 +177,7 @@ final class Bid implements Admission.Turn {
 			return;
 		}
 		Refusals refusals = this.lock.policy.refusals;
-		LockBackendException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
+		LockStoreException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
 		this.trouble = failure;
 		then.add(() -> engine.gateway.failed(Command.ACQUIRE, failure));
 		retry(backoff().afterFailure(), now, then);
@@ -205,7 +205,7 @@ final class Bid implements Admission.Turn {
 
 	/** Processes the answer to an attempt: a result, or else a failure. */
 	@SuppressWarnings("ReferenceEquality")
-	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockBackendException failure, long now,
+	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
 			Queue<Runnable> then) {
 		this.responded |= result instanceof Acquired || (result != null && this.stored);
 		if (this.lock.asking != this) {

@@ -26,7 +26,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTracer;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.EventQueue;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.TimerThread;
@@ -70,7 +70,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Aut
 	private final AtomicBoolean closing = new AtomicBoolean();
 
 	DefaultLockRegistry(LockRegistryBuilder builder) {
-		this.settings = builder.settings.withDefaultLease(builder.backend.traits().defaultLease());
+		this.settings = builder.settings.withDefaultLease(builder.store.traits().defaultLease());
 		this.tracer = builder.tracer;
 		this.shutdownTimeout = builder.shutdownTimeout;
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
@@ -83,7 +83,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Aut
 		Stream<LockListener> all = Stream.concat(Stream.of(new LockLog(builder.keys)), builder.listeners.stream());
 		Listeners listeners = new Listeners(all.toList(),
 				new EventQueue((time == this.timer) ? this.eventThread : time), threads);
-		Gateway gateway = new Gateway(builder.backend, builder.storeName, time, timeout, refusals, listeners);
+		Gateway gateway = new Gateway(builder.store, builder.storeName, time, timeout, refusals, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, refusals, Deadline.nanos(timeout), gateway.traits,
 				Backoff.RANDOM, builder.mdc ? builder.keys : null,
@@ -97,11 +97,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Aut
 
 	/**
 	 * Returns a builder for a registry.
-	 * @param backend the store, which outlives the registry
+	 * @param store the store, which outlives the registry
 	 * @return a builder with defaults
 	 */
-	public static LockRegistryBuilder builder(LockBackend backend) {
-		return new LockRegistryBuilder(backend);
+	public static LockRegistryBuilder builder(LockStore store) {
+		return new LockRegistryBuilder(store);
 	}
 
 	@Override

@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.StoreState.Command;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The engine's access to the store: commands whose failures are
- * {@link LockBackendException}s, and the subscription to messages.
+ * {@link LockStoreException}s, and the subscription to messages.
  */
 final class Gateway {
 
@@ -43,7 +43,7 @@ final class Gateway {
 	private static final Set<StoreFeature> MESSAGES = EnumSet.of(StoreFeature.QUEUE, StoreFeature.SIGNALS,
 			StoreFeature.REVOCATION, StoreFeature.LOSSES);
 
-	final LockBackend backend;
+	final LockStore store;
 
 	final StoreTraits traits;
 
@@ -59,21 +59,21 @@ final class Gateway {
 
 	private final StoreState state;
 
-	private LockBackend.@Nullable Subscription subscription;
+	private LockStore.@Nullable Subscription subscription;
 
 	private volatile boolean subscribed;
 
 	private volatile boolean closed;
 
-	Gateway(LockBackend backend, String name, Timeline time, Duration timeout, Refusals refusals, Listeners listeners) {
-		this.backend = backend;
-		this.traits = backend.traits();
+	Gateway(LockStore store, String name, Timeline time, Duration timeout, Refusals refusals, Listeners listeners) {
+		this.store = store;
+		this.traits = store.traits();
 		this.name = name;
 		this.time = time;
 		this.timeout = timeout;
 		this.refusals = refusals;
 		this.listeners = listeners;
-		this.state = new StoreState(name, backend, time, timeout, listeners);
+		this.state = new StoreState(name, store, time, timeout, listeners);
 	}
 
 	/**
@@ -93,11 +93,11 @@ final class Gateway {
 	}
 
 	/** Sends a command. Its answer is a result or a failure, and never both. */
-	<T> void send(Command kind, CommandDeadline deadline, Function<LockBackend, CompletionStage<T>> command,
-			BiConsumer<@Nullable T, @Nullable LockBackendException> answer) {
+	<T> void send(Command kind, CommandDeadline deadline, Function<LockStore, CompletionStage<T>> command,
+			BiConsumer<@Nullable T, @Nullable LockStoreException> answer) {
 		CompletionStage<T> stage;
 		try {
-			stage = Objects.requireNonNull(deadline.applyTo(() -> command.apply(this.backend)), "it returned no stage");
+			stage = Objects.requireNonNull(deadline.applyTo(() -> command.apply(this.store)), "it returned no stage");
 		}
 		// A store in Kotlin may also throw an undeclared checked exception.
 		catch (Throwable ex) {
@@ -120,7 +120,7 @@ final class Gateway {
 	/** A store may still deny locks although it can no longer grant any. */
 	private static boolean isDenial(Object result) {
 		return result instanceof Denied
-				|| (result instanceof LockBackend.Exchange exchange && exchange.next() instanceof Denied);
+				|| (result instanceof LockStore.Exchange exchange && exchange.next() instanceof Denied);
 	}
 
 	/** Sends renewals together, and returns a stage for each of them. */
@@ -128,9 +128,9 @@ final class Gateway {
 		try {
 			if (commands.size() == 1) {
 				RenewCommand one = commands.get(0);
-				return List.of(this.backend.renew(one.key(), one.owner(), one.token(), one.lease()));
+				return List.of(this.store.renew(one.key(), one.owner(), one.token(), one.lease()));
 			}
-			List<CompletionStage<Boolean>> stages = this.backend.renewAll(commands);
+			List<CompletionStage<Boolean>> stages = this.store.renewAll(commands);
 			if (stages.size() == commands.size()) {
 				return stages;
 			}
@@ -147,12 +147,12 @@ final class Gateway {
 	 * outage: with much other data, the store may be too slow for this although locks
 	 * work.
 	 */
-	<T> T ask(@Nullable StoreFeature needed, Function<LockBackend, CompletionStage<T>> question) {
+	<T> T ask(@Nullable StoreFeature needed, Function<LockStore, CompletionStage<T>> question) {
 		if (needed != null && !this.traits.has(needed)) {
 			throw new UnsupportedOperationException(
 					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
 		}
-		CompletableFuture<T> answer = CompletableFuture.completedFuture(this.backend).thenCompose(question);
+		CompletableFuture<T> answer = CompletableFuture.completedFuture(this.store).thenCompose(question);
 		if (!Deadline.await(answer, Deadline.nanos(this.timeout), this.time)) {
 			throw this.refusals.noAnswer();
 		}
@@ -165,24 +165,24 @@ final class Gateway {
 	}
 
 	/** Records that the store has not answered in time, and returns the failure. */
-	LockBackendException timedOut(Command kind) {
+	LockStoreException timedOut(Command kind) {
 		return failed(kind, this.refusals.noAnswer());
 	}
 
 	/** Records that a command has failed, and returns the failure. */
-	LockBackendException failed(Command kind, Throwable thrown) {
-		LockBackendException failure = failure(thrown);
+	LockStoreException failed(Command kind, Throwable thrown) {
+		LockStoreException failure = failure(thrown);
 		this.state.failed(kind, failure);
 		return failure;
 	}
 
-	private LockBackendException failure(Throwable thrown) {
+	private LockStoreException failure(Throwable thrown) {
 		Throwable cause = thrown;
 		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
 				&& cause.getCause() != null) {
 			cause = cause.getCause();
 		}
-		return (cause instanceof LockBackendException known) ? known : new LockBackendException(
+		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
 				"The store '" + this.name + "' failed: " + cause, cause, /* retryable= */ true);
 	}
 
@@ -203,7 +203,7 @@ final class Gateway {
 			this.subscribed = true;
 		}
 		try {
-			LockBackend.Subscription made = this.backend.subscribe(listener, this.time);
+			LockStore.Subscription made = this.store.subscribe(listener, this.time);
 			synchronized (this) {
 				this.subscription = made;
 			}
@@ -219,7 +219,7 @@ final class Gateway {
 
 	void close() {
 		this.state.close();
-		LockBackend.Subscription open;
+		LockStore.Subscription open;
 		synchronized (this) {
 			this.closed = true;
 			open = this.subscription;

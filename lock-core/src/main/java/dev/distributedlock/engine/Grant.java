@@ -2,9 +2,9 @@ package dev.distributedlock.engine;
 
 import java.util.Queue;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +121,7 @@ final class Grant implements Admission.Turn {
 	/**
 	 * Processes the answer to its release: whether it was still held, or else a failure.
 	 */
-	void released(@Nullable Boolean held, @Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+	void released(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> then) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing != this) {
 			return;

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.StoreState.Command;
 import dev.distributedlock.store.Timeline;
@@ -207,8 +207,7 @@ final class HeldLease implements LockLease {
 			extended.join();
 		}
 		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof LockBackendException failure) ? Texts.notExtended(this.section, failure)
-					: ex;
+			throw (ex.getCause() instanceof LockStoreException failure) ? Texts.notExtended(this.section, failure) : ex;
 		}
 		requireKept();
 	}
@@ -220,7 +219,7 @@ final class HeldLease implements LockLease {
 				() -> extended.completeExceptionally(this.engine.gateway.timedOut(Command.RENEW)));
 		return extended.handleAsync((done, failure) -> {
 			timer.run();
-			if (failure instanceof LockBackendException known) {
+			if (failure instanceof LockStoreException known) {
 				throw Texts.notExtended(this.section, known);
 			}
 			requireKept();

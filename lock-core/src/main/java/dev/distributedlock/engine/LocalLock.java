@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Queue;
 
 import dev.distributedlock.HeldPool;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Admission.Kind;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
@@ -134,7 +134,7 @@ final class LocalLock {
 		}
 		else if (!waiter.waiting) {
 			Bid bid = this.asking;
-			LockBackendException trouble = (bid != null) ? bid.trouble : null;
+			LockStoreException trouble = (bid != null) ? bid.trouble : null;
 			boolean forStore = bid != null && trouble != null && !bid.denied && this.line.peekFirst() == waiter;
 			String reason = this.policy.waitLimits.enter(waiter, this.section, forStore);
 			waiter.waiting = reason == null;
@@ -186,7 +186,7 @@ final class LocalLock {
 		// has had enough time to answer since.
 		boolean silent = awaitsFirstAnswer(waiter)
 				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
-		LockBackendException trouble = (bid != null) ? bid.trouble : null;
+		LockStoreException trouble = (bid != null) ? bid.trouble : null;
 		return (silent || trouble != null) ? refusals.storeTrouble(waiter, now, trouble) : refusals.busy(waiter.call,
 				(bid != null) ? bid.holder : null, /* thread= */ null, drained);
 	}

@@ -17,7 +17,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTracer;
 import dev.distributedlock.RequestThreads;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ public final class LockRegistryBuilder {
 
 	private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(2);
 
-	final LockBackend backend;
+	final LockStore store;
 
 	final List<LockListener> listeners = new ArrayList<>();
 
@@ -63,9 +63,9 @@ public final class LockRegistryBuilder {
 
 	Ticker ticker = Ticker.system();
 
-	LockRegistryBuilder(LockBackend backend) {
-		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
-		this.storeName = backend.name();
+	LockRegistryBuilder(LockStore store) {
+		this.store = Objects.requireNonNull(store, "'store' must not be null");
+		this.storeName = store.name();
 	}
 
 	/**
@@ -248,7 +248,7 @@ public final class LockRegistryBuilder {
 	Duration commandTimeout() {
 		Duration wanted = this.commandTimeout;
 		return (wanted != null) ? wanted
-				: Objects.requireNonNullElse(this.backend.traits().commandTimeout(), COMMAND_TIMEOUT);
+				: Objects.requireNonNullElse(this.store.traits().commandTimeout(), COMMAND_TIMEOUT);
 	}
 
 	private static Duration positive(Duration duration, String name) {

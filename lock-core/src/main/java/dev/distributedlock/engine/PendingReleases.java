@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Admission.Kind;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.StoreState.Command;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -236,7 +236,7 @@ final class PendingReleases {
 
 		private long pause = FIRST_PAUSE;
 
-		volatile @Nullable LockBackendException failure;
+		volatile @Nullable LockStoreException failure;
 
 		private Release(LockKey key, String owner, long notBefore, long leaseEnd, boolean twice) {
 			this.key = key;
@@ -309,12 +309,12 @@ final class PendingReleases {
 			awaitResponse(sentAt);
 			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
-							: store.release(this.key, this.owner, LockBackend.ANY_GRANT),
+							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
 					(done, ex) -> dispatch((now, effects) -> answered(ticket, sentAt, rest > 0, ex, now, effects))));
 		}
 
 		private void answered(@Nullable Ticket ticket, long sentAt, boolean shortening,
-				@Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+				@Nullable LockStoreException failure, long now, Queue<Runnable> then) {
 			if (ticket != null) {
 				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, then);
 			}
@@ -334,7 +334,7 @@ final class PendingReleases {
 			}
 		}
 
-		private void failed(LockBackendException failure, long now) {
+		private void failed(LockStoreException failure, long now) {
 			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
 			this.failure = failure;
 			this.cleanup = true;

@@ -3,7 +3,6 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 
 import dev.distributedlock.HeldPool;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
@@ -12,6 +11,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.engine.Decision.Refused;
 import dev.distributedlock.store.StoreTraits;
@@ -24,19 +24,19 @@ final class Refusals {
 
 	private final LockKeyDisplay keys;
 
-	private final String backend;
+	private final String store;
 
 	private final Duration timeout;
 
 	/**
 	 * Creates refusals.
 	 * @param keys how keys are shown
-	 * @param backend the name of the store
+	 * @param store the name of the store
 	 * @param timeout how long to wait for an answer from the store
 	 */
-	Refusals(LockKeyDisplay keys, String backend, Duration timeout) {
+	Refusals(LockKeyDisplay keys, String store, Duration timeout) {
 		this.keys = keys;
-		this.backend = backend;
+		this.store = store;
 		this.timeout = timeout;
 	}
 
@@ -53,8 +53,8 @@ final class Refusals {
 				+ " connections of a database pool, which deadlocks if the holder needs another one. "
 				+ PoolWatch.REMEDY : "";
 		return new Refused(() -> {
-			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " ("
-					+ this.backend + Texts.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
+			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.store
+					+ Texts.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
 			if (holder != null) {
 				busy.addSuppressed(new HeldBy(Texts.heldBy(holder, thread)));
 			}
@@ -84,11 +84,10 @@ final class Refusals {
 	 */
 	Refused storeTrouble(Waiter waiter, long now, @Nullable Throwable cause) {
 		LockRequest request = waiter.call.request();
-		boolean retryable = !(cause instanceof LockBackendException known) || known.isRetryable();
+		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
-		return new Refused(
-				() -> new LockBackendException(lock(request) + " not acquired: the store '" + this.backend + "' " + what
-						+ " (waited " + Texts.duration(waiter.waited(now)) + ")", cause, retryable, request.name()));
+		return new Refused(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store + "' "
+				+ what + " (waited " + Texts.duration(waiter.waited(now)) + ")", cause, retryable, request.name()));
 	}
 
 	/** Returns the refusal if the caller was interrupted or cancelled its future. */
@@ -124,13 +123,13 @@ final class Refusals {
 
 	UnsupportedOperationException unsupported(LockRequest request, String what) {
 		return new UnsupportedOperationException("Lock '" + request.name() + "' " + what + ", which the store '"
-				+ this.backend + "' does not support: use a store that does, such as redis");
+				+ this.store + "' does not support: use a store that does, such as redis");
 	}
 
 	UnsupportedOperationException leaseOutOfRange(LockRequest request, Duration lease, StoreTraits traits) {
 		return new UnsupportedOperationException(
 				"Lock '" + request.name() + "' has a lease of " + Texts.duration(lease) + ", but the store '"
-						+ this.backend + "' grants leases " + range(traits) + ": set its lease-time accordingly");
+						+ this.store + "' grants leases " + range(traits) + ": set its lease-time accordingly");
 	}
 
 	private static String range(StoreTraits traits) {
@@ -142,7 +141,7 @@ final class Refusals {
 	/** Returns the exception for an extension beyond the store's longest lease. */
 	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
 		return new IllegalArgumentException("'leaseTime' must be at most " + Texts.duration(longest)
-				+ ", the longest lease of the store '" + this.backend + "', but was " + Texts.duration(lease));
+				+ ", the longest lease of the store '" + this.store + "', but was " + Texts.duration(lease));
 	}
 
 	/** Returns the refusal if the registry is closed. */
@@ -151,16 +150,16 @@ final class Refusals {
 	}
 
 	/** Returns the failure if a command was not answered in time. */
-	LockBackendException noAnswer() {
-		return new LockBackendException(
-				"The store '" + this.backend + "' did not answer within " + Texts.duration(this.timeout), null,
+	LockStoreException noAnswer() {
+		return new LockStoreException(
+				"The store '" + this.store + "' did not answer within " + Texts.duration(this.timeout), null,
 				/* retryable= */ true);
 	}
 
 	/** Returns the failure of an attempt that could not be sent in time. */
-	LockBackendException overloaded() {
-		return new LockBackendException(
-				"The store '" + this.backend + "' is overloaded: it responds more slowly than "
+	LockStoreException overloaded() {
+		return new LockStoreException(
+				"The store '" + this.store + "' is overloaded: it responds more slowly than "
 						+ "locks are requested, so the request was not sent",
 				null, /* retryable= */ true);
 	}

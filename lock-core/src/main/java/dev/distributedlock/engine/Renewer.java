@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.RenewCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -174,7 +174,7 @@ final class Renewer {
 		plan(renewal.sentAt, now);
 	}
 
-	private void failed(LockBackendException failure, long now, Queue<Runnable> then) {
+	private void failed(LockStoreException failure, long now, Queue<Runnable> then) {
 		if (!this.grant.suspect) {
 			log(() -> Texts.renewalFailed(this.section, failure, now), then);
 		}
@@ -203,7 +203,7 @@ final class Renewer {
 		/**
 		 * Processes the answer, which concerns the section that uses the grant by now.
 		 */
-		void answered(@Nullable Boolean held, @Nullable LockBackendException failure, long now, Queue<Runnable> then) {
+		void answered(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> then) {
 			LocalLock lock = this.grant.bid.lock;
 			Section user = lock.section;
 			if (user == null || user.grant != this.grant) {

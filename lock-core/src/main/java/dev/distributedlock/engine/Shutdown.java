@@ -8,11 +8,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.PendingReleases.Release;
 import dev.distributedlock.store.DaemonThreads;
 import org.slf4j.Logger;
@@ -126,7 +126,7 @@ final class Shutdown {
 	private void warnOfUnreleased(List<Section> sections) {
 		Set<String> owners = sections.stream().map((section) -> section.grant.bid.owner()).collect(Collectors.toSet());
 		unsettled().filter((release) -> owners.contains(release.owner)).findAny().ifPresent((release) -> {
-			LockBackendException failure = release.failure;
+			LockStoreException failure = release.failure;
 			logger.warn(LockLog.RELEASE_FAILED,
 					"Not all locks could be released; the others expire with their leases: {}",
 					(failure != null) ? failure.getMessage() : "no answer");

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +34,9 @@ final class StoreState {
 
 	private static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
 
-	private final String store;
+	private final String storeName;
 
-	private final LockBackend backend;
+	private final LockStore store;
 
 	private final Timeline time;
 
@@ -52,15 +52,15 @@ final class StoreState {
 	 * Creates a state.
 	 * @param quiet the minimum time without failures after which an outage can end
 	 */
-	StoreState(String store, LockBackend backend, Timeline time, Duration quiet, Listeners listeners) {
+	StoreState(String storeName, LockStore store, Timeline time, Duration quiet, Listeners listeners) {
+		this.storeName = storeName;
 		this.store = store;
-		this.backend = backend;
 		this.time = time;
 		this.quiet = Deadline.nanos(quiet);
 		this.listeners = listeners;
 	}
 
-	void failed(Command command, LockBackendException failure) {
+	void failed(Command command, LockStoreException failure) {
 		// The store's client may be closed after the registry, which is no trouble.
 		if (this.closed) {
 			return;
@@ -72,8 +72,8 @@ final class StoreState {
 			this.listeners.later(() -> logger.warn(LockLog.STORE_FAILED,
 					"The store '{}' is in trouble: {}. Held locks remain valid until their leases end; recovery "
 							+ "will be logged",
-					this.store, failure.getMessage()));
-			if (this.backend.traits().has(StoreFeature.PROBE)) {
+					this.storeName, failure.getMessage()));
+			if (this.store.traits().has(StoreFeature.PROBE)) {
 				probeAfterSilence(now);
 			}
 		}
@@ -100,8 +100,8 @@ final class StoreState {
 				probeAfterSilence(since);
 				return;
 			}
-			CompletionStage<?> ignored = CompletableFuture.completedFuture(this.backend)
-				.thenCompose(LockBackend::probe)
+			CompletionStage<?> ignored = CompletableFuture.completedFuture(this.store)
+				.thenCompose(LockStore::probe)
 				.whenComplete((details, failure) -> {
 					if (failure == null) {
 						end(current);
@@ -115,7 +115,7 @@ final class StoreState {
 	private void end(Outage current) {
 		if (this.outage.compareAndSet(current, null)) {
 			this.listeners.later(() -> logger.info(LockLog.STORE_WORKS, "The store '{}' works again after {}",
-					this.store, current.describe()));
+					this.storeName, current.describe()));
 		}
 	}
 

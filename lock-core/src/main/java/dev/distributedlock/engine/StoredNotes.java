@@ -17,7 +17,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +61,11 @@ final class StoredNotes {
 	}
 
 	/** Lists the locks of a store. Notes are omitted, and do not count as locks. */
-	static CompletionStage<List<StoredLock>> locksOf(LockBackend store, @Nullable LockKey within, int limit) {
+	static CompletionStage<List<StoredLock>> locksOf(LockStore store, @Nullable LockKey within, int limit) {
 		return locksOf(store, within, limit, limit);
 	}
 
-	private static CompletionStage<List<StoredLock>> locksOf(LockBackend store, @Nullable LockKey within, int limit,
+	private static CompletionStage<List<StoredLock>> locksOf(LockStore store, @Nullable LockKey within, int limit,
 			int asked) {
 		return store.list(within, asked).thenCompose((all) -> {
 			List<StoredLock> locks = all.stream().filter((lock) -> !isNote(lock.key())).limit(limit).toList();
@@ -128,10 +128,10 @@ final class StoredNotes {
 	}
 
 	/** Sends a command whose result completes within the command timeout. */
-	private <T> CompletableFuture<T> send(Function<LockBackend, CompletionStage<T>> command) {
+	private <T> CompletableFuture<T> send(Function<LockStore, CompletionStage<T>> command) {
 		Gateway gateway = this.engine.gateway;
 		CompletableFuture<T> answer = gateway.deadline(this.engine.now(), /* waiter= */ null)
-			.applyTo(() -> CompletableFuture.completedFuture(gateway.backend).thenCompose(command));
+			.applyTo(() -> CompletableFuture.completedFuture(gateway.store).thenCompose(command));
 		if (!answer.isDone()) {
 			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> answer.cancel(false));
 			var ignored = answer.whenComplete((result, failure) -> cancelTimeout.run());
@@ -208,7 +208,7 @@ final class StoredNotes {
 		}
 
 		private RenewCommand renewal() {
-			return new RenewCommand(this.command.key(), this.command.owner(), LockBackend.ANY_GRANT,
+			return new RenewCommand(this.command.key(), this.command.owner(), LockStore.ANY_GRANT,
 					this.command.lease());
 		}
 

@@ -5,11 +5,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
 import dev.distributedlock.Deadlock;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -86,8 +86,8 @@ final class Texts {
 				section.request().name());
 	}
 
-	static LockBackendException notExtended(Section section, LockBackendException failure) {
-		return new LockBackendException("Lock " + describe(section) + " not extended: " + failure.getMessage(), failure,
+	static LockStoreException notExtended(Section section, LockStoreException failure) {
+		return new LockStoreException("Lock " + describe(section) + " not extended: " + failure.getMessage(), failure,
 				failure.isRetryable(), section.request().name());
 	}
 
@@ -139,7 +139,7 @@ final class Texts {
 				thread.getName(), section.request().name());
 	}
 
-	static void renewalFailed(Section section, LockBackendException failure, long now) {
+	static void renewalFailed(Section section, LockStoreException failure, long now) {
 		logger.info(LockLog.RENEWAL_FAILED,
 				"Renewing lock {} failed, its lease is valid for another {}: {}. Retrying until then",
 				describe(section), duration(section.validFor(now)), failure.getMessage());
@@ -149,7 +149,7 @@ final class Texts {
 		logger.info(LockLog.RENEWED, "Lock {} is renewed again", describe(section));
 	}
 
-	static void unconfirmed(Section section, LockBackendException failure) {
+	static void unconfirmed(Section section, LockStoreException failure) {
 		logger.info(LockLog.RELEASE_FAILED,
 				"Releasing lock {} was not confirmed. It is free when its lease ends at the latest: {}",
 				describe(section), failure.getMessage());

@@ -9,11 +9,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 
 /**
  * Runs the calls of a blocking driver on a few dedicated threads, for a
- * {@link LockBackend}, whose methods must not block. A call fails immediately with a
+ * {@link LockStore}, whose methods must not block. A call fails immediately with a
  * retryable exception if all threads are busy and the queue is full, so that commands do
  * not pile up when the store hangs. A call whose {@linkplain CommandDeadline deadline}
  * passes in the queue fails in the same way, and is not executed. Thread-safe.
@@ -24,7 +24,7 @@ public final class BlockingCalls implements AutoCloseable {
 
 	private final String name;
 
-	private final Function<Exception, LockBackendException> failures;
+	private final Function<Exception, LockStoreException> failures;
 
 	private final ThreadPoolExecutor threads;
 
@@ -35,7 +35,7 @@ public final class BlockingCalls implements AutoCloseable {
 	 * @param queue the maximum number of calls that wait for a thread
 	 * @param failures converts exceptions of the driver to exceptions of this library
 	 */
-	public BlockingCalls(String name, int threads, int queue, Function<Exception, LockBackendException> failures) {
+	public BlockingCalls(String name, int threads, int queue, Function<Exception, LockStoreException> failures) {
 		this.name = name;
 		this.failures = failures;
 		this.threads = new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS,
@@ -48,7 +48,7 @@ public final class BlockingCalls implements AutoCloseable {
 	 * @param call the call
 	 * @param <T> the type of its result
 	 * @return a stage that completes with the result, or with a
-	 * {@link LockBackendException}
+	 * {@link LockStoreException}
 	 */
 	public <T> CompletionStage<T> call(Callable<T> call) {
 		CompletableFuture<T> answer = new CompletableFuture<>();
@@ -56,7 +56,7 @@ public final class BlockingCalls implements AutoCloseable {
 			this.threads.execute(new Call<>(call, CommandDeadline.current(), answer, this.failures));
 		}
 		catch (RejectedExecutionException ex) {
-			answer.completeExceptionally(new LockBackendException(
+			answer.completeExceptionally(new LockStoreException(
 					this.threads.isShutdown() ? "The store's threads '" + this.name + "' are stopped"
 							: "All " + this.threads.getMaximumPoolSize() + " threads '" + this.name + "' are busy, and "
 									+ this.threads.getQueue().size() + " calls are waiting",
@@ -75,7 +75,7 @@ public final class BlockingCalls implements AutoCloseable {
 	}
 
 	private record Call<T>(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> answer,
-			Function<Exception, LockBackendException> failures) implements Runnable {
+			Function<Exception, LockStoreException> failures) implements Runnable {
 
 		@Override
 		public void run() {
@@ -85,7 +85,7 @@ public final class BlockingCalls implements AutoCloseable {
 				}
 				this.answer.complete(this.call.call());
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				this.answer.completeExceptionally(ex);
 			}
 			catch (Exception ex) {
@@ -94,14 +94,14 @@ public final class BlockingCalls implements AutoCloseable {
 			finally {
 				// An Error is passed on to the thread, but callers must not be left
 				// waiting.
-				this.answer.completeExceptionally(new LockBackendException("The call to the store ended with an error",
+				this.answer.completeExceptionally(new LockStoreException("The call to the store ended with an error",
 						null, /* retryable= */ true));
 			}
 		}
 
 		private void cancel() {
-			this.answer.completeExceptionally(new LockBackendException("The store was closed", null,
-					/* retryable= */ true));
+			this.answer.completeExceptionally(
+					new LockStoreException("The store was closed", null, /* retryable= */ true));
 		}
 
 	}

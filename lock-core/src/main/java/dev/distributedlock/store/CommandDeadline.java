@@ -3,7 +3,7 @@ package dev.distributedlock.store;
 import java.util.function.Supplier;
 
 import dev.distributedlock.Internal;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +46,8 @@ public abstract class CommandDeadline {
 	 * Returns the failure of a command that was dropped because of its deadline.
 	 * @return a retryable exception
 	 */
-	public static LockBackendException exceeded() {
-		return new LockBackendException("The command was dropped because it waited too long behind earlier commands",
+	public static LockStoreException exceeded() {
+		return new LockStoreException("The command was dropped because it waited too long behind earlier commands",
 				null, /* retryable= */ true);
 	}
 

@@ -10,7 +10,7 @@ import dev.distributedlock.LockKey;
  *
  * @param key the lock
  * @param owner the owner, which must hold it
- * @param token the first token of the grant, or {@link LockBackend#ANY_GRANT}
+ * @param token the first token of the grant, or {@link LockStore#ANY_GRANT}
  * @param lease the lease time
  */
 public record RenewCommand(LockKey key, String owner, long token, Duration lease) {

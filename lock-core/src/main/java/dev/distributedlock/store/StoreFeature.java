@@ -37,7 +37,7 @@ public enum StoreFeature {
 	 * A denied attempt that {@linkplain AcquireCommand#waiting() waits} adds its owner to
 	 * the queue; repeating the attempt keeps its place. No owner overtakes the queue: if
 	 * others are in front, an attempt at a free lock grants it to the first of them.
-	 * {@link LockBackend#release} also removes an owner from the queue. A grant to an
+	 * {@link LockStore#release} also removes an owner from the queue. A grant to an
 	 * enlisted owner may be shorter than its lease until the owner renews it, and must be
 	 * if the store cannot detect that an owner has died. Such a grant blocks other owners
 	 * for no longer than a few seconds, or the lease if that is shorter. Messages may be
@@ -64,7 +64,7 @@ public enum StoreFeature {
 
 	/**
 	 * Tokens can be raised from outside, by {@link AcquireCommand#tokenFloor()} and
-	 * {@link LockBackend#raiseTokens}. A quorum of stores needs this to make its tokens
+	 * {@link LockStore#raiseTokens}. A quorum of stores needs this to make its tokens
 	 * rise.
 	 */
 	TOKEN_FLOOR,
@@ -72,20 +72,20 @@ public enum StoreFeature {
 	/**
 	 * The store keeps applications apart by itself: its keys start with a prefix that it
 	 * was created with, or only one application can use it. For other stores,
-	 * {@link PrefixedLockBackend} makes the prefix a part of each key.
+	 * {@link PrefixedLockStore} makes the prefix a part of each key.
 	 */
 	KEY_PREFIX,
 
-	/** {@link LockBackend#holder} returns the holder of a lock. */
+	/** {@link LockStore#holder} returns the holder of a lock. */
 	HOLDER,
 
 	/**
-	 * {@link LockBackend#list} returns the locks of all instances, and
-	 * {@link LockBackend#revoke} ends a grant of any of them.
+	 * {@link LockStore#list} returns the locks of all instances, and
+	 * {@link LockStore#revoke} ends a grant of any of them.
 	 */
 	ADMINISTRATION,
 
-	/** {@link LockBackend#probe} checks whether the store can currently grant locks. */
+	/** {@link LockStore#probe} checks whether the store can currently grant locks. */
 	PROBE
 
 }

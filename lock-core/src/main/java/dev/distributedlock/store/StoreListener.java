@@ -39,7 +39,7 @@ public interface StoreListener {
 	}
 
 	/**
-	 * Called when a grant was {@linkplain LockBackend#revoke revoked}. By default treated
+	 * Called when a grant was {@linkplain LockStore#revoke revoked}. By default treated
 	 * like any other loss.
 	 * @param key the lock
 	 * @param owner the owner, which no longer holds the lock
@@ -63,7 +63,7 @@ public interface StoreListener {
 	 * @param owner the owner, which now holds it
 	 * @param acquired the tokens
 	 * @param lease how long it lasts unless it is renewed
-	 * @param since the reading of the {@linkplain LockBackend#subscribe subscriber's}
+	 * @param since the reading of the {@linkplain LockStore#subscribe subscriber's}
 	 * ticker from which the lease counts, if the store client has seen proof of the
 	 * grant: the time at which it sent the command whose answer contained that proof.
 	 * {@code null} if it is only known that the grant is later than the owner's last

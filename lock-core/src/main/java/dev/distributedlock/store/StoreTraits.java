@@ -58,9 +58,9 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 	 * @param features the features that the composite store can support
 	 * @return the traits
 	 */
-	public static StoreTraits common(Collection<? extends LockBackend> parts, StoreFeature... features) {
+	public static StoreTraits common(Collection<? extends LockStore> parts, StoreFeature... features) {
 		Builder common = builder().with(features);
-		for (LockBackend part : parts) {
+		for (LockStore part : parts) {
 			StoreTraits its = part.traits();
 			common.features.retainAll(its.features);
 			common.shortestLease = max(common.shortestLease, its.shortestLease);

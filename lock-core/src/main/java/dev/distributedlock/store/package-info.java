@@ -1,5 +1,5 @@
 /**
- * The SPI for stores: {@link dev.distributedlock.store.LockBackend}, the
+ * The SPI for stores: {@link dev.distributedlock.store.LockStore}, the
  * {@linkplain dev.distributedlock.store.StoreTraits traits} that describe what a store
  * supports, and the {@linkplain dev.distributedlock.store.StoreListener listener} that
  * receives its messages.

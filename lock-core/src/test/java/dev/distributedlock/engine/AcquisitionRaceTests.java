@@ -17,10 +17,10 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -41,9 +41,9 @@ class AcquisitionRaceTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry registry = this.registries.create();
 
@@ -55,7 +55,7 @@ class AcquisitionRaceTests {
 	void oneThatTriesOnceIsBusyAlsoWhenItBecomesFirstMeanwhile() throws Exception {
 		int threads = 4;
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
-		try (DefaultLockRegistry contended = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry contended = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			AtomicInteger granted = new AtomicInteger();
 			List<Future<?>> workers = new ArrayList<>();
 			for (int i = 0; i < threads; i++) {

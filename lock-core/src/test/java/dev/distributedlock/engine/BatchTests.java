@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockInterruptedException;
@@ -21,8 +20,9 @@ import dev.distributedlock.LockListener;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,7 +44,7 @@ class BatchTests {
 	@RegisterExtension
 	final Registries registries = new Registries();
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<String> events = new CopyOnWriteArrayList<>();
 
@@ -218,7 +218,7 @@ class BatchTests {
 		this.line.always(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<LockLeases> result = Call.ASYNCHRONOUS.start(this.locks, requests(3));
 		this.registries.time.advance(LONG);
-		assertFails(result, LockBackendException.class);
+		assertFails(result, LockStoreException.class);
 		assertThat(this.events).containsExactly("refused stock:1000");
 	}
 
@@ -239,7 +239,7 @@ class BatchTests {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK, Fault.REFUSED);
 		CompletableFuture<LockLeases> result = call.start(this.locks, requests(3));
 		respondTo(Operation.ACQUIRE, 2);
-		assertFails(result, LockBackendException.class);
+		assertFails(result, LockStoreException.class);
 		assertThat(this.events).containsExactly("acquired stock:1000", "refused stock:1001", "ended stock:1000");
 	}
 

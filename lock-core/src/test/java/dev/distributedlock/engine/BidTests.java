@@ -10,8 +10,8 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,7 +31,7 @@ class BidTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry here = this.registries.create();
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class BlockingContinuationsTests {
 
 	private static final Duration LONG = Duration.ofMinutes(2);
 
-	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend()).build();
+	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build();
 
 	private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
 

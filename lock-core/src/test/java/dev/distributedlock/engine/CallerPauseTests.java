@@ -14,8 +14,8 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -42,9 +42,9 @@ class CallerPauseTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry registry = this.registries
 		.create((builder) -> builder.ticker(this.time.with(this::nanos)).listener(new LockListener() {

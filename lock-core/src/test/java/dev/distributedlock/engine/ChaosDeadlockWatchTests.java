@@ -22,7 +22,7 @@ import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class ChaosDeadlockWatchTests {
 
 	private final long seed = Long.getLong("chaos.seed", System.nanoTime());
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final AtomicLong sections = new AtomicLong();
 

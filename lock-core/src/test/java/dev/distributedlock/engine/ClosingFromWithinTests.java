@@ -16,8 +16,8 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,7 +41,7 @@ class ClosingFromWithinTests {
 
 	private static final LockRequest STOCK = LockRequest.of("stock", 1);
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final List<String> told = new CopyOnWriteArrayList<>();
 
@@ -190,11 +190,11 @@ class ClosingFromWithinTests {
 	}
 
 	/** A store whose client refuses all commands once it is closed. */
-	private static final class ClosedStore extends DelegatingLockBackend {
+	private static final class ClosedStore extends DelegatingLockStore {
 
 		private volatile boolean closed;
 
-		ClosedStore(InMemoryLockBackend delegate) {
+		ClosedStore(InMemoryLockStore delegate) {
 			super(delegate);
 		}
 

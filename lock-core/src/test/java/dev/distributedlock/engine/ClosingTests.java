@@ -14,9 +14,9 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -44,9 +44,9 @@ class ClosingTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<LockLostEvent> losses = new ArrayList<>();
 

@@ -28,9 +28,9 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.PrefixedLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.PrefixedLockStore;
 import dev.distributedlock.store.RenewCommand;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -250,7 +250,7 @@ class DeadlockSearchTests {
 	@Test
 	void notesAreNoLocks() {
 		DefaultLockRegistry one = instance();
-		DefaultLockRegistry prefixed = instance(new PrefixedLockBackend(this.network, "shop"), DeadlockDetection.FAIL);
+		DefaultLockRegistry prefixed = instance(new PrefixedLockStore(this.network, "shop"), DeadlockDetection.FAIL);
 		for (DefaultLockRegistry instance : List.of(one, prefixed)) {
 			call(instance, lock("slow"));
 			IntStream.range(0, 20).forEach((i) -> call(instance, lock("own", i)).wants(lock("slow")));
@@ -342,7 +342,7 @@ class DeadlockSearchTests {
 		return instance(this.network, DeadlockDetection.FAIL);
 	}
 
-	private DefaultLockRegistry instance(LockBackend store, DeadlockDetection mode) {
+	private DefaultLockRegistry instance(LockStore store, DeadlockDetection mode) {
 		return this.registries.create(store,
 				(builder) -> builder.instance("shop-" + ++this.instances)
 					.settings(MANY)
@@ -428,7 +428,7 @@ class DeadlockSearchTests {
 	}
 
 	/** Counts commands, and disturbs those for notes. */
-	private final class Network extends DelegatingLockBackend {
+	private final class Network extends DelegatingLockStore {
 
 		private final List<AcquireCommand> written = new CopyOnWriteArrayList<>();
 

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockInterruptedException;
@@ -20,10 +19,11 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.UndeclaredFailure;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,9 +46,9 @@ class DefaultLockRegistryTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<String> events = new ArrayList<>();
 
@@ -419,7 +419,7 @@ class DefaultLockRegistryTests {
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(5));
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> Registries.granted(waiter))
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		assertThat(this.store.size()).isZero();
 	}
 
@@ -429,7 +429,7 @@ class DefaultLockRegistryTests {
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(6));
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> Registries.granted(waiter))
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		this.line.deliver();
 		assertThat(this.store.size()).isZero();
 	}
@@ -457,7 +457,7 @@ class DefaultLockRegistryTests {
 	@Test
 	void refusalByTheStoreIsToldAtOnceAndNotAsBusy() {
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.here.tryAcquire(ORDER))
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.here.tryAcquire(ORDER))
 			.withMessageContaining("refused by test");
 	}
 
@@ -468,7 +468,7 @@ class DefaultLockRegistryTests {
 		CompletableFuture<LockLease> second = async(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(5));
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> Registries.granted(second))
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		first.cancel(false);
 	}
 

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EndlessWaitTests {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final DefaultLockRegistry here = DefaultLockRegistry.builder(this.store).build();
 

@@ -23,18 +23,18 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class EngineStressTests {
 
 		private final AtomicBoolean stop = new AtomicBoolean();
 
-		private final InMemoryLockBackend store = new InMemoryLockBackend();
+		private final InMemoryLockStore store = new InMemoryLockStore();
 
 		private final Map<LockKey, String> owners = new ConcurrentHashMap<>();
 
@@ -274,9 +274,9 @@ class EngineStressTests {
 	}
 
 	/** A connection to the store that loses, delays and reorders messages. */
-	private static final class Chaos implements LockBackend {
+	private static final class Chaos implements LockStore {
 
-		private final InMemoryLockBackend store;
+		private final InMemoryLockStore store;
 
 		private final Bug bug;
 
@@ -294,7 +294,7 @@ class EngineStressTests {
 		 */
 		private final Map<LockKey, String> owners;
 
-		Chaos(InMemoryLockBackend store, Map<LockKey, String> owners, Bug bug, long seed) {
+		Chaos(InMemoryLockStore store, Map<LockKey, String> owners, Bug bug, long seed) {
 			this.store = store;
 			this.owners = owners;
 			this.bug = bug;
@@ -425,7 +425,7 @@ class EngineStressTests {
 
 		private static void fail(CompletableFuture<?> answer) {
 			answer.completeExceptionally(
-					new LockBackendException("lost", null, /* retryable= */ true));
+					new LockStoreException("lost", null, /* retryable= */ true));
 		}
 
 		private synchronized int chance() {

@@ -9,17 +9,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,9 +52,9 @@ class FirstAnswerTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry registry = this.registries.create((builder) -> builder.commandTimeout(TIMEOUT));
 
@@ -148,7 +148,7 @@ class FirstAnswerTests {
 		assertThat(call).failsWithin(PATIENCE)
 			.withThrowableOfType(ExecutionException.class)
 			.havingCause()
-			.isInstanceOf(LockBackendException.class);
+			.isInstanceOf(LockStoreException.class);
 	}
 
 	@ParameterizedTest
@@ -216,7 +216,7 @@ class FirstAnswerTests {
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> call.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join())
 			.havingCause()
-			.isInstanceOf(LockBackendException.class)
+			.isInstanceOf(LockStoreException.class)
 			.withMessageContaining("did not answer (waited 2s)");
 	}
 
@@ -226,7 +226,7 @@ class FirstAnswerTests {
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> call(ORDER).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join())
 			.havingCause()
-			.isInstanceOf(LockBackendException.class)
+			.isInstanceOf(LockStoreException.class)
 			.withMessageContaining("refused by test");
 	}
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockLease;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -11,12 +11,12 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,14 +56,14 @@ class HeartbeatTests {
 		return this.time.nanos();
 	};
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore memory = this.registries.store;
 
 	private DefaultLockRegistry registry() {
-		return registry(this.store);
+		return registry(this.memory);
 	}
 
-	private DefaultLockRegistry registry(LockBackend backend) {
-		return this.registries.create(backend,
+	private DefaultLockRegistry registry(LockStore store) {
+		return this.registries.create(store,
 				(builder) -> builder.ticker(this.time.with(this.ticker)).commandTimeout(Duration.ofMillis(100)));
 	}
 
@@ -144,7 +144,7 @@ class HeartbeatTests {
 
 	@Test
 	void releaseThatIsNeverAnsweredIsForgottenAfterItsLease() {
-		DefaultLockRegistry registry = registry(new DelegatingLockBackend(this.store) {
+		DefaultLockRegistry registry = registry(new DelegatingLockStore(this.memory) {
 
 			@Override
 			public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
@@ -161,12 +161,12 @@ class HeartbeatTests {
 
 	@Test
 	void closeEndsAlthoughAnErrorPreventedTheDeliveryOfItsOutcome() {
-		FaultyBackend line = new FaultyBackend(this.store);
+		FaultyStore line = new FaultyStore(this.memory);
 		for (int step = 0; step < 3; step++) {
 			// After a failure, a registry reads the clock more often.
 			DefaultLockRegistry registry = registry(line);
 			LockLease lease = registry.acquire(ORDER);
-			this.store.clear();
+			this.memory.clear();
 			line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
 			CompletableFuture<Void> closed = lease.closeAsync().toCompletableFuture();
 			this.stepsToTheError.set(step);
@@ -182,7 +182,7 @@ class HeartbeatTests {
 	private void assertNothingIsLeft(DefaultLockRegistry registry) {
 		assertThat(registry.held()).isEmpty();
 		assertThat(registry.waiting()).isEmpty();
-		assertThat(this.store.holder(ORDER.key()).toCompletableFuture().join()).isEmpty();
+		assertThat(this.memory.holder(ORDER.key()).toCompletableFuture().join()).isEmpty();
 		registry.acquire(ORDER).close();
 		assertThat(Diagnostics.of(registry).lines()).as("lines").isZero();
 		this.time.advance(Duration.ofSeconds(2));

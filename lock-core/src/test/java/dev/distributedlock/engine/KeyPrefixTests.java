@@ -9,7 +9,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.store.PrefixedLockBackend;
+import dev.distributedlock.store.PrefixedLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -87,7 +87,7 @@ class KeyPrefixTests {
 	}
 
 	private DefaultLockRegistry registry(String prefix) {
-		return this.registries.create(new PrefixedLockBackend(this.registries.line, prefix), (builder) -> builder);
+		return this.registries.create(new PrefixedLockStore(this.registries.line, prefix), (builder) -> builder);
 	}
 
 }

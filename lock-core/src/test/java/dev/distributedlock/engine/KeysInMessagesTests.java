@@ -11,9 +11,9 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
@@ -45,9 +45,9 @@ class KeysInMessagesTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<String> said = new ArrayList<>();
 

@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -159,9 +159,9 @@ class LeaseRenewerTests {
 	}
 
 	/** A store with a part that can hang or fail. */
-	private static final class TwoNodes implements LockBackend {
+	private static final class TwoNodes implements LockStore {
 
-		private final InMemoryLockBackend memory;
+		private final InMemoryLockStore memory;
 
 		private final List<List<RenewCommand>> batches = new ArrayList<>();
 
@@ -175,7 +175,7 @@ class LeaseRenewerTests {
 
 		private @org.jspecify.annotations.Nullable Broken broken;
 
-		TwoNodes(InMemoryLockBackend memory) {
+		TwoNodes(InMemoryLockStore memory) {
 			this.memory = memory;
 		}
 
@@ -234,7 +234,7 @@ class LeaseRenewerTests {
 			}
 			if (key.contains(this.failing)) {
 				return CompletableFuture.failedStage(
-						new LockBackendException("failed by test", null, /* retryable= */ true));
+						new LockStoreException("failed by test", null, /* retryable= */ true));
 			}
 			return this.memory.renew(command.key(), command.owner(), command.token(), command.lease());
 		}

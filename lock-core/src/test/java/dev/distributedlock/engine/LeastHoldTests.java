@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -47,9 +47,9 @@ class LeastHoldTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend memory = this.registries.store;
+	private final InMemoryLockStore memory = this.registries.store;
 
-	private final FaultyBackend store = this.registries.line;
+	private final FaultyStore store = this.registries.line;
 
 	private final DefaultLockRegistry here = this.registries.create();
 
@@ -125,7 +125,7 @@ class LeastHoldTests {
 	void deadHolderKeepsItThatLongToo() {
 		LockLease dead = Registries.granted(acquire(this.here, MINUTE));
 		// A dead process renews nothing, so its commands are lost.
-		this.store.always(Operation.RENEW, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.RENEW, FaultyStore.Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofSeconds(59));
 		assertThat(this.there.tryAcquire(NOW)).isEmpty();
 		this.time.advance(Duration.ofSeconds(2));
@@ -159,7 +159,7 @@ class LeastHoldTests {
 
 	@Test
 	void shutdownWithoutAnAnswerLeavesItForTheRestOfTheLease() {
-		this.store.always(Operation.SHORTEN, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.SHORTEN, FaultyStore.Fault.REQUEST_LOST);
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(2)))).close();
 		this.here.close();
 		this.time.advance(Duration.ofSeconds(15));
@@ -170,7 +170,7 @@ class LeastHoldTests {
 	void instanceThatDiesAfterItsWorkKeepsItForExactlyTheRest() {
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(5)))).close();
 		// A dead process releases nothing.
-		this.store.always(Operation.RELEASE, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofMillis(4999));
 		assertThat(this.there.tryAcquire(NOW)).isEmpty();
 		this.time.advance(Duration.ofMillis(1));
@@ -179,9 +179,9 @@ class LeastHoldTests {
 
 	@Test
 	void storeIsAskedAgainToShortenTheLease() {
-		this.store.next(Operation.SHORTEN, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.next(Operation.SHORTEN, FaultyStore.Fault.REQUEST_LOST);
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(5)))).close();
-		this.store.always(Operation.RELEASE, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofSeconds(5));
 		this.there.tryAcquire(NOW).orElseThrow().close();
 	}
@@ -201,7 +201,7 @@ class LeastHoldTests {
 
 	@Test
 	void repeatedMessageOfItsGrantDoesNotEndTheTime() {
-		AdjustableBackend telling = new AdjustableBackend(this.memory);
+		AdjustableStore telling = new AdjustableStore(this.memory);
 		telling.traits(StoreTraits.of(StoreFeature.QUEUE, StoreFeature.LOSSES));
 		LockLease lease = Registries.granted(acquire(this.registries.create(telling, (builder) -> builder), MINUTE));
 		lease.close();
@@ -254,7 +254,7 @@ class LeastHoldTests {
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			nested = Registries.granted(acquire(this.here, MINUTE));
 		}
-		this.store.always(Operation.RENEW, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.RENEW, FaultyStore.Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofSeconds(59));
 		assertThat(this.there.tryAcquire(NOW)).isEmpty();
 		this.time.advance(Duration.ofSeconds(2));
@@ -266,11 +266,11 @@ class LeastHoldTests {
 	@Test
 	void nestedAcquisitionFailsIfTheStoreDoesNotConfirmItsTime() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
-		this.store.next(Operation.RENEW, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.next(Operation.RENEW, FaultyStore.Fault.REQUEST_LOST);
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			assertThat(acquire(this.here, MINUTE)).failsWithin(PATIENCE)
 				.withThrowableOfType(ExecutionException.class)
-				.withCauseInstanceOf(LockBackendException.class);
+				.withCauseInstanceOf(LockStoreException.class);
 		}
 		outer.close();
 		assertThat(this.memory.size()).as("the call did not run").isZero();
@@ -308,14 +308,14 @@ class LeastHoldTests {
 	@Test
 	void lossIsToldAsEver() {
 		LockLease lease = Registries.granted(acquire(this.here, MINUTE));
-		this.store.always(Operation.RENEW, FaultyBackend.Fault.REQUEST_LOST);
+		this.store.always(Operation.RENEW, FaultyStore.Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofMinutes(2));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
 	}
 
 	@Test
 	void lockThatTheStoreHasLostMeanwhileIsNotHandedOver() {
-		AdjustableBackend telling = new AdjustableBackend(this.memory);
+		AdjustableStore telling = new AdjustableStore(this.memory);
 		telling.traits(StoreTraits.of(StoreFeature.QUEUE, StoreFeature.LOSSES));
 		DefaultLockRegistry node = this.registries.create(telling,
 				(builder) -> builder.handOver(32, Duration.ofMinutes(5)));

@@ -17,7 +17,7 @@ import dev.distributedlock.RequestThreads;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.EventQueue;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Timeline;
 import org.jetbrains.kotlinx.lincheck.Actor;
@@ -130,7 +130,7 @@ class LocalLockInterleavingTests {
 
 		private final List<Waiter> callers = IntStream.range(0, 3).mapToObj((number) -> waiter()).toList();
 
-		private static Engine engine(LockBackend store) {
+		private static Engine engine(LockStore store) {
 			Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "one", TIMEOUT);
 			Timeline never = new Never();
 			Listeners listeners = new Listeners(List.of(), new EventQueue(never), Runnable::run);
@@ -207,7 +207,7 @@ class LocalLockInterleavingTests {
 	}
 
 	/** A store of one lock. */
-	private static final class OneLock implements LockBackend {
+	private static final class OneLock implements LockStore {
 
 		private @Nullable String owner;
 

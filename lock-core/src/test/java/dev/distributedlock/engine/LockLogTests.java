@@ -6,18 +6,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +52,7 @@ class LockLogTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry registry = this.registries
 		.create((builder) -> builder.instance("here").commandTimeout(Duration.ofSeconds(2)));
@@ -143,7 +143,7 @@ class LockLogTests {
 	void storeThatGrantsNothingDoesNotWorkAgainBecauseItReleases(CapturedOutput output) {
 		this.line.always(Operation.ACQUIRE, Fault.REFUSED);
 		for (int i = 0; i < 50; i++) {
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.registry.acquire(ORDER));
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
 			this.time.advance(Duration.ofSeconds(4));
 		}
 		assertThat(this.line.count(Operation.RELEASE)).isGreaterThan(50);
@@ -175,7 +175,7 @@ class LockLogTests {
 		DefaultLockRegistry other = this.registries.create((builder) -> builder);
 		this.line.always(Operation.PROBE, Fault.REFUSED);
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> other.acquire(ORDER));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> other.acquire(ORDER));
 		for (int i = 0; i < 30; i++) {
 			this.time.advance(Duration.ofSeconds(4));
 			assertThat(other.tryAcquire(ORDER.waitTime(Duration.ZERO))).isEmpty();
@@ -188,7 +188,7 @@ class LockLogTests {
 	void probeShowsThatStoreWithoutCallsWorksAgain(CapturedOutput output) {
 		this.line.always(Operation.PROBE, Fault.REFUSED);
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.registry.acquire(ORDER));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
 		this.time.advance(Duration.ofMinutes(10));
 		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
 		this.line.heal();
@@ -204,7 +204,7 @@ class LockLogTests {
 	void closedRegistryProbesNothing(CapturedOutput output) {
 		this.line.always(Operation.PROBE, Fault.REFUSED);
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.registry.acquire(ORDER));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
 		this.time.advance(Duration.ofSeconds(10));
 		this.registry.close();
 		this.time.advance(Duration.ofMinutes(10));
@@ -214,16 +214,16 @@ class LockLogTests {
 
 	@Test
 	void storeThatCannotListItsLocksNowIsNotInTrouble(CapturedOutput output) {
-		LockBackend large = new DelegatingLockBackend(new InMemoryLockBackend(this.time)) {
+		LockStore large = new DelegatingLockStore(new InMemoryLockStore(this.time)) {
 
 			@Override
 			public CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
-				return CompletableFuture.failedStage(new LockBackendException("too much data", null, true));
+				return CompletableFuture.failedStage(new LockStoreException("too much data", null, true));
 			}
 
 		};
 		DefaultLockRegistry other = this.registries.create(large, (builder) -> builder);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> other.stored(null, 10))
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> other.stored(null, 10))
 			.withMessage("too much data");
 		assertThat(output).doesNotContain("in trouble");
 	}

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +25,7 @@ class LongLineTests {
 
 	@Test
 	void refusalIsToldToAllOfALongLine() {
-		FaultyBackend line = this.registries.line;
+		FaultyStore line = this.registries.line;
 		DefaultLockRegistry registry = this.registries.create((builder) -> builder.handOver(0, Duration.ofMillis(1)));
 		LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofSeconds(5));
 		LockLease holder = registry.acquireAsync(request).toCompletableFuture().join();

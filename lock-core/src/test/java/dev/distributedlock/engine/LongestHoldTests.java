@@ -28,7 +28,7 @@ class LongestHoldTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final FaultyBackend store = this.registries.line;
+	private final FaultyStore store = this.registries.line;
 
 	private final DefaultLockRegistry here = this.registries.create();
 
@@ -54,7 +54,7 @@ class LongestHoldTests {
 	void noRenewalIsSentThatWouldNotHelp() {
 		LockLease stuck = Registries.granted(acquire(this.here, ORDER.maxHold(Duration.ofSeconds(60))));
 		this.time.advance(Duration.ofSeconds(70));
-		assertThat(this.store.count(FaultyBackend.Operation.RENEW)).isBetween(3L, 5L);
+		assertThat(this.store.count(FaultyStore.Operation.RENEW)).isBetween(3L, 5L);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(stuck::close);
 	}
 

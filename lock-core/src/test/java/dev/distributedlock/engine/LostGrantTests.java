@@ -12,10 +12,10 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,20 +39,20 @@ class LostGrantTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore memory = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<Reason> losses = new CopyOnWriteArrayList<>();
 
 	private final DefaultLockRegistry here = registry(this.line);
 
-	private final DefaultLockRegistry there = registry(this.store);
+	private final DefaultLockRegistry there = registry(this.memory);
 
 	@AfterEach
 	void nothingIsLockedForNobody() {
 		this.time.advance(Duration.ofSeconds(5));
-		assertThat(this.store.size()).as("locked for nobody").isZero();
+		assertThat(this.memory.size()).as("locked for nobody").isZero();
 	}
 
 	@Test
@@ -76,13 +76,13 @@ class LostGrantTests {
 
 	@Test
 	void attemptThatAStoreExecutesLongAfterItWasSilentIsUndone() {
-		this.line.next(Operation.ACQUIRE, FaultyBackend.Fault.REQUEST_LATE);
-		this.line.always(Operation.RELEASE, FaultyBackend.Fault.REQUEST_LOST);
+		this.line.next(Operation.ACQUIRE, FaultyStore.Fault.REQUEST_LATE);
+		this.line.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
 		assertThat(acquire(this.here, ALONE.waitTime(Duration.ZERO))).failsWithin(PATIENCE);
 		this.time.advance(Duration.ofMinutes(2));
 		this.line.heal();
 		this.line.deliver();
-		assertThat(this.store.size()).isOne();
+		assertThat(this.memory.size()).isOne();
 	}
 
 	@Test
@@ -140,16 +140,16 @@ class LostGrantTests {
 	}
 
 	private void loseAndLockAnew(UnaryOperator<LockRequest> kind) {
-		this.store.clear();
+		this.memory.clear();
 		CompletableFuture<LockLease> other = acquire(this.there, kind.apply(ALONE));
 		assertThat(other).succeedsWithin(PATIENCE);
 		other.join().close();
 		this.line.deliver();
-		assertThat(this.store.size()).as("locked anew").isOne();
+		assertThat(this.memory.size()).as("locked anew").isOne();
 	}
 
-	private DefaultLockRegistry registry(LockBackend backend) {
-		return this.registries.create(backend,
+	private DefaultLockRegistry registry(LockStore store) {
+		return this.registries.create(store,
 				(builder) -> builder.handOver(0, Duration.ofMillis(10)).listener(new LockListener() {
 
 					@Override

@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.DeadlockDetection;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -21,16 +20,17 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.LockTracer;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.EventQueue;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +113,7 @@ class OverloadTests {
 		assertThat(this.store.commands).isLessThan(1_500);
 		assertThat(calls).filteredOn(CompletableFuture::isCompletedExceptionally)
 			.hasSizeGreaterThan(9_000)
-			.allSatisfy((call) -> assertThat(failure(call)).isInstanceOf(LockBackendException.class));
+			.allSatisfy((call) -> assertThat(failure(call)).isInstanceOf(LockStoreException.class));
 	}
 
 	@Test
@@ -238,7 +238,7 @@ class OverloadTests {
 	private Throwable failure(CompletableFuture<?> call) {
 		assertThat(succeeds(call)).isFalse();
 		Throwable failure = call.handle((result, thrown) -> thrown).join();
-		return (failure.getCause() instanceof LockBackendException cause) ? cause : failure;
+		return (failure.getCause() instanceof LockStoreException cause) ? cause : failure;
 	}
 
 	private void pass(Duration duration) {
@@ -248,9 +248,9 @@ class OverloadTests {
 		}
 	}
 
-	private final class SlowStore implements LockBackend {
+	private final class SlowStore implements LockStore {
 
-		private final InMemoryLockBackend memory = new InMemoryLockBackend(OverloadTests.this.time);
+		private final InMemoryLockStore memory = new InMemoryLockStore(OverloadTests.this.time);
 
 		private Predicate<LockKey> silent = (key) -> false;
 
@@ -282,7 +282,7 @@ class OverloadTests {
 			VirtualTime clock = OverloadTests.this.clock;
 			CompletableFuture<T> response = new CompletableFuture<>();
 			clock.after(this.refusing ? VirtualTime.MS : TIMEOUT.toNanos(),
-					() -> response.completeExceptionally(new LockBackendException("No response", null, true)));
+					() -> response.completeExceptionally(new LockStoreException("No response", null, true)));
 			if (!this.refusing && !this.silent.test(key)) {
 				((release && this.prefersReleases) ? this.preferred : this.queue).add(() -> clock
 					.after(this.roundTrip.toNanos(), () -> command.get().thenAccept(response::complete)));

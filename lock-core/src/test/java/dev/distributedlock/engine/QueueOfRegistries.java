@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -25,9 +25,9 @@ abstract class QueueOfRegistries {
 
 	final ManualTime time = this.registries.time;
 
-	final InMemoryLockBackend store = this.registries.store;
+	final InMemoryLockStore store = this.registries.store;
 
-	final FaultyBackend line = this.registries.line;
+	final FaultyStore line = this.registries.line;
 
 	final DefaultLockRegistry here;
 

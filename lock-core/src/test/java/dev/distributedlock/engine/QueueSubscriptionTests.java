@@ -5,17 +5,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +31,7 @@ class QueueSubscriptionTests {
 
 	private final ManualTime time = new ManualTime();
 
-	private final Counting store = new Counting(new InMemoryLockBackend(this.time));
+	private final Counting store = new Counting(new InMemoryLockStore(this.time));
 
 	@Test
 	void grantsThatResumeWhileSubscribingDoNotSubscribeAgain() {
@@ -58,10 +58,10 @@ class QueueSubscriptionTests {
 		return DefaultLockRegistry.builder(this.store).ticker(this.time).build();
 	}
 
-	private record Counting(InMemoryLockBackend store, AtomicInteger subscriptions,
-			AtomicInteger failures) implements LockBackend {
+	private record Counting(InMemoryLockStore store, AtomicInteger subscriptions,
+			AtomicInteger failures) implements LockStore {
 
-		Counting(InMemoryLockBackend store) {
+		Counting(InMemoryLockStore store) {
 			this(store, new AtomicInteger(), new AtomicInteger());
 		}
 
@@ -78,7 +78,7 @@ class QueueSubscriptionTests {
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 			if (this.failures.getAndUpdate((left) -> Math.max(0, left - 1)) > 0) {
-				return CompletableFuture.failedStage(new LockBackendException("planned by test", null, true));
+				return CompletableFuture.failedStage(new LockStoreException("planned by test", null, true));
 			}
 			return this.store.acquire(command);
 		}

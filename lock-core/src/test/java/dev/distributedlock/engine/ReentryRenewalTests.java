@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,7 +24,7 @@ class ReentryRenewalTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry registry = this.registries.create();
 

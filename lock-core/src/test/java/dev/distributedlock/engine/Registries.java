@@ -9,8 +9,8 @@ import java.util.function.UnaryOperator;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -29,10 +29,10 @@ final class Registries implements AfterEachCallback {
 
 	final ManualTime time = new ManualTime();
 
-	final InMemoryLockBackend store = new InMemoryLockBackend(this.time);
+	final InMemoryLockStore store = new InMemoryLockStore(this.time);
 
 	/** The connection to the store. */
-	final FaultyBackend line = new FaultyBackend(this.store);
+	final FaultyStore line = new FaultyStore(this.store);
 
 	private final List<DefaultLockRegistry> all = new ArrayList<>();
 
@@ -44,7 +44,7 @@ final class Registries implements AfterEachCallback {
 		return create(this.line, options);
 	}
 
-	DefaultLockRegistry create(LockBackend store, UnaryOperator<LockRegistryBuilder> options) {
+	DefaultLockRegistry create(LockStore store, UnaryOperator<LockRegistryBuilder> options) {
 		DefaultLockRegistry registry = options
 			.apply(DefaultLockRegistry.builder(store).ticker(this.time).shutdownTimeout(Duration.ZERO))
 			.build();

@@ -8,7 +8,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +21,7 @@ class RegistryTimelineTests {
 
 	private final ManualTimeline time = new ManualTimeline();
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend(this.time);
+	private final InMemoryLockStore store = new InMemoryLockStore(this.time);
 
 	private final LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofHours(1));
 

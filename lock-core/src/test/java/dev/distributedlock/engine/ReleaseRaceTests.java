@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +34,7 @@ class ReleaseRaceTests {
 
 	private static final int THREADS_PER_NODE = 3;
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final AtomicBoolean inside = new AtomicBoolean();
 

@@ -12,7 +12,7 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class SectionOrderTests {
 	private static final LockRequest REQUEST = LockRequest.of("counter")
 		.withOptions(LockOptions.builder().waitTime(Duration.ofSeconds(60)).maxWaiting(0).build());
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final List<DefaultLockRegistry> registries = List.of(registry(), registry());
 

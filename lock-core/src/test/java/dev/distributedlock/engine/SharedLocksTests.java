@@ -15,12 +15,12 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -45,9 +45,9 @@ class SharedLocksTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore store = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final DefaultLockRegistry here = this.registries.create();
 
@@ -234,7 +234,7 @@ class SharedLocksTests {
 
 	@Test
 	void storeThatKnowsOneHolderOnlyIsNotAskedForMore() {
-		LockBackend simple = new LockBackend() {
+		LockStore simple = new LockStore() {
 
 			@Override
 			public String name() {

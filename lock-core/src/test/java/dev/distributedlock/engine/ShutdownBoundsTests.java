@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class ShutdownBoundsTests {
 
 	private static final LockRequest SHORT = LockRequest.of("short").leaseTime(Duration.ofMillis(100)).renew(false);
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final CountDownLatch released = new CountDownLatch(1);
 
@@ -146,11 +146,11 @@ class ShutdownBoundsTests {
 
 	@Test
 	void locksThatCannotBeReleasedAreReportedOnlyIfTheyWereHeld(CapturedOutput output) {
-		FaultyBackend line = new FaultyBackend(this.store);
+		FaultyStore line = new FaultyStore(this.store);
 		DefaultLockRegistry refused = DefaultLockRegistry.builder(line).build();
 		line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
 		line.always(Operation.RELEASE, Fault.REQUEST_LOST);
-		assertThatExceptionOfType(LockBackendException.class)
+		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> refused.acquire(LockRequest.of("orders").waitTime(Duration.ZERO)));
 		refused.close();
 		assertThat(output).doesNotContain("Not all locks could be released");
@@ -166,7 +166,7 @@ class ShutdownBoundsTests {
 	@Test
 	void endOfAThreadIsToldOnceForEachHold(CapturedOutput output) throws InterruptedException {
 		ManualTime time = new ManualTime();
-		DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend(time)).ticker(time).build();
+		DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore(time)).ticker(time).build();
 		Thread thread = new Thread(() -> registry.acquire(LockRequest.of("orders").leaseTime(Duration.ofMillis(600))));
 		thread.start();
 		thread.join();

@@ -6,11 +6,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The connection between a node and the store. It loses, delays and repeats commands,
  * answers and messages.
  */
-final class SimulatedLine implements LockBackend {
+final class SimulatedLine implements LockStore {
 
 	static final long TIMEOUT = 500 * VirtualTime.MS;
 
@@ -36,7 +36,7 @@ final class SimulatedLine implements LockBackend {
 
 	private final int life;
 
-	private LockBackend.@Nullable Subscription subscription;
+	private LockStore.@Nullable Subscription subscription;
 
 	private long lastArrival;
 
@@ -55,7 +55,7 @@ final class SimulatedLine implements LockBackend {
 
 	@Override
 	public StoreTraits traits() {
-		return this.store.backend().traits();
+		return this.store.store().traits();
 	}
 
 	@Override
@@ -87,7 +87,7 @@ final class SimulatedLine implements LockBackend {
 
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return send(key, () -> this.store.backend().shorten(key, owner, rest).toCompletableFuture().join(), (held) -> {
+		return send(key, () -> this.store.store().shorten(key, owner, rest).toCompletableFuture().join(), (held) -> {
 		});
 	}
 
@@ -128,7 +128,7 @@ final class SimulatedLine implements LockBackend {
 			}
 		}
 		this.time.after(this.node, TIMEOUT, () -> answer.completeExceptionally(
-				new LockBackendException("no answer", null, /* retryable= */ true)));
+				new LockStoreException("no answer", null, /* retryable= */ true)));
 		return answer;
 	}
 
@@ -143,7 +143,7 @@ final class SimulatedLine implements LockBackend {
 
 	@Override
 	public Subscription subscribe(StoreListener listener, Ticker ticker) {
-		Subscription made = this.store.backend().subscribe(new StoreListener() {
+		Subscription made = this.store.store().subscribe(new StoreListener() {
 
 			@Override
 			public void granted(Grant grant) {

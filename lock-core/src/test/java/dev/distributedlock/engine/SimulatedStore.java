@@ -13,10 +13,10 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.log.SimulatedLog;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * The store of a simulated cluster: the store in memory, with a clock that can jump, or a
@@ -26,7 +26,7 @@ final class SimulatedStore {
 
 	private final VirtualTime time;
 
-	private final LockBackend store;
+	private final LockStore store;
 
 	private final Map<String, LockKey> owners = new HashMap<>();
 
@@ -42,7 +42,7 @@ final class SimulatedStore {
 	SimulatedStore(VirtualTime time, boolean log) {
 		this.time = time;
 		this.store = log ? new SimulatedLog(time::now)
-				: new InMemoryLockBackend(this::nanos, () -> Instant.ofEpochSecond(0, this.time.now()));
+				: new InMemoryLockStore(this::nanos, () -> Instant.ofEpochSecond(0, this.time.now()));
 		this.store.subscribe(new StoreListener() {
 
 			@Override
@@ -62,7 +62,7 @@ final class SimulatedStore {
 		return this.store instanceof SimulatedLog;
 	}
 
-	LockBackend backend() {
+	LockStore store() {
 		return this.store;
 	}
 
@@ -87,8 +87,8 @@ final class SimulatedStore {
 		return result;
 	}
 
-	LockBackend.Exchange exchange(String previous, long token, AcquireCommand command) {
-		LockBackend.Exchange result = now(this.store.exchange(previous, token, command));
+	LockStore.Exchange exchange(String previous, long token, AcquireCommand command) {
+		LockStore.Exchange result = now(this.store.exchange(previous, token, command));
 		if (result.next() instanceof AcquireResult.Acquired) {
 			this.owners.put(command.owner(), command.key());
 		}
@@ -108,7 +108,7 @@ final class SimulatedStore {
 	 * lease.
 	 */
 	boolean holds(LockKey key, String owner) {
-		return renew(key, owner, LockBackend.ANY_GRANT, Duration.ofNanos(1));
+		return renew(key, owner, LockStore.ANY_GRANT, Duration.ofNanos(1));
 	}
 
 	/** Returns for how long the store keeps an exclusive lock, in nanoseconds. */
@@ -135,7 +135,7 @@ final class SimulatedStore {
 	}
 
 	int size() {
-		return (this.store instanceof SimulatedLog log) ? log.size() : ((InMemoryLockBackend) this.store).size();
+		return (this.store instanceof SimulatedLog log) ? log.size() : ((InMemoryLockStore) this.store).size();
 	}
 
 	/** Deletes all data. */
@@ -144,7 +144,7 @@ final class SimulatedStore {
 			log.clear();
 		}
 		else {
-			((InMemoryLockBackend) this.store).clear();
+			((InMemoryLockStore) this.store).clear();
 		}
 		this.lastFault = this.time.now();
 	}
@@ -153,7 +153,7 @@ final class SimulatedStore {
 	void endSession(String instance) {
 		new HashMap<>(this.owners).forEach((owner, key) -> {
 			if (owner.startsWith(instance)) {
-				release(key, owner, LockBackend.ANY_GRANT);
+				release(key, owner, LockStore.ANY_GRANT);
 			}
 		});
 		this.lastFault = this.time.now();

@@ -11,16 +11,16 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,21 +44,21 @@ class StoreTraitsInTheEngineTests {
 
 	private final ManualTime time = this.registries.time;
 
-	private final InMemoryLockBackend store = this.registries.store;
+	private final InMemoryLockStore memory = this.registries.store;
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
-	private final AdjustableBackend backend = new AdjustableBackend(this.line);
+	private final AdjustableStore store = new AdjustableStore(this.line);
 
 	@Test
 	void lostGrantIsKnownBeforeTheNextRenewal() {
-		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
+		this.store.traits(StoreTraits.of(StoreFeature.LOSSES));
 		DefaultLockRegistry registry = registry();
 		CompletableFuture<LockLostEvent> loss = new CompletableFuture<>();
 		LockLease lease = registry.acquire(ORDER);
 		lease.onLost(loss::complete);
-		this.store.clear();
-		this.backend.listeners().forEach((listener) -> listener.lost(ORDER.key(), owner()));
+		this.memory.clear();
+		this.store.listeners().forEach((listener) -> listener.lost(ORDER.key(), owner()));
 		assertThat(lease.isValid()).isFalse();
 		assertThat(loss).succeedsWithin(PATIENCE)
 			.extracting(LockLostEvent::reason)
@@ -81,10 +81,10 @@ class StoreTraitsInTheEngineTests {
 
 	@Test
 	void lossOfAnotherOwnerChangesNothing() {
-		this.backend.traits(StoreTraits.of(StoreFeature.LOSSES));
+		this.store.traits(StoreTraits.of(StoreFeature.LOSSES));
 		LockLease lease = registry().acquire(ORDER);
 		String owner = owner();
-		this.backend.listeners().forEach((listener) -> {
+		this.store.listeners().forEach((listener) -> {
 			listener.lost(ORDER.key(), owner + "0");
 			listener.lost(LockKey.of("orders", 43), owner);
 		});
@@ -103,14 +103,14 @@ class StoreTraitsInTheEngineTests {
 			this.time.advance(Duration.ofMillis(100));
 		}
 		this.line.deliver();
-		assertThat(this.store.size()).as("held for nobody").isOne();
+		assertThat(this.memory.size()).as("held for nobody").isOne();
 		this.time.advance(Duration.ofSeconds(5));
-		assertThat(this.store.size()).isZero();
+		assertThat(this.memory.size()).isZero();
 	}
 
 	@Test
 	void attemptThatArrivesAfterItsCallerHasLeftHoldsNothing() {
-		this.backend.traits(StoreTraits.of());
+		this.store.traits(StoreTraits.of());
 		stranger("stranger");
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LATE);
 		CompletableFuture<LockLease> waiter = registry().acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
@@ -118,25 +118,25 @@ class StoreTraitsInTheEngineTests {
 		this.time.advance(Duration.ofSeconds(6));
 		assertThat(waiter).failsWithin(PATIENCE);
 		assertThat(this.line.count(Operation.ACQUIRE)).as("a later attempt was denied").isGreaterThan(1);
-		this.store.release(ORDER.key(), "stranger");
+		this.memory.release(ORDER.key(), "stranger");
 		this.line.deliver();
-		assertThat(this.store.size()).as("held for nobody").isOne();
+		assertThat(this.memory.size()).as("held for nobody").isOne();
 		this.time.advance(Duration.ofSeconds(5));
-		assertThat(this.store.size()).isZero();
+		assertThat(this.memory.size()).isZero();
 	}
 
 	@Test
 	void lockThatMayBeFreeIsAskedForBeforeTheNextPoll() {
-		this.backend.traits(StoreTraits.of(StoreFeature.SIGNALS, StoreFeature.SHARED));
+		this.store.traits(StoreTraits.of(StoreFeature.SIGNALS, StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		for (LockRequest request : List.of(ORDER, ORDER.shared())) {
 			stranger("stranger");
 			CompletableFuture<LockLease> waiter = registry.acquireAsync(request).toCompletableFuture();
-			this.store.release(ORDER.key(), "stranger");
-			long asked = this.backend.count("acquire");
-			this.backend.listeners().forEach((listener) -> listener.mayBeFree(LockKey.of("orders", 43)));
-			assertThat(this.backend.count("acquire")).as("another lock").isEqualTo(asked);
-			this.backend.listeners().forEach((listener) -> listener.mayBeFree(ORDER.key()));
+			this.memory.release(ORDER.key(), "stranger");
+			long asked = this.store.count("acquire");
+			this.store.listeners().forEach((listener) -> listener.mayBeFree(LockKey.of("orders", 43)));
+			assertThat(this.store.count("acquire")).as("another lock").isEqualTo(asked);
+			this.store.listeners().forEach((listener) -> listener.mayBeFree(ORDER.key()));
 			assertThat(waiter).succeedsWithin(PATIENCE);
 			waiter.join().close();
 		}
@@ -144,26 +144,26 @@ class StoreTraitsInTheEngineTests {
 
 	@Test
 	void storeThatTellsNothingIsPolledAndNotSubscribedTo() {
-		this.backend.traits(StoreTraits.PLAIN);
+		this.store.traits(StoreTraits.PLAIN);
 		DefaultLockRegistry registry = registry();
 		stranger("stranger");
 		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
 		this.time.advance(Duration.ofSeconds(2));
-		assertThat(this.backend.listeners()).isEmpty();
-		this.store.release(ORDER.key(), "stranger");
+		assertThat(this.store.listeners()).isEmpty();
+		this.memory.release(ORDER.key(), "stranger");
 		this.time.advance(Duration.ofSeconds(2));
 		waiter.join().close();
-		assertThat(this.backend.count("exchange")).isZero();
+		assertThat(this.store.count("exchange")).isZero();
 	}
 
 	@Test
 	void leaseOfAPushedGrantCountsFromTheMomentThatItTells() {
-		this.backend.traits(StoreTraits.of(StoreFeature.QUEUE));
+		this.store.traits(StoreTraits.of(StoreFeature.QUEUE));
 		DefaultLockRegistry registry = registry();
 		stranger("stranger");
 		CompletableFuture<LockLease> waiter = registry.acquireAsync(ORDER).toCompletableFuture();
 		this.time.advance(Duration.ofMillis(400));
-		List<StoreListener> listeners = List.copyOf(this.backend.listeners());
+		List<StoreListener> listeners = List.copyOf(this.store.listeners());
 		String owner = owner();
 		// The store in memory sends no time with its grants.
 		StoreListener.Grant grant = new StoreListener.Grant(ORDER.key(), owner,
@@ -171,7 +171,7 @@ class StoreTraitsInTheEngineTests {
 		listeners.forEach((listener) -> listener.granted(grant));
 		LockLease lease = waiter.join();
 		assertThat(lease.remaining()).isGreaterThan(Duration.ofMillis(19_700));
-		this.store.release(ORDER.key(), "stranger");
+		this.memory.release(ORDER.key(), "stranger");
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> {
 			this.time.advance(Duration.ofSeconds(10));
 			lease.close();
@@ -180,22 +180,22 @@ class StoreTraitsInTheEngineTests {
 
 	@Test
 	void grantWithFewerTokensThanAskedForIsHandedOnAsLongAsTheyLast() {
-		this.backend.mostTokens(2);
+		this.store.mostTokens(2);
 		DefaultLockRegistry registry = registry();
 		LockLease first = registry.acquire(ORDER);
 		CompletableFuture<LockLease> second = registry.acquireAsync(ORDER).toCompletableFuture();
 		CompletableFuture<LockLease> third = registry.acquireAsync(ORDER).toCompletableFuture();
 		first.close();
-		assertThat(this.backend.count("exchange")).isZero();
+		assertThat(this.store.count("exchange")).isZero();
 		second.join().close();
-		assertThat(this.backend.count("exchange")).as("no token is left").isOne();
+		assertThat(this.store.count("exchange")).as("no token is left").isOne();
 		assertThat(third.join().token()).isGreaterThan(second.join().token());
 		third.join().close();
 	}
 
 	@Test
 	void leaseThatTheStoreDoesNotGiveIsRefusedBeforeItIsAskedFor() {
-		this.backend.traits(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(1)).build());
+		this.store.traits(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(1)).build());
 		DefaultLockRegistry registry = registry();
 		for (Duration lease : List.of(Duration.ofSeconds(1), Duration.ofMinutes(2))) {
 			assertThatExceptionOfType(UnsupportedOperationException.class)
@@ -210,12 +210,12 @@ class StoreTraitsInTheEngineTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> lease.extend(Duration.ofSeconds(61)))
 			.withMessageContaining("1m");
 		lease.close();
-		assertThat(this.backend.count("acquire")).isOne();
+		assertThat(this.store.count("acquire")).isOne();
 	}
 
 	@Test
 	void whatTheStoreCannotDoIsRefused() {
-		this.backend.traits(StoreTraits.of(StoreFeature.SHARED));
+		this.store.traits(StoreTraits.of(StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		registry.requireSupport(ORDER.shared());
 		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly())) {
@@ -227,13 +227,13 @@ class StoreTraitsInTheEngineTests {
 	@Test
 	void answerIsWaitedForAsLongAsTheStoreSaysUnlessTheApplicationSaysOtherwise() {
 		assertAnswerIsAwaitedFor(Duration.ofSeconds(2), silentStore());
-		this.backend.traits(StoreTraits.builder().commandTimeout(Duration.ofSeconds(7)).build());
+		this.store.traits(StoreTraits.builder().commandTimeout(Duration.ofSeconds(7)).build());
 		assertAnswerIsAwaitedFor(Duration.ofSeconds(7), silentStore());
 		assertAnswerIsAwaitedFor(Duration.ofSeconds(1), silentStore().commandTimeout(Duration.ofSeconds(1)));
 	}
 
 	private LockRegistryBuilder silentStore() {
-		return DefaultLockRegistry.builder(new DelegatingLockBackend(this.backend) {
+		return DefaultLockRegistry.builder(new DelegatingLockStore(this.store) {
 
 			@Override
 			public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
@@ -258,15 +258,15 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	private DefaultLockRegistry registry() {
-		return this.registries.create(this.backend, (builder) -> builder.handOver(32, Duration.ofSeconds(5)));
+		return this.registries.create(this.store, (builder) -> builder.handOver(32, Duration.ofSeconds(5)));
 	}
 
 	private String owner() {
-		return this.backend.lastOwner();
+		return this.store.lastOwner();
 	}
 
 	private Object stranger(String owner) {
-		return this.store.acquire(new AcquireCommand(ORDER.key(), owner, "elsewhere", Duration.ofMinutes(1), false))
+		return this.memory.acquire(new AcquireCommand(ORDER.key(), owner, "elsewhere", Duration.ofMinutes(1), false))
 			.toCompletableFuture()
 			.join();
 	}

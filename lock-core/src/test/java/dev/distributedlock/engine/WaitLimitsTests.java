@@ -8,15 +8,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.TooManyWaitersException;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -108,7 +108,7 @@ class WaitLimitsTests {
 			.toList();
 		assertThat(call(LockRequest.of("orders", 42))).failsWithin(PATIENCE)
 			.withThrowableOfType(ExecutionException.class)
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		waiting.forEach((call) -> call.cancel(true));
 	}
 

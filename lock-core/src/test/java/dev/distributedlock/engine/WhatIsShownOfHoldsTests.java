@@ -12,8 +12,8 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.FaultyBackend.Fault;
-import dev.distributedlock.engine.FaultyBackend.Operation;
+import dev.distributedlock.engine.FaultyStore.Fault;
+import dev.distributedlock.engine.FaultyStore.Operation;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +30,7 @@ class WhatIsShownOfHoldsTests {
 	@RegisterExtension
 	private final Registries registries = new Registries();
 
-	private final FaultyBackend line = this.registries.line;
+	private final FaultyStore line = this.registries.line;
 
 	private final List<String> told = new CopyOnWriteArrayList<>();
 

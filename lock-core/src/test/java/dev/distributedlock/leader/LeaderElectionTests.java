@@ -24,8 +24,8 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.UndeclaredFailure;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("merge")
 class LeaderElectionTests {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore memory = new InMemoryLockStore();
 
 	private final List<LeadershipEvent> events = new CopyOnWriteArrayList<>();
 
@@ -56,7 +56,7 @@ class LeaderElectionTests {
 
 	private DefaultLockRegistry registry() {
 		LockOptions soon = LockOptions.builder().leaseTime(Duration.ofSeconds(15)).build();
-		return DefaultLockRegistry.builder(this.store).settings(new LockSettings(soon, Map.of())).build();
+		return DefaultLockRegistry.builder(this.memory).settings(new LockSettings(soon, Map.of())).build();
 	}
 
 	@AfterEach
@@ -64,7 +64,7 @@ class LeaderElectionTests {
 		this.elections.forEach(LeaderElection::close);
 		// A lock that was granted while its election was closed is released in the
 		// background.
-		Awaitility.await("no locks").until(() -> this.store.size() == 0);
+		Awaitility.await("no locks").until(() -> this.memory.size() == 0);
 		this.registries.forEach(DefaultLockRegistry::close);
 	}
 
@@ -125,7 +125,7 @@ class LeaderElectionTests {
 	void leaderThatHasLostItsLockHearsOfItAndStandsAgain() {
 		LeaderElection first = leader();
 		long term = first.term().orElseThrow();
-		this.store.clear();
+		this.memory.clear();
 		Awaitility.await("the end of the term")
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> this.events.contains(new LeadershipEvent("feed", term, false)));
@@ -138,7 +138,7 @@ class LeaderElectionTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void listenerThatHasDoneTheWorkMayCloseTheRegistry(CapturedOutput output) {
-		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store)
+		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.memory)
 			.shutdownTimeout(Duration.ofMinutes(10))
 			.build();
 		CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -171,8 +171,8 @@ class LeaderElectionTests {
 	}
 
 	private boolean holder() {
-		LockBackend backend = this.store;
-		return backend.holder(LockKey.of("feed")).toCompletableFuture().join().isPresent();
+		LockStore store = this.memory;
+		return store.holder(LockKey.of("feed")).toCompletableFuture().join().isPresent();
 	}
 
 	@Test
@@ -406,7 +406,7 @@ class LeaderElectionTests {
 			first.close();
 			closed.complete(Duration.ofNanos(System.nanoTime() - start));
 		});
-		this.store.clear();
+		this.memory.clear();
 		assertThat(closed).succeedsWithin(Duration.ofMinutes(1))
 			.satisfies((time) -> assertThat(time).isLessThan(Duration.ofSeconds(9)));
 	}
@@ -421,7 +421,7 @@ class LeaderElectionTests {
 			.maxHold(Duration.ofMinutes(1))
 			.holdAtLeast(Duration.ofMinutes(1))
 			.build();
-		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store)
+		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.memory)
 			.settings(new LockSettings(defaults, Map.of()))
 			.build();
 		try (LeaderElection election = new LeaderElection(registry, "other").onChange(this.events::add)) {
@@ -432,7 +432,7 @@ class LeaderElectionTests {
 				.during(Duration.ofSeconds(10))
 				.until(() -> this.events.size() == 1);
 		}
-		Awaitility.await("the next leader need not wait").until(() -> this.store.size() == 0);
+		Awaitility.await("the next leader need not wait").until(() -> this.memory.size() == 0);
 		registry.close();
 	}
 
@@ -443,7 +443,7 @@ class LeaderElectionTests {
 		AtomicInteger waits = new AtomicInteger();
 		// An attempt that the store has not answered in this time has failed.
 		LockOptions brief = LockOptions.builder().waitTime(Duration.ofMillis(500)).build();
-		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store)
+		DefaultLockRegistry registry = DefaultLockRegistry.builder(this.memory)
 			.settings(new LockSettings(LockOptions.NONE, Map.of("feed", brief)))
 			.listener(new LockListener() {
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class BlockingCallsTests {
 
 	private final BlockingCalls calls = new BlockingCalls("store-test", 2, 3,
-			(failure) -> new LockBackendException("The driver failed: " + failure.getMessage(), failure,
+			(failure) -> new LockStoreException("The driver failed: " + failure.getMessage(), failure,
 					/* retryable= */ false));
 
 	private final CountDownLatch driver = new CountDownLatch(1);
@@ -63,7 +63,7 @@ class BlockingCallsTests {
 			assertThat(this.calls.call(this::blocks).toCompletableFuture()).isNotDone();
 		}
 		assertThatThrownBy(() -> get(this.calls.call(this::blocks))).cause()
-			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
+			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
 			.hasMessageContaining("2 threads")
 			.hasMessageContaining("3 calls");
 	}
@@ -72,9 +72,8 @@ class BlockingCallsTests {
 	void whatTheDriverThrowsIsTranslated() {
 		assertThatThrownBy(() -> get(this.calls.call(() -> {
 			throw new SQLException("no such table");
-		}))).cause().isInstanceOf(LockBackendException.class).hasMessage("The driver failed: no such table");
-		LockBackendException own = new LockBackendException("known", null,
-				/* retryable= */ true);
+		}))).cause().isInstanceOf(LockStoreException.class).hasMessage("The driver failed: no such table");
+		LockStoreException own = new LockStoreException("known", null, /* retryable= */ true);
 		assertThatThrownBy(() -> get(this.calls.call(() -> {
 			throw own;
 		}))).cause().isSameAs(own);
@@ -88,10 +87,10 @@ class BlockingCallsTests {
 		}
 		this.calls.close();
 		for (CompletableFuture<?> answer : answers) {
-			assertThatThrownBy(() -> answer.get(20, TimeUnit.SECONDS)).cause().isInstanceOf(LockBackendException.class);
+			assertThatThrownBy(() -> answer.get(20, TimeUnit.SECONDS)).cause().isInstanceOf(LockStoreException.class);
 		}
 		assertThatThrownBy(() -> get(this.calls.call(() -> true))).cause()
-			.isInstanceOf(LockBackendException.class)
+			.isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("stopped");
 	}
 

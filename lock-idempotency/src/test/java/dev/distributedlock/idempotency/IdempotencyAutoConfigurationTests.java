@@ -44,7 +44,7 @@ class IdempotencyAutoConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withUserConfiguration(Application.class)
-		.withPropertyValues("distributed-lock.backend=none", "spring.datasource.generate-unique-name=true");
+		.withPropertyValues("distributed-lock.store=none", "spring.datasource.generate-unique-name=true");
 
 	/** On a class path that really lacks them. */
 	@Test
@@ -209,7 +209,7 @@ class IdempotencyAutoConfigurationTests {
 		static int[] count() throws IOException {
 			SpringApplication application = new SpringApplication(Application.class, Counter.class);
 			application.setRegisterShutdownHook(false);
-			try (ConfigurableApplicationContext context = application.run("--distributed-lock.backend=none")) {
+			try (ConfigurableApplicationContext context = application.run("--distributed-lock.store=none")) {
 				Counter counter = context.getBean(Counter.class);
 				return new int[] { counter.next("a"), counter.next("a"), counter.next("b") };
 			}

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.idempotency.IdempotencyAutoConfigurationTests.Application;
@@ -50,7 +50,7 @@ class IdempotencyDataSourceTests {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withUserConfiguration(Application.class)
 		.withBean(Payments.class)
-		.withPropertyValues("distributed-lock.backend=none");
+		.withPropertyValues("distributed-lock.store=none");
 
 	private final DataSource a = withTables(h2(), "postgresql");
 
@@ -98,7 +98,7 @@ class IdempotencyDataSourceTests {
 		this.runner.withBean("tenants", DataSource.class, () -> router(this.a, this.b))
 			.withBean("locks", DataSource.class, IdempotencyDataSourceTests::h2,
 					(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false))
-			.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.data-source=locks")
+			.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.data-source=locks")
 			.run((context) -> {
 				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();
 				assertThat(Stream.of("a", "b", "a").map((tenant) -> pay(context, tenant, "k"))).containsExactly(1, 2,
@@ -127,7 +127,7 @@ class IdempotencyDataSourceTests {
 		database.execute("alter table distributed_lock_slot engine=MyISAM");
 		this.runner.withBean(DataSource.class, () -> router(this.a, tenant)).run((context) -> {
 			pay(context, "a", "k");
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> pay(context, "b", "k"))
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> pay(context, "b", "k"))
 				.withMessageContaining("engine=InnoDB");
 			assertThat(database.queryForList("select id from idempotent_answer")).isEmpty();
 			database.execute("alter table distributed_lock_slot engine=InnoDB");
@@ -153,7 +153,7 @@ class IdempotencyDataSourceTests {
 		String schema = "shop_" + UUID.randomUUID().toString().substring(0, 8);
 		database.execute("create schema " + schema);
 		this.runner.withBean(DataSource.class, () -> source)
-			.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.schema=" + schema,
+			.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.schema=" + schema,
 					"distributed-lock.jdbc.initialize-schema=always")
 			.run((context) -> {
 				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();

@@ -607,7 +607,7 @@ class IdempotencyIntegrationTests {
 					"--spring.datasource.url=" + url, "--spring.datasource.username=" + user(),
 					"--spring.datasource.hikari.maximum-pool-size=" + (CALLERS + 5),
 					"--spring.datasource.hikari.connection-timeout=5000", "--server.port=0",
-					"--distributed-lock.backend=none", "--distributed-lock.jdbc.initialize-schema=always" };
+					"--distributed-lock.store=none", "--distributed-lock.jdbc.initialize-schema=always" };
 		}
 
 	}

@@ -10,7 +10,7 @@ import dev.distributedlock.LockRequest
 import dev.distributedlock.LockBusyException
 import dev.distributedlock.store.Timeline
 import dev.distributedlock.store.TimerThread
-import dev.distributedlock.store.memory.InMemoryLockBackend
+import dev.distributedlock.store.memory.InMemoryLockStore
 import dev.distributedlock.engine.DefaultLockRegistry
 import dev.distributedlock.test.TestLocks
 import kotlinx.coroutines.CompletableDeferred
@@ -133,7 +133,7 @@ internal class CoroutineLocksTests {
 
 	@Test
 	fun oneOfTwoCoroutinesThatWaitForEachOtherFails() = runBlocking {
-		val store = InMemoryLockBackend()
+		val store = InMemoryLockStore()
 		val registry = DefaultLockRegistry.builder(store)
 			.ticker(FastTime())
 			.deadlockDetection(DeadlockDetection.FAIL)

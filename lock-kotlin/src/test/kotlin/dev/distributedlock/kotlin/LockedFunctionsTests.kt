@@ -7,7 +7,7 @@ import dev.distributedlock.LockRequest
 import dev.distributedlock.annotation.DistributedLock
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.runBlocking
@@ -129,10 +129,10 @@ internal class LockedFunctionsTests {
 			}
 	}
 
-	private fun runner() = ApplicationContextRunner().withPropertyValues("distributed-lock.backend=in-memory")
+	private fun runner() = ApplicationContextRunner().withPropertyValues("distributed-lock.store=in-memory")
 		.withConfiguration(
 			AutoConfigurations.of(
-				InMemoryLockBackendAutoConfiguration::class.java, DistributedLockAutoConfiguration::class.java,
+				InMemoryLockStoreAutoConfiguration::class.java, DistributedLockAutoConfiguration::class.java,
 				DistributedLockAopAutoConfiguration::class.java, AopAutoConfiguration::class.java
 			)
 		)

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -18,7 +18,7 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 	/** Missing if a test has replaced it with a mock. */
 	private final @Nullable DefaultLockRegistry registry;
 
-	private final ObjectProvider<LockBackend> store;
+	private final ObjectProvider<LockStore> store;
 
 	private final StartupLine line;
 
@@ -26,7 +26,7 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 
 	private volatile boolean running;
 
-	LockRegistryLifecycle(@Nullable DefaultLockRegistry registry, ObjectProvider<LockBackend> store, StartupLine line,
+	LockRegistryLifecycle(@Nullable DefaultLockRegistry registry, ObjectProvider<LockStore> store, StartupLine line,
 			ConfigurableApplicationContext context) {
 		this.registry = registry;
 		this.store = store;

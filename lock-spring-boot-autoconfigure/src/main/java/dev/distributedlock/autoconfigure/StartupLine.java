@@ -10,7 +10,7 @@ import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.interceptor.SimilarNames;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,21 +43,21 @@ final class StartupLine {
 		this.definitions = definitions;
 	}
 
-	void write(LockBackend backend) {
+	void write(LockStore store) {
 		String rest = this.address.stream().findFirst().map((address) -> " at " + address.describe()).orElse("")
 				+ ", instance '" + this.instance + "', " + declared();
-		if (backend.traits().has(StoreFeature.PROBE)) {
-			backend.probe()
-				.whenComplete((facts, failure) -> write(backend,
-						(failure != null) ? " (does not answer)" : facts(facts), rest));
+		if (store.traits().has(StoreFeature.PROBE)) {
+			store.probe()
+				.whenComplete((facts, failure) -> write(store, (failure != null) ? " (does not answer)" : facts(facts),
+						rest));
 		}
 		else {
-			write(backend, "", rest);
+			write(store, "", rest);
 		}
 	}
 
-	private static void write(LockBackend backend, String facts, String rest) {
-		logger.info("Distributed locks: {}{}{}", backend.name(), facts, rest);
+	private static void write(LockStore store, String facts, String rest) {
+		logger.info("Distributed locks: {}{}{}", store.name(), facts, rest);
 	}
 
 	private static String facts(Map<String, Object> facts) {

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockMonitor;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockHealth {
 
-	private final LockBackend backend;
+	private final LockStore store;
 
 	private final LockMonitor monitor;
 
@@ -35,14 +35,14 @@ public final class LockHealth {
 
 	/**
 	 * Creates a health check.
-	 * @param backend the store; probed if it {@linkplain StoreFeature#PROBE can be}
+	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE can be}
 	 * @param monitor provides the held and awaited locks
 	 * @param details provides further details
 	 * @param timeout how long a call waits for the store
 	 */
-	public LockHealth(LockBackend backend, LockMonitor monitor, Supplier<? extends Map<String, ?>> details,
+	public LockHealth(LockStore store, LockMonitor monitor, Supplier<? extends Map<String, ?>> details,
 			Duration timeout) {
-		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
+		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
 		this.details = Objects.requireNonNull(details, "'details' must not be null");
 		this.timeout = Objects.requireNonNull(timeout, "'timeout' must not be null");
@@ -55,15 +55,15 @@ public final class LockHealth {
 	 */
 	public Result check() throws InterruptedException {
 		Map<String, Object> all = new LinkedHashMap<>();
-		all.put("backend", this.backend.name());
+		all.put("store", this.store.name());
 		all.put("held", this.monitor.held().size());
 		all.put("waiting", this.monitor.waiting().size());
 		all.putAll(this.details.get());
-		if (!this.backend.traits().has(StoreFeature.PROBE)) {
+		if (!this.store.traits().has(StoreFeature.PROBE)) {
 			return new Result("UNKNOWN", all, null);
 		}
 		try {
-			all.putAll(this.backend.probe().toCompletableFuture().get(this.timeout.toNanos(), TimeUnit.NANOSECONDS));
+			all.putAll(this.store.probe().toCompletableFuture().get(this.timeout.toNanos(), TimeUnit.NANOSECONDS));
 			return new Result("UP", all, null);
 		}
 		catch (TimeoutException ex) {

@@ -16,11 +16,11 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.autoconfigure.store.DisabledLocksAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 import dev.distributedlock.testsupport.StartupFailure;
 import org.junit.jupiter.api.Test;
@@ -46,17 +46,17 @@ class DistributedLockAutoConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class,
-				InMemoryLockBackendAutoConfiguration.class, DisabledLocksAutoConfiguration.class));
+				InMemoryLockStoreAutoConfiguration.class, DisabledLocksAutoConfiguration.class));
 
 	private final ApplicationContextRunner inMemory = this.runner
-		.withPropertyValues("distributed-lock.backend=in-memory");
+		.withPropertyValues("distributed-lock.store=in-memory");
 
 	@Test
 	void registryAndOperationsLockOnTheChosenStore() {
 		this.inMemory.run((context) -> {
 			LockRegistry registry = context.getBean(LockRegistry.class);
 			context.getBean(LockOperations.class).execute(LockRequest.of("orders", 42), (lease) -> {
-				assertThat(context.getBean(InMemoryLockBackend.class).size()).isOne();
+				assertThat(context.getBean(InMemoryLockStore.class).size()).isOne();
 				return null;
 			});
 			assertThat(registry).isInstanceOf(LockMonitor.class);
@@ -103,9 +103,9 @@ class DistributedLockAutoConfigurationTests {
 	@Test
 	void usersBeansWin() {
 		this.inMemory.withUserConfiguration(OwnBeans.class).run((context) -> {
-			assertThat(context).hasSingleBean(LockBackend.class).hasSingleBean(LockRegistry.class);
+			assertThat(context).hasSingleBean(LockStore.class).hasSingleBean(LockRegistry.class);
 			assertThat(context.getBean(LockRegistry.class)).isNotInstanceOf(LockMonitor.class);
-			assertThat(context.getBean(LockBackend.class)).isSameAs(context.getBean("ownBackend"));
+			assertThat(context.getBean(LockStore.class)).isSameAs(context.getBean("ownStore"));
 		});
 	}
 
@@ -140,7 +140,7 @@ class DistributedLockAutoConfigurationTests {
 		this.runner.withClassLoader(new FilteredClassLoader("redis.clients")).run((context) -> {
 			assertThat(context).hasFailed();
 			FailureAnalysis analysis = StartupFailure.analysis(context);
-			assertThat(analysis.getDescription()).contains("'redis'", "distributed-lock.backend");
+			assertThat(analysis.getDescription()).contains("'redis'", "distributed-lock.store");
 			assertThat(analysis.getAction()).contains("dev.distributedlock:lock-spring-boot-starter");
 		});
 	}
@@ -157,7 +157,7 @@ class DistributedLockAutoConfigurationTests {
 
 	@Test
 	void unknownStoreIsNamedWithTheKnownOnes() {
-		this.runner.withPropertyValues("distributed-lock.backend=reddis").run((context) -> {
+		this.runner.withPropertyValues("distributed-lock.store=reddis").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("'reddis'", "did you mean 'redis'?");
 			assertThat(analysis.getAction()).contains("in-memory", "jdbc", "redis");
@@ -201,9 +201,9 @@ class DistributedLockAutoConfigurationTests {
 	/** Not even the one that the application defines, which may be down. */
 	@Test
 	void switchedOffLocksUseNoStoreAndSaySo(CapturedOutput output) {
-		InMemoryLockBackend own = new InMemoryLockBackend();
+		InMemoryLockStore own = new InMemoryLockStore();
 		this.runner.withPropertyValues("distributed-lock.enabled=false")
-			.withBean("own", LockBackend.class, () -> own)
+			.withBean("own", LockStore.class, () -> own)
 			.run((context) -> context.getBean(LockOperations.class).execute(LockRequest.of("orders", 42), (lease) -> {
 				assertThat(own.size()).isZero();
 				return null;
@@ -226,13 +226,13 @@ class DistributedLockAutoConfigurationTests {
 	static class OwnBeans {
 
 		@Bean
-		LockBackend ownBackend() {
-			return new InMemoryLockBackend();
+		LockStore ownStore() {
+			return new InMemoryLockStore();
 		}
 
 		@Bean
-		LockRegistry ownRegistry(LockBackend backend) {
-			DefaultLockRegistry registry = DefaultLockRegistry.builder(backend).build();
+		LockRegistry ownRegistry(LockStore store) {
+			DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build();
 			return new LockRegistry() {
 
 				@Override

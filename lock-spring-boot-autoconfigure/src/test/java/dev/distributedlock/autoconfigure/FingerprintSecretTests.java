@@ -2,7 +2,7 @@ package dev.distributedlock.autoconfigure;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,10 +23,10 @@ class FingerprintSecretTests {
 	private static final String PROPERTY = "distributed-lock.logging.secret";
 
 	private final ApplicationContextRunner application = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+		.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class, EnvironmentEndpointAutoConfiguration.class,
 				ConfigurationPropertiesReportEndpointAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.backend=in-memory", "management.endpoints.web.exposure.include=*",
+		.withPropertyValues("distributed-lock.store=in-memory", "management.endpoints.web.exposure.include=*",
 				"management.endpoint.env.show-values=always", "management.endpoint.configprops.show-values=always");
 
 	@AfterEach

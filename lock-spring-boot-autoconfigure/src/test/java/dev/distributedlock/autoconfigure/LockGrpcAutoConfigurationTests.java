@@ -3,10 +3,10 @@ package dev.distributedlock.autoconfigure;
 import java.util.concurrent.CompletionException;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.autoconfigure.grpc.LockGrpcAutoConfiguration;
 import io.grpc.Status;
@@ -35,7 +35,7 @@ class LockGrpcAutoConfigurationTests {
 			assertStatus(handler, new LockBusyException("internal"), Status.ABORTED);
 			assertStatus(handler, new CompletionException(new TooManyWaitersException("internal", "orders")),
 					Status.ABORTED);
-			assertStatus(handler, new LockBackendException("internal", null, true), Status.UNAVAILABLE);
+			assertStatus(handler, new LockStoreException("internal", null, true), Status.UNAVAILABLE);
 			assertStatus(handler, new LockShutdownException("internal"), Status.UNAVAILABLE);
 			assertStatus(handler, new InvalidLockKeyException("internal"), Status.INVALID_ARGUMENT);
 		});

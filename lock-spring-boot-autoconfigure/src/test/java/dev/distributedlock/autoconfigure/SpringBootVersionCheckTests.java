@@ -69,7 +69,7 @@ class SpringBootVersionCheckTests {
 	void matchingModulesAndThoseOfOtherAuthorsAreAccepted() {
 		assertThatNoException().isThrownBy(() -> {
 			SpringBootVersionCheck.checkModules("3.5.0",
-					List.of(SHARED, ADAPTER, store("redis"), "com.example.backend.s3.S3AutoConfiguration"));
+					List.of(SHARED, ADAPTER, store("redis"), "com.example.store.s3.S3AutoConfiguration"));
 			SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, store("mongodb"), IDEMPOTENCY));
 		});
 	}

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class LockHealthIndicatorTests {
 	void answerOfTheStoreIsUpWithDetails() {
 		Health up = this.health.health();
 		assertThat(up.getStatus()).isEqualTo(Status.UP);
-		assertThat(up.getDetails()).containsOnly(Map.entry("version", "7.2"), Map.entry("backend", "fixed"),
+		assertThat(up.getDetails()).containsOnly(Map.entry("version", "7.2"), Map.entry("store", "fixed"),
 				Map.entry("held", 0), Map.entry("waiting", 0));
 	}
 
@@ -48,7 +48,7 @@ class LockHealthIndicatorTests {
 		Health down = this.health.health();
 		assertThat(down.getStatus()).isEqualTo(Status.DOWN);
 		assertThat(down.getDetails()).containsEntry("error", "java.io.IOException: Store gone")
-			.containsEntry("backend", "fixed");
+			.containsEntry("store", "fixed");
 		this.locks.answer = () -> CompletableFuture.completedFuture(Map.of());
 		assertThat(this.health.health().getStatus()).isEqualTo(Status.UP);
 	}
@@ -71,15 +71,15 @@ class LockHealthIndicatorTests {
 	void storeThatCannotBeProbedIsUnknown() {
 		Health unknown = indicator(new Unprobed(this.locks)).health();
 		assertThat(unknown.getStatus()).isEqualTo(Status.UNKNOWN);
-		assertThat(unknown.getDetails()).containsEntry("backend", "fixed").containsEntry("held", 0);
+		assertThat(unknown.getDetails()).containsEntry("store", "fixed").containsEntry("held", 0);
 	}
 
-	private LockHealthIndicator indicator(LockBackend backend) {
-		return new LockHealthIndicator(new LockHealth(backend, this.locks, Map::of, Duration.ofMillis(100)));
+	private LockHealthIndicator indicator(LockStore store) {
+		return new LockHealthIndicator(new LockHealth(store, this.locks, Map::of, Duration.ofMillis(100)));
 	}
 
 	/** A store without a probe. */
-	private record Unprobed(LockBackend delegate) implements LockBackend {
+	private record Unprobed(LockStore delegate) implements LockStore {
 
 		@Override
 		public String name() {

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockInterruptedException;
@@ -19,6 +18,7 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.testsupport.FixedLease;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -63,7 +63,7 @@ class LockMetricsTests {
 		}
 		assertThat(this.registry.getMeters()).allSatisfy((meter) -> {
 			assertThat(meter.measure()).allSatisfy((measured) -> assertThat(measured.getValue()).isZero());
-			assertThat(meter.getId().getTag("lock.backend")).isEqualTo("memory");
+			assertThat(meter.getId().getTag("lock.store")).isEqualTo("memory");
 		});
 	}
 
@@ -87,7 +87,7 @@ class LockMetricsTests {
 		this.metrics.bindTo(this.registry);
 		fail(new LockBusyException("busy"), 1);
 		fail(new LockInterruptedException("interrupted"), 2);
-		fail(new LockBackendException("gone", null, true), 4);
+		fail(new LockStoreException("gone", null, true), 4);
 		fail(new LockDeadlockException("circle"), 8);
 		fail(new LockShutdownException("closed"), 16);
 		assertThat(seconds("acquire", "timeout")).isEqualTo(1);

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,7 +24,7 @@ class LockExceptionHandlerLogTests {
 	/** While the store is unavailable, all requests end like this. */
 	@Test
 	void unavailableStoreIsALineForARequestAndNoStackTrace(CapturedOutput output) throws Exception {
-		LockBackendException failure = new LockBackendException("Lock 'orders' not acquired: the store is away",
+		LockStoreException failure = new LockStoreException("Lock 'orders' not acquired: the store is away",
 				new IllegalStateException("Connection refused"), /* retryable= */ true);
 		new LockExceptionHandler(false, Stream.empty()).answer(failure);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()

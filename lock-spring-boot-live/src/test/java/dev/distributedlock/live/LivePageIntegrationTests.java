@@ -140,7 +140,7 @@ class LivePageIntegrationTests {
 	private static ConfigurableApplicationContext start() {
 		return new SpringApplicationBuilder(Application.class)
 			.properties("server.port=0", "management.endpoints.web.exposure.include=locks,lockevents,lockspage",
-					"distributed-lock.backend=in-memory", "spring.main.web-application-type=servlet",
+					"distributed-lock.store=in-memory", "spring.main.web-application-type=servlet",
 					"spring.main.banner-mode=off")
 			.run();
 	}

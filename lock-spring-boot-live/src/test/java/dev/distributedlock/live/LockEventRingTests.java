@@ -19,7 +19,7 @@ import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.live.LockEventsDescriptor.EventDescriptor;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,7 +39,7 @@ class LockEventRingTests {
 
 	@Test
 	void eventsOfALockAreRecordedInOrder() {
-		InMemoryLockBackend store = new InMemoryLockBackend();
+		InMemoryLockStore store = new InMemoryLockStore();
 		try (DefaultLockRegistry here = DefaultLockRegistry.builder(store).listener(this.ring).build();
 				DefaultLockRegistry there = DefaultLockRegistry.builder(store).instance("shop-2").build()) {
 			LockLease lease = here.acquire(STOCK);
@@ -65,7 +65,7 @@ class LockEventRingTests {
 
 	@Test
 	void refusedWriteIsRecorded() {
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockBackend())
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore())
 			.listener(this.ring)
 			.build(); LockLease lease = registry.acquire(STOCK)) {
 			assertThatExceptionOfType(StaleTokenException.class)

@@ -10,7 +10,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -45,7 +45,7 @@ class LocksOfTheClusterTests {
 
 	private final WebApplicationContextRunner application = new WebApplicationContextRunner()
 		.withUserConfiguration(Application.class)
-		.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.instance-name=shop-1",
+		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.instance-name=shop-1",
 				"management.endpoints.web.exposure.include=locks,lockevents",
 				"management.endpoint.locks.roles=OPERATOR");
 
@@ -179,7 +179,7 @@ class LocksOfTheClusterTests {
 		volatile AuditApplicationEvent audited;
 
 		@Bean
-		OtherInstance otherInstance(LockBackend store) {
+		OtherInstance otherInstance(LockStore store) {
 			return new OtherInstance(DefaultLockRegistry.builder(store).instance("shop-2").build());
 		}
 

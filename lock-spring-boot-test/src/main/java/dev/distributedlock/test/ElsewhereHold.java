@@ -10,7 +10,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * A lock held by another instance of the application. The other instance renews it until
@@ -27,7 +27,7 @@ public final class ElsewhereHold implements AutoCloseable {
 
 	private static final AtomicInteger numbers = new AtomicInteger();
 
-	private final InMemoryLockBackend store;
+	private final InMemoryLockStore store;
 
 	private final TestTime time;
 
@@ -39,7 +39,7 @@ public final class ElsewhereHold implements AutoCloseable {
 
 	private volatile boolean renewed = true;
 
-	ElsewhereHold(InMemoryLockBackend store, TestTime time, LockRequest request) {
+	ElsewhereHold(InMemoryLockStore store, TestTime time, LockRequest request) {
 		this.store = store;
 		this.time = time;
 		this.key = request.key();

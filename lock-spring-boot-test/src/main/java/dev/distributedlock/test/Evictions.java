@@ -17,12 +17,12 @@ final class Evictions {
 
 	private static final Logger logger = LoggerFactory.getLogger(Evictions.class);
 
-	private final TestLockBackend backend;
+	private final TestLockStore store;
 
 	private final LockHistory history;
 
-	Evictions(TestLockBackend backend, LockHistory history) {
-		this.backend = backend;
+	Evictions(TestLockStore store, LockHistory history) {
+		this.store = store;
 		this.history = history;
 	}
 
@@ -54,7 +54,7 @@ final class Evictions {
 	}
 
 	private void takeAway(LockLease lease) {
-		this.backend.evict(lease.key(), lease.token());
+		this.store.evict(lease.key(), lease.token());
 		try {
 			// Asks the store, and so detects the loss immediately.
 			lease.extend(LockOptions.MIN_LEASE);

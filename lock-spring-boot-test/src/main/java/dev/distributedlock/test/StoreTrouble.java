@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +68,7 @@ final class StoreTrouble {
 	}
 
 	private static <T> CompletionStage<T> failed(String message, boolean retryable) {
-		return CompletableFuture.failedStage(new LockBackendException(message, null, retryable));
+		return CompletableFuture.failedStage(new LockStoreException(message, null, retryable));
 	}
 
 	/** How an operation fails. */

@@ -13,9 +13,9 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.assertj.core.api.AssertProvider;
 
 /**
@@ -44,19 +44,19 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	private final TestTime time = new TestTime();
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend(this.time);
+	private final InMemoryLockStore memory = new InMemoryLockStore(this.time);
 
 	private final StoreTrouble trouble = new StoreTrouble();
 
-	private final TestLockBackend backend = new TestLockBackend(this.store, this.trouble);
+	private final TestLockStore store = new TestLockStore(this.memory, this.trouble);
 
 	private final LockHistory history = new LockHistory();
 
 	private final List<ElsewhereHold> elsewhere = new CopyOnWriteArrayList<>();
 
-	private final Evictions evictions = new Evictions(this.backend, this.history);
+	private final Evictions evictions = new Evictions(this.store, this.history);
 
-	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.backend)
+	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store)
 		.instance("test")
 		.ticker(this.time)
 		.listener(this.history)
@@ -86,8 +86,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 		return new LockTemplate(registry());
 	}
 
-	LockBackend backend() {
-		return this.backend;
+	LockStore store() {
+		return this.store;
 	}
 
 	Timeline timeline() {
@@ -118,7 +118,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @throws IllegalStateException if the current holders do not allow another one
 	 */
 	public ElsewhereHold holdElsewhere(LockRequest request) {
-		ElsewhereHold hold = new ElsewhereHold(this.store, this.time, request);
+		ElsewhereHold hold = new ElsewhereHold(this.memory, this.time, request);
 		this.elsewhere.add(hold);
 		return hold;
 	}
@@ -148,7 +148,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Lets the store refuse the next operation of a kind with a failure that is not
-	 * retryable. The caller gets a {@link dev.distributedlock.LockBackendException}.
+	 * retryable. The caller gets a {@link dev.distributedlock.LockStoreException}.
 	 * @param operation the operation to refuse
 	 */
 	public void failNext(StoreOperation operation) {
@@ -175,8 +175,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Disconnects the application from the store, until the outage is healed or the test
-	 * ends. Acquisitions fail with {@link dev.distributedlock.LockBackendException} at
-	 * the end of their wait time; locks that are held are lost at the end of their lease.
+	 * ends. Acquisitions fail with {@link dev.distributedlock.LockStoreException} at the
+	 * end of their wait time; locks that are held are lost at the end of their lease.
 	 * @return the outage
 	 */
 	public Outage partition() {
@@ -187,7 +187,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	private void heal() {
 		if (this.trouble.isCutOff()) {
 			this.trouble.cutOff(false);
-			this.backend.reachableAgain();
+			this.store.reachableAgain();
 		}
 	}
 
@@ -251,7 +251,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @return the holder, empty if the lock is free
 	 */
 	public Optional<LockHolder> holder(LockKey key) {
-		return this.store.holder(key).toCompletableFuture().join();
+		return this.memory.holder(key).toCompletableFuture().join();
 	}
 
 	/**
@@ -264,7 +264,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 */
 	public void reset() {
 		this.trouble.clear();
-		this.backend.reachableAgain();
+		this.store.reachableAgain();
 		this.time.skipWaits(false);
 		this.elsewhere.forEach(ElsewhereHold::release);
 		this.elsewhere.clear();

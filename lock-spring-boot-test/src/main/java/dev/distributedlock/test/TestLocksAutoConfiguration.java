@@ -1,7 +1,7 @@
 package dev.distributedlock.test;
 
 import dev.distributedlock.LockListener;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Timeline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,17 +31,17 @@ final class TestLocksAutoConfiguration {
 
 	private static final String LOCKS = "dev.distributedlock.testLocks";
 
-	private static final String BACKEND = "dev.distributedlock.store";
+	private static final String STORE = "dev.distributedlock.store";
 
 	@Bean(LOCKS)
 	TestLocks testLocks() {
 		return new TestLocks();
 	}
 
-	@Bean(BACKEND)
+	@Bean(STORE)
 	@Primary
-	LockBackend testLockBackend(TestLocks locks) {
-		return locks.backend();
+	LockStore testLockStore(TestLocks locks) {
+		return locks.store();
 	}
 
 	@Bean("dev.distributedlock.testTimeline")
@@ -93,8 +93,8 @@ final class TestLocksAutoConfiguration {
 		@Override
 		public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
 			if (registry instanceof ConfigurableListableBeanFactory beans) {
-				for (String name : beans.getBeanNamesForType(LockBackend.class, true, false)) {
-					if (!name.equals(BACKEND) && registry.containsBeanDefinition(name)) {
+				for (String name : beans.getBeanNamesForType(LockStore.class, true, false)) {
+					if (!name.equals(STORE) && registry.containsBeanDefinition(name)) {
 						logger.info("Lock store '{}' is not used: the locks of this test are kept in memory", name);
 						registry.removeBeanDefinition(name);
 						registry.registerBeanDefinition(name, standIn());
@@ -109,9 +109,9 @@ final class TestLocksAutoConfiguration {
 		 */
 		private static BeanDefinition standIn() {
 			RootBeanDefinition standIn = new RootBeanDefinition();
-			standIn.setTargetType(LockBackend.class);
+			standIn.setTargetType(LockStore.class);
 			standIn.setFactoryBeanName(LOCKS);
-			standIn.setFactoryMethodName("backend");
+			standIn.setFactoryMethodName("store");
 			standIn.setDefaultCandidate(false);
 			return standIn;
 		}

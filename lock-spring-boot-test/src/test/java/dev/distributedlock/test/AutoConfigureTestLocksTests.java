@@ -3,10 +3,10 @@ package dev.distributedlock.test;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.entry;
 /**
  * A whole application with test locks: what its locked methods do in a bad world.
  */
-@SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.backend=redis")
+@SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.store=redis")
 @AutoConfigureTestLocks
 class AutoConfigureTestLocksTests {
 
@@ -34,8 +34,8 @@ class AutoConfigureTestLocksTests {
 
 	@Test
 	void storeOfTheApplicationIsLeftOut(@Autowired ApplicationContext context) {
-		LockBackend store = context.getBean(LockBackend.class);
-		assertThat(context.getBeansOfType(LockBackend.class)).containsOnly(entry("dev.distributedlock.store", store),
+		LockStore store = context.getBean(LockStore.class);
+		assertThat(context.getBeansOfType(LockStore.class)).containsOnly(entry("dev.distributedlock.store", store),
 				entry("productionStore", store), entry("secondStore", store));
 		assertThat(context.containsBean("dev.distributedlock.redisClient")).isFalse();
 	}
@@ -70,10 +70,10 @@ class AutoConfigureTestLocksTests {
 	@Test
 	void troubleOfTheStoreIsNotTakenForABusyLock() {
 		this.locks.failNext(StoreOperation.ACQUIRE);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.shop.pay("42"));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.shop.pay("42"));
 		this.locks.skipWaits();
 		this.locks.partition();
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.shop.pay("42"));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.shop.pay("42"));
 	}
 
 	@Test

@@ -9,7 +9,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.test.context.SpringBootTest;
@@ -33,7 +33,7 @@ class ForgottenLeaseTests {
 
 	private static final LockRequest ORDER = LockRequest.of("orders", 42);
 
-	private final DefaultLockRegistry another = DefaultLockRegistry.builder(new InMemoryLockBackend()).build();
+	private final DefaultLockRegistry another = DefaultLockRegistry.builder(new InMemoryLockStore()).build();
 
 	@Test
 	void testThatLeavesALeaseBehindFailsAndTheNextOneDoesNotHoldIt() throws Exception {
@@ -94,7 +94,7 @@ class ForgottenLeaseTests {
 		test.afterTestMethod(INSTANCE, METHOD, null);
 	}
 
-	@SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.backend=redis")
+	@SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.store=redis")
 	@AutoConfigureTestLocks
 	static class WithLocks {
 

@@ -95,7 +95,7 @@ class LockRaceTests {
 		assertThat(result.failures()).hasSize(4);
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(result::assertNoOverlap)
 			.withMessageContaining("never entered")
-			.withMessageContaining("LockBackendException");
+			.withMessageContaining("LockStoreException");
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(result::assertAllReturned)
 			.withMessageContaining("4 of 4")
 			.satisfies((error) -> assertThat(error.getSuppressed()).hasSize(4));

@@ -1,6 +1,6 @@
 package dev.distributedlock.test;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -16,12 +16,12 @@ import org.springframework.context.annotation.Import;
 class ShopApplication {
 
 	@Bean
-	LockBackend productionStore() {
+	LockStore productionStore() {
 		throw new IllegalStateException("There is no such server where tests run");
 	}
 
 	@Bean(defaultCandidate = false)
-	LockBackend secondStore() {
+	LockStore secondStore() {
 		throw new IllegalStateException("There is no such server where tests run, either");
 	}
 

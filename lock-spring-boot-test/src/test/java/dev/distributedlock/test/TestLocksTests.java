@@ -6,7 +6,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
@@ -14,6 +13,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -161,7 +161,7 @@ class TestLocksTests {
 	@Test
 	void refusedAcquisitionFailsAndTheNextSucceeds() {
 		this.locks.failNext(StoreOperation.ACQUIRE);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.locks.registry().acquire(ORDER))
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.locks.registry().acquire(ORDER))
 			.havingRootCause()
 			.withMessageContaining("refused ACQUIRE");
 		this.locks.operations().execute(ORDER, LockLease::token);
@@ -194,7 +194,7 @@ class TestLocksTests {
 			this.locks.advance(Duration.ofSeconds(11));
 			assertThat(lease.isValid()).isFalse();
 			this.locks.skipWaits();
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> this.locks.registry().acquire(LockRequest.of("orders", 43)));
 			outage.heal();
 		}

@@ -3,7 +3,7 @@ package dev.distributedlock.boot3;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.health.LockHealthIndicatorProperties;
 import dev.distributedlock.leader.LeaderElection;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.health.ConditionalOnEnabledHealthIndicator;
@@ -22,14 +22,14 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(afterName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration",
 		beforeName = "org.springframework.boot.actuate.autoconfigure.health.HealthContributorAutoConfiguration")
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
-@ConditionalOnBean({ LockBackend.class, LockMonitor.class })
+@ConditionalOnBean({ LockStore.class, LockMonitor.class })
 @ConditionalOnEnabledHealthIndicator("distributedlock")
 @EnableConfigurationProperties(LockHealthIndicatorProperties.class)
 public final class Boot3HealthAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "distributedLockHealthIndicator", "distributedLockHealthContributor" })
-	Boot3HealthIndicator distributedLockHealthIndicator(LockBackend store, LockMonitor monitor,
+	Boot3HealthIndicator distributedLockHealthIndicator(LockStore store, LockMonitor monitor,
 			LockHealthIndicatorProperties properties, ObjectProvider<LeaderElection> elections) {
 		return new Boot3HealthIndicator(properties.health(store, monitor, elections));
 	}

@@ -2,7 +2,7 @@ package dev.distributedlock.boot3;
 
 import java.util.List;
 
-import dev.distributedlock.autoconfigure.store.ConditionalOnLockBackend;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Node;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Servers;
@@ -26,9 +26,9 @@ import org.springframework.core.env.Environment;
  */
 // Before the store, because the condition for the store no longer matches after it.
 @AutoConfiguration(after = RedisAutoConfiguration.class,
-		beforeName = "dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration")
+		beforeName = "dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration")
 @ConditionalOnClass(RedisLocation.class)
-@ConditionalOnLockBackend("redis")
+@ConditionalOnLockStore("redis")
 @ConditionalOnBean(RedisConnectionDetails.class)
 public final class Boot3RedisAutoConfiguration {
 

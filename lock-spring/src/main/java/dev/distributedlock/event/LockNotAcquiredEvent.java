@@ -8,7 +8,7 @@ import dev.distributedlock.LockKey;
 /**
  * Published when a lock is not granted. The type of the failure gives the reason: busy
  * ({@link dev.distributedlock.LockBusyException}), interrupted, store failure
- * ({@link dev.distributedlock.LockBackendException}) or shutdown.
+ * ({@link dev.distributedlock.LockStoreException}) or shutdown.
  *
  * @param name the name of the lock
  * @param key the identity of the lock

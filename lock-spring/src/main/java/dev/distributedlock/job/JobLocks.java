@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
@@ -21,6 +20,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.interceptor.DeclarationSite;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -259,7 +259,7 @@ public final class JobLocks {
 			try {
 				return attempt.get();
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				if (!ex.isRetryable() || this.schedules.clock().instant().plus(this.schedules.pause()).isAfter(end)) {
 					throw ex;
 				}
@@ -272,7 +272,7 @@ public final class JobLocks {
 		}
 	}
 
-	private void pauseAfter(LockBackendException failure) {
+	private void pauseAfter(LockStoreException failure) {
 		try {
 			TimeUnit.MILLISECONDS.sleep(this.schedules.pause().toMillis());
 		}

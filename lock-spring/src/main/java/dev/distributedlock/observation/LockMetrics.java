@@ -33,7 +33,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * <tr>
  * <th>name</th>
  * <th>type</th>
- * <th>tag in addition to {@code lock.name} and {@code lock.backend}</th>
+ * <th>tag in addition to {@code lock.name} and {@code lock.store}</th>
  * </tr>
  * <tr>
  * <td>{@code distributed.lock.acquire}</td>
@@ -93,7 +93,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	private static final Logger logger = LoggerFactory.getLogger(LockMetrics.class);
 
-	private final Supplier<String> backend;
+	private final Supplier<String> store;
 
 	private final Supplier<? extends Collection<String>> declaredNames;
 
@@ -107,11 +107,11 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	/**
 	 * Creates meters that are not bound yet.
-	 * @param backend provides the name of the store
+	 * @param store provides the name of the store
 	 * @param declaredNames provides the names to register at start-up
 	 */
-	public LockMetrics(Supplier<String> backend, Supplier<? extends Collection<String>> declaredNames) {
-		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
+	public LockMetrics(Supplier<String> store, Supplier<? extends Collection<String>> declaredNames) {
+		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.declaredNames = Objects.requireNonNull(declaredNames, "'declaredNames' must not be null");
 	}
 
@@ -181,7 +181,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 			Counter.builder("distributed.lock.deadlock.members")
 				.description("Locks and holders that were part of a deadlock")
 				.tags(this.members.contains(tags) ? tags : Tags.of("lock.name", OVERFLOW_NAME, "holder", OVERFLOW_NAME))
-				.tag("lock.backend", this.backend.get())
+				.tag("lock.store", this.store.get())
 				.register(this.registries)
 				.increment();
 		}
@@ -207,7 +207,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 			logger.warn("Code has used {} names of locks. A name is a constant, which appears in logs and meters. Put "
 					+ "what varies into the key: LockRequest.of(\"orders\", id)", MAX_NAMES);
 		}
-		return new MeterSeries(this.registries, name, this.backend.get());
+		return new MeterSeries(this.registries, name, this.store.get());
 	}
 
 }

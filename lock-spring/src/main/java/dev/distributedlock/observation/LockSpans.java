@@ -35,7 +35,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	private final Supplier<Tracer> tracer;
 
-	private final Supplier<String> backend;
+	private final Supplier<String> store;
 
 	/** Before that, the tracer may depend on the bean that is acquiring a lock. */
 	private volatile boolean started;
@@ -43,11 +43,11 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 	/**
 	 * Creates the spans of an application.
 	 * @param tracer provides the tracer
-	 * @param backend provides the name of the store
+	 * @param store provides the name of the store
 	 */
-	public LockSpans(Supplier<Tracer> tracer, Supplier<String> backend) {
+	public LockSpans(Supplier<Tracer> tracer, Supplier<String> store) {
 		this.tracer = tracer;
-		this.backend = backend;
+		this.store = store;
 	}
 
 	@Override
@@ -57,7 +57,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	@Override
 	public @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests) {
-		return start(requests, this.backend);
+		return start(requests, this.store);
 	}
 
 	@Override
@@ -65,7 +65,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 		return start(requests, () -> "transaction");
 	}
 
-	private @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests, Supplier<String> backend) {
+	private @Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests, Supplier<String> store) {
 		if (!this.started) {
 			return null;
 		}
@@ -82,7 +82,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 				.setParent(parent.context())
 				.name("lock " + names)
 				.tag("lock.name", names)
-				.tag("lock.backend", backend.get())
+				.tag("lock.store", store.get())
 				.tag("lock.count", Integer.toString(requests.size()))
 				.start();
 			AtomicBoolean ended = new AtomicBoolean();

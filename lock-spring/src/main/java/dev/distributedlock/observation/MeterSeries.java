@@ -38,8 +38,8 @@ final class MeterSeries {
 
 	private final LongAdder waiting = new LongAdder();
 
-	MeterSeries(MeterRegistry registry, String name, String backend) {
-		Tags tags = Tags.of("lock.name", name, "lock.backend", backend);
+	MeterSeries(MeterRegistry registry, String name, String store) {
+		Tags tags = Tags.of("lock.name", name, "lock.store", store);
 		this.acquire = each(AcquireOutcome.class,
 				(outcome) -> Timer.builder("distributed.lock.acquire")
 					.description("Time from the call to its outcome")

@@ -11,18 +11,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -117,7 +117,7 @@ class JobSchedulesTests {
 	void runIsTriedForTenMinutesAtMost() {
 		Away store = new Away(Duration.ofMinutes(1), Integer.MAX_VALUE);
 		JobSchedules jobs = nightly(store);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.now).isEqualTo(THREE.plus(Duration.ofMinutes(10)));
 	}
 
@@ -125,7 +125,7 @@ class JobSchedulesTests {
 	void runIsTriedForATenthOfAShortPeriod() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = jobs(store, new FixedRateTask(NAMED, Duration.ofMinutes(1), Duration.ZERO));
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.attempts).isEqualTo(6);
 	}
 
@@ -134,7 +134,7 @@ class JobSchedulesTests {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		store.retryable = false;
 		JobSchedules jobs = nightly(store);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.attempts).isOne();
 	}
 
@@ -143,7 +143,7 @@ class JobSchedulesTests {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = nightly(store);
 		Thread.currentThread().interrupt();
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> run(jobs, store));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(store.attempts).isOne();
 	}
@@ -153,11 +153,11 @@ class JobSchedulesTests {
 	void runBeginsOnlyWhenTheStoreKeepsItsLockUntilTheNextOne() throws Throwable {
 		Away store = new Away(Duration.ofSeconds(1), 0);
 		AtomicInteger renewals = new AtomicInteger();
-		LockBackend silentOnce = new DelegatingLockBackend(new InMemoryLockBackend()) {
+		LockStore silentOnce = new DelegatingLockStore(new InMemoryLockStore()) {
 			@Override
 			public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 				return (renewals.getAndIncrement() > 0) ? super.renew(key, owner, token, lease)
-						: CompletableFuture.failedStage(new LockBackendException("planned by test", null, true));
+						: CompletableFuture.failedStage(new LockStoreException("planned by test", null, true));
 			}
 		};
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(silentOnce).build()) {
@@ -222,7 +222,7 @@ class JobSchedulesTests {
 		public LockLeases apply(LockRequest request) {
 			this.now = this.now.plus(this.timeout);
 			if (this.attempts++ < this.failures) {
-				throw new LockBackendException("planned by test", null, this.retryable);
+				throw new LockStoreException("planned by test", null, this.retryable);
 			}
 			return new LockTemplate(new RecordingLockRegistry()).acquire("report", List.of(request));
 		}

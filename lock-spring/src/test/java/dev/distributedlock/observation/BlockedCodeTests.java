@@ -19,17 +19,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Meter;
@@ -247,7 +247,7 @@ class BlockedCodeTests {
 	}
 
 	/** A store whose client has a single thread, as most have. */
-	private static final class Client extends DelegatingLockBackend {
+	private static final class Client extends DelegatingLockStore {
 
 		static final String UNRENEWABLE = "unrenewable";
 
@@ -256,7 +256,7 @@ class BlockedCodeTests {
 		private final ConcurrentHashMap<LockKey, AtomicInteger> renewals = new ConcurrentHashMap<>();
 
 		Client() {
-			super(new InMemoryLockBackend());
+			super(new InMemoryLockStore());
 		}
 
 		int renewals(LockKey key) {
@@ -277,7 +277,7 @@ class BlockedCodeTests {
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 			return send(() -> {
 				if (key.equals(LockRequest.of(UNRENEWABLE).key())) {
-					return CompletableFuture.failedFuture(new LockBackendException("planned by test", null,
+					return CompletableFuture.failedFuture(new LockStoreException("planned by test", null,
 							/* retryable= */ true));
 				}
 				this.renewals.computeIfAbsent(key, (first) -> new AtomicInteger()).incrementAndGet();

@@ -20,7 +20,7 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.SectionHistory.Section;
 import org.awaitility.core.ConditionTimeoutException;
@@ -104,7 +104,7 @@ public final class ChaosWorker {
 	 * @param store the store
 	 * @param arguments the name of the process, and whether to break the rules
 	 */
-	public static void run(LockBackend store, String... arguments) throws Exception {
+	public static void run(LockStore store, String... arguments) throws Exception {
 		DefaultLockRegistry locks = DefaultLockRegistry.builder(store).instance(arguments[0]).build();
 		Duration timeout = Objects.requireNonNull(store.traits().commandTimeout());
 		new ChaosWorker(locks, timeout, arguments[0], Boolean.parseBoolean(arguments[1])).run(store);

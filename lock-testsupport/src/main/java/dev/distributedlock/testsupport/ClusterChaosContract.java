@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.SectionHistory.Section;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -72,7 +72,7 @@ public abstract class ClusterChaosContract {
 	 * Opens a store for this JVM, with connections that no fault affects.
 	 * @return the store
 	 */
-	protected abstract LockBackend open();
+	protected abstract LockStore open();
 
 	/**
 	 * Returns the node that leads.
@@ -198,7 +198,7 @@ public abstract class ClusterChaosContract {
 	}
 
 	private void run(Duration time, long seed, boolean broken) throws Exception {
-		try (LockBackend store = open();
+		try (LockStore store = open();
 				DefaultLockRegistry locks = DefaultLockRegistry.builder(store).instance("witness").build()) {
 			IntStream.range(0, SIZE).forEach((number) -> this.workers.add(start(number, broken)));
 			this.workers.forEach((worker) -> worker.await(ChaosWorker.READY));
@@ -219,7 +219,7 @@ public abstract class ClusterChaosContract {
 			if (!broken) {
 				Awaitility.await("nothing is left in the store")
 					.atMost(PATIENCE)
-					.ignoreExceptionsInstanceOf(LockBackendException.class)
+					.ignoreExceptionsInstanceOf(LockStoreException.class)
 					.until(() -> Integer.valueOf(0)
 						.equals(store.probe().toCompletableFuture().get(1, TimeUnit.MINUTES).get("locks")));
 			}

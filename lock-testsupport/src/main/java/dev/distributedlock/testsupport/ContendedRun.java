@@ -22,7 +22,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,7 +60,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 	 * @param faults causes the faults, on this thread
 	 * @return the observations
 	 */
-	public static ContendedRun of(LockBackend one, LockBackend two, Callable<?> faults) throws Exception {
+	public static ContendedRun of(LockStore one, LockStore two, Callable<?> faults) throws Exception {
 		try (DefaultLockRegistry first = registry(one, "a"); DefaultLockRegistry second = registry(two, "b")) {
 			Sections sections = new Sections();
 			LockLease held = first.acquire(kept(one.traits().longestLease()));
@@ -114,7 +114,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 		assertThat(this.sections).as("sections in %s", this).isGreaterThan(ENOUGH);
 	}
 
-	private static DefaultLockRegistry registry(LockBackend store, String instance) {
+	private static DefaultLockRegistry registry(LockStore store, String instance) {
 		return DefaultLockRegistry.builder(store).instance(instance).build();
 	}
 

@@ -18,14 +18,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -73,7 +73,7 @@ public abstract class FaultsContract {
 	 * @param ports the ports of the servers, or of proxies
 	 * @return the store
 	 */
-	protected abstract LockBackend open(List<Integer> ports) throws Exception;
+	protected abstract LockStore open(List<Integer> ports) throws Exception;
 
 	/**
 	 * Returns what the store has of locks that are held or waited for.
@@ -140,7 +140,7 @@ public abstract class FaultsContract {
 		}
 	}
 
-	private LockBackend openBehindProxies() throws Exception {
+	private LockStore openBehindProxies() throws Exception {
 		if (this.proxies.isEmpty()) {
 			ports().forEach((port) -> this.proxies.add(closing(new TcpProxy(port))));
 		}
@@ -218,7 +218,7 @@ public abstract class FaultsContract {
 
 	@Test
 	void attemptWhoseAnswerWasLostIsRepeatedAndHasOneEntry() throws Exception {
-		LockBackend store = openBehindProxies();
+		LockStore store = openBehindProxies();
 		long before = loseTheAnswer(store);
 		Acquired acquired = retry(() -> (Acquired) await(store.acquire(command("owner"))));
 		assertThat(acquired.token()).isGreaterThan(before);
@@ -231,7 +231,7 @@ public abstract class FaultsContract {
 
 	@Test
 	void releaseOfAnAttemptWhoseAnswerWasLostLeavesNothing() throws Exception {
-		LockBackend store = openBehindProxies();
+		LockStore store = openBehindProxies();
 		long before = loseTheAnswer(store);
 		// The answer to a release can be lost as well, and the next one finds nothing.
 		retry(() -> await(store.release(this.key, "owner")));
@@ -242,7 +242,7 @@ public abstract class FaultsContract {
 	}
 
 	/** Acquires the lock without an answer, and returns the token of an earlier grant. */
-	private long loseTheAnswer(LockBackend store) {
+	private long loseTheAnswer(LockStore store) {
 		// The first command of a client may take longer than its time limit.
 		Acquired before = retry(() -> (Acquired) await(store.acquire(command("before"))));
 		KeptLock.release(store, this.key, "before", before.token());
@@ -251,7 +251,7 @@ public abstract class FaultsContract {
 		CompletionStage<AcquireResult> answer = store.acquire(command("owner"));
 		awaitEntries(1);
 		this.proxies.forEach(TcpProxy::cut);
-		assertThatThrownBy(() -> await(answer)).isInstanceOf(LockBackendException.class);
+		assertThatThrownBy(() -> await(answer)).isInstanceOf(LockStoreException.class);
 		silent(false);
 		return before.token();
 	}
@@ -263,7 +263,7 @@ public abstract class FaultsContract {
 	private static <T> T retry(Supplier<T> command) {
 		return Awaitility.await("an answer")
 			.atMost(PATIENCE)
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(command::get, (answer) -> true);
 	}
 

@@ -11,16 +11,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * A store and a registry whose state is set by tests: the locks that are held and waited
  * for, the holders on other instances, and the answer of the store to a probe.
  */
-public final class FixedLocks implements LockBackend, LockMonitor, LockRegistry {
+public final class FixedLocks implements LockStore, LockMonitor, LockRegistry {
 
 	/** The locks held by this instance. */
 	public final List<Held> held = new CopyOnWriteArrayList<>();
@@ -48,7 +48,7 @@ public final class FixedLocks implements LockBackend, LockMonitor, LockRegistry 
 		.completedFuture(Map.of("version", "7.2"));
 
 	/** The failure that the store reports when asked for a holder. */
-	public volatile @Nullable LockBackendException lookupFailure;
+	public volatile @Nullable LockStoreException lookupFailure;
 
 	@Override
 	public String name() {
@@ -78,7 +78,7 @@ public final class FixedLocks implements LockBackend, LockMonitor, LockRegistry 
 
 	@Override
 	public Optional<LockHolder> findHolder(LockKey key) {
-		LockBackendException failure = this.lookupFailure;
+		LockStoreException failure = this.lookupFailure;
 		if (failure != null) {
 			throw failure;
 		}

@@ -9,15 +9,15 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * A store in memory that answers releases only when a test requests it.
  */
-public final class HeldBackReleases implements LockBackend {
+public final class HeldBackReleases implements LockStore {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final List<Runnable> heldBack = new ArrayList<>();
 

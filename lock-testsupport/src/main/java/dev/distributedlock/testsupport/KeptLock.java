@@ -9,14 +9,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.Pauses;
 import org.awaitility.Awaitility;
 
@@ -43,7 +43,7 @@ public final class KeptLock {
 
 	private static final LockKey KEY = LockKey.of("kept-by-hand");
 
-	private final LockBackend holder;
+	private final LockStore holder;
 
 	private final long token;
 
@@ -52,7 +52,7 @@ public final class KeptLock {
 	 * create its log first.
 	 * @param holder the store of the instance that holds the lock
 	 */
-	public KeptLock(LockBackend holder) {
+	public KeptLock(LockStore holder) {
 		this.holder = holder;
 		this.token = ((Acquired) answer("the first grant", () -> holder.acquire(command("holder")))).token();
 	}
@@ -62,7 +62,7 @@ public final class KeptLock {
 	 * in time.
 	 * @param store the store of any instance
 	 */
-	public static void assertNothingIsGranted(LockBackend store) {
+	public static void assertNothingIsGranted(LockStore store) {
 		Duration most = BUDGET.plus(store.traits().commandTimeout()).plus(SLACK);
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(store).instance("minority").build()) {
 			for (int i = 0; i < 3; i++) {
@@ -82,20 +82,20 @@ public final class KeptLock {
 	 * left in the store.
 	 * @param other the store of another instance
 	 */
-	public void assertHeld(LockBackend other) {
+	public void assertHeld(LockStore other) {
 		assertThat(answer("a renewal", () -> this.holder.renew(KEY, "holder", this.token, LEASE))).isTrue();
 		assertThat(answer("a denial", () -> other.acquire(command("other")))).isInstanceOf(Denied.class);
-		release(this.holder, KEY, "holder", LockBackend.ANY_GRANT);
+		release(this.holder, KEY, "holder", LockStore.ANY_GRANT);
 		assertThat(((Acquired) answer("the next grant", () -> other.acquire(command("other")))).token())
 			.isGreaterThan(this.token);
-		release(other, KEY, "other", LockBackend.ANY_GRANT);
+		release(other, KEY, "other", LockStore.ANY_GRANT);
 		Awaitility.await("nothing is left")
 			.atMost(PATIENCE)
 			.until(() -> Integer.valueOf(0).equals(answer("a probe", other::probe).get("locks")));
 	}
 
 	/** Only after a lost answer may the lock have been released before. */
-	static void release(LockBackend store, LockKey key, String owner, long token) {
+	static void release(LockStore store, LockKey key, String owner, long token) {
 		AtomicInteger attempts = new AtomicInteger();
 		boolean released = answer("a release", () -> {
 			attempts.incrementAndGet();
@@ -112,7 +112,7 @@ public final class KeptLock {
 	private static <T> T answer(String what, Supplier<CompletionStage<T>> command) {
 		return Awaitility.await(what)
 			.atMost(PATIENCE)
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(() -> get(command.get()), (answer) -> true);
 	}
 
@@ -121,7 +121,7 @@ public final class KeptLock {
 			return stage.toCompletableFuture().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof LockBackendException cause) {
+			if (ex.getCause() instanceof LockStoreException cause) {
 				throw cause;
 			}
 			throw new AssertionError(ex);

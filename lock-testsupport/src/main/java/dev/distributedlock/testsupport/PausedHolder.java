@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.Pauses;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +94,7 @@ public final class PausedHolder implements AutoCloseable {
 	 * @param store the store
 	 * @param request the lock
 	 */
-	public static void hold(LockBackend store, LockRequest request) throws InterruptedException {
+	public static void hold(LockStore store, LockRequest request) throws InterruptedException {
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).instance("holder").build();
 		LockLease lease = registry.acquire(request);
 		AtomicBoolean notified = new AtomicBoolean();

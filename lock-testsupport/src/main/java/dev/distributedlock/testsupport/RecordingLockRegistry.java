@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -19,6 +18,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 
 /**
  * A registry that records its calls and grants everything, unless a test defines another
@@ -77,7 +77,7 @@ public final class RecordingLockRegistry implements LockRegistry {
 	public Optional<LockLease> tryAcquire(LockRequest request) {
 		this.requests.add(request);
 		if (this.state == State.DOWN) {
-			throw new LockBackendException("down", null, true);
+			throw new LockStoreException("down", null, true);
 		}
 		if (this.state == State.BUSY || this.busy.contains(request.key())) {
 			return Optional.empty();

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ public final class StoreMatrix {
 	 * @param store the store
 	 * @throws IOException if a page cannot be read
 	 */
-	public static void assertDescribes(LockBackend store) throws IOException {
+	public static void assertDescribes(LockStore store) throws IOException {
 		List<String> missing = OPTIONS.entrySet()
 			.stream()
 			.filter((option) -> !store.traits().has(option.getKey()))

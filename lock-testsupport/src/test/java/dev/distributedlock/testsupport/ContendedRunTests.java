@@ -3,7 +3,7 @@ package dev.distributedlock.testsupport;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +13,7 @@ class ContendedRunTests {
 
 	@Test
 	void storeThatExcludesBothInstancesHasNoOverlap() throws Exception {
-		try (InMemoryLockBackend store = new InMemoryLockBackend()) {
+		try (InMemoryLockStore store = new InMemoryLockStore()) {
 			ContendedRun seen = ContendedRun.of(store, store, ContendedRunTests::aWhile);
 			assertThat(seen.overlaps()).isZero();
 			assertThat(seen.falls()).isZero();
@@ -23,7 +23,7 @@ class ContendedRunTests {
 
 	@Test
 	void storesThatDoNotKnowEachOtherAreFound() throws Exception {
-		try (InMemoryLockBackend one = new InMemoryLockBackend(); InMemoryLockBackend two = new InMemoryLockBackend()) {
+		try (InMemoryLockStore one = new InMemoryLockStore(); InMemoryLockStore two = new InMemoryLockStore()) {
 			ContendedRun seen = ContendedRun.of(one, two, ContendedRunTests::aWhile);
 			assertThat(seen.overlaps()).isPositive();
 			assertThat(seen.falls()).isPositive();

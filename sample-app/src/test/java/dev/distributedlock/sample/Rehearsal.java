@@ -15,7 +15,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
 
@@ -47,9 +47,9 @@ final class Rehearsal {
 
 	private final LockMonitor monitor;
 
-	private final LockBackend store;
+	private final LockStore store;
 
-	Rehearsal(LockRegistry locks, LockMonitor monitor, LockBackend store) {
+	Rehearsal(LockRegistry locks, LockMonitor monitor, LockStore store) {
 		this.locks = locks;
 		this.monitor = monitor;
 		this.store = store;

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.testsupport.RecordingLockRegistry.State;
@@ -96,8 +96,8 @@ class DistributedLockInterceptorTests {
 	void troubleWithTheStoreIsNeverSkipped() {
 		LockedBeans.with(Service.class, (service, locks) -> {
 			locks.state(State.DOWN);
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(service::skippedObject);
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(service::skippedInt);
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(service::skippedObject);
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(service::skippedInt);
 			assertThat(service.runs()).isZero();
 		});
 	}

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -33,8 +33,8 @@ final class LockedBeans {
 	/** Returns a context with the real engine and the store in memory. */
 	static ApplicationContextRunner engine() {
 		return new ApplicationContextRunner()
-			.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.shutdown-timeout=100ms")
-			.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+			.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=100ms")
+			.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 					DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
 					AopAutoConfiguration.class));
 	}

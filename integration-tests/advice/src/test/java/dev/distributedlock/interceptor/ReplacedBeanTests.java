@@ -3,7 +3,7 @@ package dev.distributedlock.interceptor;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that an application starts if a test replaces a locked bean. The replacement,
  * like a mock, has no proxy.
  */
-@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "distributed-lock.backend=in-memory")
+@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "distributed-lock.store=in-memory")
 class ReplacedBeanTests {
 
 	@TestBean
@@ -38,7 +38,7 @@ class ReplacedBeanTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@Import(Payments.class)
-	@ImportAutoConfiguration({ InMemoryLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+	@ImportAutoConfiguration({ InMemoryLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
 			DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class })
 	static class Application {
 

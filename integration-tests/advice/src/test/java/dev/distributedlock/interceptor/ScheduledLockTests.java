@@ -15,10 +15,10 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.job.JobSchedules;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -89,13 +89,13 @@ class ScheduledLockTests {
 	/** As with Redlock, whose leases end within its restart delay. */
 	@Test
 	void jobRunsOnAStoreWhoseLeasesAreShorterThanItsPeriod() {
-		LockBackend store = new DelegatingLockBackend(new InMemoryLockBackend()) {
+		LockStore store = new DelegatingLockStore(new InMemoryLockStore()) {
 			@Override
 			public StoreTraits traits() {
 				return StoreTraits.builder().leases(Duration.ofMillis(1), Duration.ofMinutes(1)).build();
 			}
 		};
-		this.runner.withBean("limited", LockBackend.class, () -> store, (bean) -> bean.setPrimary(true))
+		this.runner.withBean("limited", LockStore.class, () -> store, (bean) -> bean.setPrimary(true))
 			.run((context) -> {
 				Jobs jobs = context.getBean(Jobs.class);
 				run(jobs, "report");

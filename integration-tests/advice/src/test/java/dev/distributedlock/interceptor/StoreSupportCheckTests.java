@@ -10,9 +10,9 @@ import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -30,14 +30,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StoreSupportCheckTests {
 
 	private final ApplicationContextRunner simple = new ApplicationContextRunner()
-		.withUserConfiguration(SimpleStore.class)
+		.withUserConfiguration(SimpleStoreConfiguration.class)
 		.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class,
 				DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@Test
 	void storeThatCannotDoItStopsTheStart() {
 		LockedBeans.startFails(this.simple, Readers.class, "mode = SHARED", "Readers.run()", "'simple'",
-				"distributed-lock.backend");
+				"distributed-lock.store");
 		LockedBeans.startFails(this.simple, Counted.class, "permits = 4", "'simple'");
 		LockedBeans.startFails(this.simple, Fair.class, "fair = true", "'simple'");
 		this.simple.withBean(Plain.class).run((context) -> {
@@ -119,35 +119,34 @@ class StoreSupportCheckTests {
 	static class BoundedStore {
 
 		@Bean
-		LockBackend bounded() {
-			return new SimpleBackend(
-					StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(5)).build());
+		LockStore bounded() {
+			return new SimpleStore(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(5)).build());
 		}
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	static class SimpleStore {
+	static class SimpleStoreConfiguration {
 
 		@Bean
-		LockBackend simple() {
-			return new SimpleBackend();
+		LockStore simple() {
+			return new SimpleStore();
 		}
 
 	}
 
 	/** A store with the mandatory features only. */
-	private static final class SimpleBackend implements LockBackend {
+	private static final class SimpleStore implements LockStore {
 
-		private final InMemoryLockBackend store = new InMemoryLockBackend();
+		private final InMemoryLockStore store = new InMemoryLockStore();
 
 		private final StoreTraits traits;
 
-		SimpleBackend() {
+		SimpleStore() {
 			this(StoreTraits.PLAIN);
 		}
 
-		SimpleBackend(StoreTraits traits) {
+		SimpleStore(StoreTraits traits) {
 			this.traits = traits;
 		}
 

@@ -14,7 +14,7 @@ import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -95,7 +95,7 @@ class CommitCheckTests {
 		this.runner
 			.withPropertyValues("distributed-lock.defaults.lease-time=6s", "distributed-lock.defaults.renew=true")
 			.run((context) -> {
-				InMemoryLockBackend store = context.getBean(InMemoryLockBackend.class);
+				InMemoryLockStore store = context.getBean(InMemoryLockStore.class);
 				assertThatExceptionOfType(LockLostException.class)
 					.isThrownBy(() -> context.getBean(Payments.class).forgotten(store))
 					.withMessageContaining("the store reports that it is no longer held");
@@ -312,7 +312,7 @@ class CommitCheckTests {
 
 		@Transactional
 		@DistributedLock(name = "payments")
-		public void forgotten(InMemoryLockBackend store) {
+		public void forgotten(InMemoryLockStore store) {
 			this.database.insert("forgotten");
 			store.clear();
 			awaitLoss();

@@ -8,7 +8,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import jakarta.persistence.EntityManagerFactory;
 
@@ -46,8 +46,8 @@ final class Database {
 
 	static ApplicationContextRunner locks() {
 		return new ApplicationContextRunner()
-			.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.defaults.wait-time=20s")
-			.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+			.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.defaults.wait-time=20s")
+			.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 					DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
 					LockTransactionAutoConfiguration.class, AopAutoConfiguration.class,
 					TransactionAutoConfiguration.class, TransactionManagerCustomizationAutoConfiguration.class));

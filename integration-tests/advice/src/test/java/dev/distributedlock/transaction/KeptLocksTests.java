@@ -10,7 +10,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.HeldBackReleases;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class KeptLocksTests {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).build();
 

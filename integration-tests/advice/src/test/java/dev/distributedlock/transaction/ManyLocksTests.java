@@ -26,9 +26,9 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
@@ -135,7 +135,7 @@ class ManyLocksTests {
 
 	private static ApplicationContextRunner withStock(ApplicationContextRunner runner) {
 		return runner.withPropertyValues("distributed-lock.defaults.lease-time=10m")
-			.withBean(LockBackend.class, RemoteStore::new)
+			.withBean(LockStore.class, RemoteStore::new)
 			.withBean(Stock.class);
 	}
 
@@ -166,13 +166,13 @@ class ManyLocksTests {
 	}
 
 	/** Answers on another thread, so that its callers wait, as for a real server. */
-	static class RemoteStore extends DelegatingLockBackend {
+	static class RemoteStore extends DelegatingLockStore {
 
 		private final Executor responses = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
 				new LinkedBlockingQueue<>());
 
 		RemoteStore() {
-			super(new InMemoryLockBackend());
+			super(new InMemoryLockStore());
 		}
 
 		@Override

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.web.ErrorPages;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Node;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.store.redis.autoconfigure.RedisLogin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,12 +36,12 @@ class AdaptersTests {
 
 	private final ApplicationContextRunner redis = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(Boot3RedisAutoConfiguration.class, RedisAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, SslAutoConfiguration.class));
+				RedisLockStoreAutoConfiguration.class, SslAutoConfiguration.class));
 
 	private final ApplicationContextRunner health = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory")
+		.withPropertyValues("distributed-lock.store=in-memory")
 		.withConfiguration(AutoConfigurations.of(Boot3HealthAutoConfiguration.class,
-				DistributedLockAutoConfiguration.class, InMemoryLockBackendAutoConfiguration.class));
+				DistributedLockAutoConfiguration.class, InMemoryLockStoreAutoConfiguration.class));
 
 	@Test
 	void urlGivesServerDatabaseLoginAndTls() {
@@ -90,7 +90,7 @@ class AdaptersTests {
 
 	@Test
 	void otherStoreNeedsNoLocation() {
-		this.redis.withPropertyValues("distributed-lock.backend=jdbc")
+		this.redis.withPropertyValues("distributed-lock.store=jdbc")
 			.run((context) -> assertThat(context).doesNotHaveBean(RedisLocation.class));
 	}
 
@@ -99,7 +99,7 @@ class AdaptersTests {
 		this.health.run((context) -> assertThat(
 				context.getBean("distributedLockHealthIndicator", HealthIndicator.class).health())
 			.satisfies((health) -> assertThat(health.getStatus()).isEqualTo(Status.UP))
-			.satisfies((health) -> assertThat(health.getDetails()).containsEntry("backend", "in-memory")));
+			.satisfies((health) -> assertThat(health.getDetails()).containsEntry("store", "in-memory")));
 	}
 
 	@Test

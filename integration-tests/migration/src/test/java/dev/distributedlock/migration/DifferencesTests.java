@@ -13,7 +13,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.web.LockProblemDetailsAutoConfiguration;
 import dev.distributedlock.migration.Deployment.Call;
 import org.junit.jupiter.api.AfterAll;
@@ -114,10 +114,10 @@ class DifferencesTests {
 		StringBuilder answer = new StringBuilder();
 		new WebApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(WebMvcAutoConfiguration.class,
-					InMemoryLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+					InMemoryLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
 					DistributedLockAopAutoConfiguration.class, LockProblemDetailsAutoConfiguration.class))
 			.withUserConfiguration(Checkout.class, advice)
-			.withPropertyValues("distributed-lock.backend=in-memory")
+			.withPropertyValues("distributed-lock.store=in-memory")
 			.withPropertyValues(properties.toArray(String[]::new))
 			.run((context) -> {
 				LockRegistry locks = context.getBean(LockRegistry.class);

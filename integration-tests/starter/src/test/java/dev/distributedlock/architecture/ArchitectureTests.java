@@ -38,7 +38,7 @@ class ArchitectureTests {
 	void theLibraryIsWhatIsChecked() {
 		assertThat(LIBRARY.contain(ROOT + ".LockRegistry")).isTrue();
 		assertThat(LIBRARY.contain(ROOT + ".engine.DefaultLockRegistry")).isTrue();
-		assertThat(LIBRARY.contain(ROOT + ".store.redis.RedissonLockBackend")).isTrue();
+		assertThat(LIBRARY.contain(ROOT + ".store.redis.RedissonLockStore")).isTrue();
 		assertThat(LIBRARY.contain(ROOT + ".annotation.DistributedLock")).isTrue();
 		assertThat(LIBRARY).noneMatch((type) -> type.getPackageName().startsWith(ROOT + ".architecture"));
 	}

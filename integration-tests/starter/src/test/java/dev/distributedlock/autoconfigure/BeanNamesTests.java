@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.KnownStores;
-import dev.distributedlock.store.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.kafka.autoconfigure.KafkaLockStoreAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class BeanNamesTests {
 				AnnotationConfigServletWebServerApplicationContext::new,
 				AnnotationConfigReactiveWebServerApplicationContext::new)) {
 			for (String store : KnownStores.names()) {
-				added.addAll(names(kind.get(), "distributed-lock.backend=" + store));
+				added.addAll(names(kind.get(), "distributed-lock.store=" + store));
 			}
 			added.addAll(names(kind.get(), "distributed-lock.redis.client=redisson"));
 			added.addAll(names(kind.get(), "distributed-lock.enabled=false"));
@@ -97,9 +97,9 @@ class BeanNamesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redis", "kafka" })
 	void noBeanIsAFunctionOfTheApplication(String store) {
-		new ApplicationContextRunner().withPropertyValues("distributed-lock.backend=" + store)
-			.withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class,
-					KafkaLockBackendAutoConfiguration.class))
+		new ApplicationContextRunner().withPropertyValues("distributed-lock.store=" + store)
+			.withConfiguration(
+					AutoConfigurations.of(RedisLockStoreAutoConfiguration.class, KafkaLockStoreAutoConfiguration.class))
 			.run((context) -> {
 				assertThat(context.containsBean("dev.distributedlock.store")).isTrue();
 				assertThat(context.getBeanNamesForType(Supplier.class)).isEmpty();

@@ -206,7 +206,7 @@ class DefaultWaitLimitsIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redis", "jdbc" })
 	void callersInTransactionsThatHaveAWaitTimeAreServed(String store, CapturedOutput output) throws Exception {
-		start(true, "distributed-lock.backend=" + store, "distributed-lock.jdbc.connections=application",
+		start(true, "distributed-lock.store=" + store, "distributed-lock.jdbc.connections=application",
 				"distributed-lock.jdbc.initialize-schema=always");
 		Shop shop = bean(Shop.class);
 		shop.pause();

@@ -5,15 +5,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.actuate.endpoint.LocksEndpoint;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.actuate.endpoint.LocksEndpointAutoConfiguration;
 import dev.distributedlock.autoconfigure.health.LockHealthContributorAutoConfiguration;
 import dev.distributedlock.autoconfigure.observation.LockMetricsAutoConfiguration;
 import dev.distributedlock.health.LockHealthIndicator;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.web.LockExceptionHandler;
@@ -51,7 +51,7 @@ class KeysAreNotShownIntegrationTests {
 
 	private final ApplicationContextRunner application = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, DataRedisAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+				RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
 				DistributedLockAopAutoConfiguration.class, MetricsAutoConfiguration.class,
 				CompositeMeterRegistryAutoConfiguration.class, LockMetricsAutoConfiguration.class,
 				LocksEndpointAutoConfiguration.class, LockHealthContributorAutoConfiguration.class))
@@ -85,7 +85,7 @@ class KeysAreNotShownIntegrationTests {
 		this.application.run((context) -> {
 			Accounts accounts = context.getBean(Accounts.class);
 			accounts.change(PERSON, this::spoil);
-			DistributedLockException failure = catchThrowableOfType(LockBackendException.class,
+			DistributedLockException failure = catchThrowableOfType(LockStoreException.class,
 					() -> accounts.change(PERSON, () -> {
 					}));
 			this.server.send("DEL", lockInRedis());

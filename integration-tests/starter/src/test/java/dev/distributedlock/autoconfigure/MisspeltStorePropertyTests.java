@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure;
 
-import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendAutoConfiguration;
-import dev.distributedlock.store.kafka.autoconfigure.KafkaLockBackendAutoConfiguration;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreAutoConfiguration;
+import dev.distributedlock.store.kafka.autoconfigure.KafkaLockStoreAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,11 +20,11 @@ class MisspeltStorePropertyTests {
 	@CsvSource({ "kafka, bootstrap-server, bootstrap-servers", "jdbc, datasources, data-source" })
 	void applicationDoesNotStart(String store, String misspelt, String meant) {
 		new ApplicationContextRunner()
-			.withPropertyValues("distributed-lock.backend=" + store,
+			.withPropertyValues("distributed-lock.store=" + store,
 					"distributed-lock." + store + "." + misspelt + "=locks:9092")
-			.withConfiguration(AutoConfigurations.of(KafkaLockBackendAutoConfiguration.class,
-					JdbcLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class,
-					DistributedLockAopAutoConfiguration.class))
+			.withConfiguration(
+					AutoConfigurations.of(KafkaLockStoreAutoConfiguration.class, JdbcLockStoreAutoConfiguration.class,
+							DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class))
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidConfigurationPropertyValueException.class)
 				.hasMessageContainingAll(misspelt, "did you mean 'distributed-lock." + store + "." + meant + "'"));

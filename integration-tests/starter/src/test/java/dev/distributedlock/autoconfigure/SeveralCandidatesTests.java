@@ -11,13 +11,13 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockTransactions;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,12 +43,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SeveralCandidatesTests {
 
 	static Stream<Arguments> types() {
-		return Stream.of(of("in-memory", LockBackend.class, InMemoryLockBackend::new),
+		return Stream.of(of("in-memory", LockStore.class, InMemoryLockStore::new),
 				of("in-memory", Ticker.class, Ticker::system),
 				of("in-memory", LockSettings.class, () -> new LockSettings(LockOptions.NONE, Map.of())),
 				of("in-memory", LockTransactions.class, () -> LockTransactions.NONE),
-				of("in-memory", LockRegistry.class,
-						() -> DefaultLockRegistry.builder(new InMemoryLockBackend()).build()),
+				of("in-memory", LockRegistry.class, () -> DefaultLockRegistry.builder(new InMemoryLockStore()).build()),
 				of("redis", DataRedisConnectionDetails.class, () -> new DataRedisConnectionDetails() {
 				}));
 	}
@@ -58,13 +57,13 @@ class SeveralCandidatesTests {
 	<T> void twoOfOneTypeAreRefusedWithTheirNames(String store, Class<T> type, Supplier<T> bean) {
 		AtomicReference<FailureAnalysis> analysis = new AtomicReference<>();
 		AtomicReference<ArgumentResolver> arguments = new AtomicReference<>();
-		new ApplicationContextRunner().withPropertyValues("distributed-lock.backend=" + store)
+		new ApplicationContextRunner().withPropertyValues("distributed-lock.store=" + store)
 			.withInitializer((context) -> arguments.set(ArgumentResolver.of(BeanFactory.class, context.getBeanFactory())
 				.and(Environment.class, context.getEnvironment())))
 			.withBean("one", type, bean)
 			.withBean("two", type, bean)
-			.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
-					RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+			.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
+					RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
 					DistributedLockAopAutoConfiguration.class, LockTransactionAutoConfiguration.class,
 					AopAutoConfiguration.class))
 			.run((context) -> analysis.set(analyze(context.getStartupFailure(), arguments.get())));

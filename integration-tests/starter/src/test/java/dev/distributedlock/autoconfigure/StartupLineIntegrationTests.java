@@ -3,8 +3,8 @@ package dev.distributedlock.autoconfigure;
 import java.time.Duration;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,7 @@ class StartupLineIntegrationTests {
 
 	private final ApplicationContextRunner application = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, DataRedisAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, InMemoryLockBackendAutoConfiguration.class,
+				RedisLockStoreAutoConfiguration.class, InMemoryLockStoreAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class))
 		.withBean(Orders.class)
 		.withPropertyValues("distributed-lock.instance-name=shop-1", "distributed-lock.redis.fail-fast=false");
@@ -56,7 +56,7 @@ class StartupLineIntegrationTests {
 
 	@Test
 	void storeThatTellsNothingIsNamed(CapturedOutput output) {
-		this.application.withPropertyValues("distributed-lock.backend=in-memory")
+		this.application.withPropertyValues("distributed-lock.store=in-memory")
 			.run((context) -> assertThat(output)
 				.contains("Distributed locks: in-memory, instance 'shop-1', 2 declared: orders, stock"));
 	}
@@ -64,7 +64,7 @@ class StartupLineIntegrationTests {
 	@Test
 	void misspeltNameInTheConfigurationIsReported(CapturedOutput output) {
 		this.application
-			.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.locks.order.wait-time=1s",
+			.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.locks.order.wait-time=1s",
 					"distributed-lock.locks.exports.wait-time=1s")
 			.run((context) -> assertThat(output)
 				.contains("distributed-lock.locks.order has no effect (did you mean 'orders'?)")

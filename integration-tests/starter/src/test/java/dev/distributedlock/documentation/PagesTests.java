@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.junit.jupiter.api.Test;
 
@@ -57,7 +57,7 @@ class PagesTests {
 
 	@Test
 	void storeInMemoryIsInTheTable() throws IOException {
-		StoreMatrix.assertDescribes(new InMemoryLockBackend());
+		StoreMatrix.assertDescribes(new InMemoryLockStore());
 	}
 
 	@Test

@@ -20,7 +20,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.observation.LockMetrics;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +61,7 @@ abstract class BoundsContract {
 	private final List<DefaultLockRegistry> registries = new ArrayList<>();
 
 	/** Returns a separate store for each registry, in front of the same locks. */
-	abstract LockBackend store();
+	abstract LockStore store();
 
 	/** Asserts that the store keeps no more than it may when nothing is locked. */
 	abstract void assertStoreIsEmpty();

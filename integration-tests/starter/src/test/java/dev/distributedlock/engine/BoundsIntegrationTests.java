@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -25,12 +25,12 @@ class BoundsIntegrationTests extends BoundsContract {
 
 	private final String prefix = "bounds" + UUID.randomUUID();
 
-	private final List<RedissonLockBackend> backends = new ArrayList<>();
+	private final List<RedissonLockStore> stores = new ArrayList<>();
 
 	private final List<RedissonClient> clients = new ArrayList<>();
 
 	@Override
-	LockBackend store() {
+	LockStore store() {
 		Config config = new Config();
 		config.setThreads(2).setNettyThreads(2);
 		config.useSingleServer()
@@ -41,9 +41,9 @@ class BoundsIntegrationTests extends BoundsContract {
 			.setSubscriptionConnectionPoolSize(2);
 		RedissonClient client = Redisson.create(config);
 		this.clients.add(client);
-		RedissonLockBackend backend = new RedissonLockBackend(client, this.prefix);
-		this.backends.add(backend);
-		return backend;
+		RedissonLockStore store = new RedissonLockStore(client, this.prefix);
+		this.stores.add(store);
+		return store;
 	}
 
 	@Override
@@ -68,7 +68,7 @@ class BoundsIntegrationTests extends BoundsContract {
 	@AfterEach
 	void disconnect() {
 		closeRegistries();
-		this.backends.forEach(RedissonLockBackend::close);
+		this.stores.forEach(RedissonLockStore::close);
 		this.clients.forEach(RedissonClient::shutdown);
 	}
 

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.leader.LeadershipEvent;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.JavaProcess;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
@@ -46,7 +46,7 @@ class EndOfProcessIntegrationTests {
 	@ParameterizedTest
 	@EnumSource(names = { "EXITS", "CLOSES", "LEADER_EXITS" })
 	void applicationWithoutAServerEndsInTime(Way way) {
-		end(way, List.of("--distributed-lock.backend=in-memory"));
+		end(way, List.of("--distributed-lock.store=in-memory"));
 	}
 
 	@ParameterizedTest
@@ -90,7 +90,7 @@ class EndOfProcessIntegrationTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, DataRedisAutoConfiguration.class,
-			InMemoryLockBackendAutoConfiguration.class, RedisLockBackendAutoConfiguration.class,
+			InMemoryLockStoreAutoConfiguration.class, RedisLockStoreAutoConfiguration.class,
 			DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class })
 	static class Job {
 

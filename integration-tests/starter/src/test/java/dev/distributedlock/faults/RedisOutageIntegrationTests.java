@@ -13,18 +13,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.health.LockHealthContributorAutoConfiguration;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.LibraryThreads;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
@@ -65,7 +65,7 @@ class RedisOutageIntegrationTests {
 	private final RedisKeys keys = new RedisKeys();
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner().withConfiguration(
-			AutoConfigurations.of(DataRedisAutoConfiguration.class, RedisLockBackendAutoConfiguration.class,
+			AutoConfigurations.of(DataRedisAutoConfiguration.class, RedisLockStoreAutoConfiguration.class,
 					DistributedLockAutoConfiguration.class, LockHealthContributorAutoConfiguration.class));
 
 	@Test
@@ -205,7 +205,7 @@ class RedisOutageIntegrationTests {
 				try {
 					locks.execute(request, (lease) -> this.sections.incrementAndGet());
 				}
-				catch (LockBackendException ex) {
+				catch (LockStoreException ex) {
 					this.troubles.incrementAndGet();
 				}
 				catch (LockLostException ex) {

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.LogCommand.Hello;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +86,7 @@ final class Greeting {
 		int expected = this.partitions.size();
 		return partition.send(new Hello(expected)).thenAccept((answers) -> {
 			if (!answers.get(0).done()) {
-				LockBackendException refusal = new LockBackendException("This instance is configured for " + expected
+				LockStoreException refusal = new LockStoreException("This instance is configured for " + expected
 						+ " partitions of the log of locks, but the others use a different number. The number is fixed "
 						+ "as long as the log exists. Configure the same number everywhere", null,
 						/* retryable= */ false);

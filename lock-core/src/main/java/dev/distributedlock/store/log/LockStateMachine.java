@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Denied;
@@ -125,7 +125,7 @@ final class LockStateMachine {
 
 	/**
 	 * Applies the next record. A record that was already applied has no effect.
-	 * @throws LockBackendException if the record is of a later version that all other
+	 * @throws LockStoreException if the record is of a later version that all other
 	 * instances read
 	 */
 	Decisions apply(long position, long epoch, long millis, byte[] record) {

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.UUID;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.log.LogCommand.Attempts;
@@ -144,8 +144,8 @@ final class LogCodec {
 		}
 	}
 
-	static LockBackendException laterVersion(String what, int version) {
-		return new LockBackendException("The log contains a " + what + " of version " + version
+	static LockStoreException laterVersion(String what, int version) {
+		return new LockStoreException("The log contains a " + what + " of version " + version
 				+ ", but this instance only supports version " + VERSION
 				+ ". Upgrade this instance to the version that wrote the log. To return to this version everywhere, stop "
 				+ "all instances and delete the log with its snapshots", null,

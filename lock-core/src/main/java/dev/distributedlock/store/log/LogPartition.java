@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreListener.Grant;
@@ -85,13 +85,13 @@ final class LogPartition implements ReplicatedLog.Follower {
 	/** Whether no record was applied since the last {@link #writeIfNeeded()}. */
 	private volatile boolean silent;
 
-	private volatile @Nullable LockBackendException failure;
+	private volatile @Nullable LockStoreException failure;
 
 	/**
 	 * The failure because of a later version. It ends with the next state that can be
 	 * read. Used only by the thread that applies records.
 	 */
-	private @Nullable LockBackendException unreadable;
+	private @Nullable LockStoreException unreadable;
 
 	/** How many snapshots in a row were not stored. Used only by the messages' thread. */
 	private int unkept;
@@ -140,11 +140,11 @@ final class LogPartition implements ReplicatedLog.Follower {
 		}
 	}
 
-	private static LockBackendException notTaken(Throwable failed) {
+	private static LockStoreException notTaken(Throwable failed) {
 		Throwable cause = (failed instanceof CompletionException && failed.getCause() != null) ? failed.getCause()
 				: failed;
-		return (cause instanceof LockBackendException known) ? known
-				: new LockBackendException("The log did not confirm a record: " + cause.getMessage(), cause,
+		return (cause instanceof LockStoreException known) ? known
+				: new LockStoreException("The log did not confirm a record: " + cause.getMessage(), cause,
 						/* retryable= */ true);
 	}
 
@@ -203,7 +203,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		try {
 			decisions = this.machine.apply(position, epoch, millis, record);
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			this.unreadable = (this.failure == null) ? ex : this.unreadable;
 			stop(ex);
 			return;
@@ -245,7 +245,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private void stopIfTorn() {
 		if (this.torn != null && this.failure == null) {
-			stop(new LockBackendException("The replica of this instance could not apply a record of partition "
+			stop(new LockStoreException("The replica of this instance could not apply a record of partition "
 					+ this.number + ". Restart the instance", this.torn, /* retryable= */ false));
 		}
 	}
@@ -324,7 +324,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		try {
 			this.machine = (snapshot != null) ? LockStateMachine.restored(snapshot) : new LockStateMachine();
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			this.unreadable = (this.failure == null) ? ex : this.unreadable;
 			stop(ex);
 			throw ex;
@@ -358,7 +358,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	@Override
-	public void stop(LockBackendException failure) {
+	public void stop(LockStoreException failure) {
 		synchronized (this.order) {
 			if (this.failure != null) {
 				return;

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,12 +89,12 @@ public final class LogReader implements AutoCloseable {
 			this.source.read();
 			return 0;
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			return isClosed() ? 0 : refused(ex);
 		}
 	}
 
-	private long refused(LockBackendException failure) {
+	private long refused(LockStoreException failure) {
 		if (!failure.isRetryable()) {
 			this.sender.refuse(failure);
 		}
@@ -153,7 +153,7 @@ public final class LogReader implements AutoCloseable {
 		/**
 		 * Restores a snapshot, calls {@link LogReader#followed()}, and reads until the
 		 * reader is closed.
-		 * @throws LockBackendException if the log cannot be read any further
+		 * @throws LockStoreException if the log cannot be read any further
 		 * @throws InterruptedException if the reader was closed
 		 */
 		void read() throws InterruptedException;

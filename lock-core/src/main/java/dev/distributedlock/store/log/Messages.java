@@ -6,7 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.Ticker;

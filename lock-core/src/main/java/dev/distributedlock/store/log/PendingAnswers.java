@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.log.Decisions.Answer;
 import org.jspecify.annotations.Nullable;
@@ -52,14 +52,14 @@ final class PendingAnswers {
 		}
 	}
 
-	void fail(long number, LockBackendException failure) {
+	void fail(long number, LockStoreException failure) {
 		Pending failed = take(number);
 		if (failed != null) {
 			this.messages.run(() -> failed.answer().completeExceptionally(failure));
 		}
 	}
 
-	void failAll(LockBackendException failure) {
+	void failAll(LockStoreException failure) {
 		this.pending.keySet().forEach((number) -> fail(number, failure));
 	}
 
@@ -71,14 +71,14 @@ final class PendingAnswers {
 		return taken;
 	}
 
-	private LockBackendException noAnswer() {
-		return new LockBackendException(
+	private LockStoreException noAnswer() {
+		return new LockStoreException(
 				"A sent record did not appear in the log within " + this.timeout.toMillis() + " ms", null,
 				/* retryable= */ true);
 	}
 
-	private static LockBackendException overtaken() {
-		return new LockBackendException("A sent record was lost: the log contains a later one", null,
+	private static LockStoreException overtaken() {
+		return new LockStoreException("A sent record was lost: the log contains a later one", null,
 				/* retryable= */ true);
 	}
 

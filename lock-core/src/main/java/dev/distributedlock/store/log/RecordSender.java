@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,7 +49,7 @@ public final class RecordSender<T> implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	private volatile @Nullable LockBackendException refusal;
+	private volatile @Nullable LockStoreException refusal;
 
 	/**
 	 * Creates a sender. It sends nothing until it is {@linkplain #open opened}.
@@ -80,7 +80,7 @@ public final class RecordSender<T> implements AutoCloseable {
 	 * Stops sending records because the log is not usable.
 	 * @param refusal the failure for all records
 	 */
-	public void refuse(LockBackendException refusal) {
+	public void refuse(LockStoreException refusal) {
 		this.refusal = refusal;
 		this.open = false;
 	}
@@ -92,7 +92,7 @@ public final class RecordSender<T> implements AutoCloseable {
 	 */
 	public CompletionStage<?> send(T message) {
 		CompletableFuture<Object> sent = new CompletableFuture<>();
-		LockBackendException refused = this.refusal;
+		LockStoreException refused = this.refusal;
 		if (refused != null) {
 			sent.completeExceptionally(refused);
 		}
@@ -164,7 +164,7 @@ public final class RecordSender<T> implements AutoCloseable {
 		if (this.open && !isLate(next)) {
 			return true;
 		}
-		LockBackendException refused = this.refusal;
+		LockStoreException refused = this.refusal;
 		next.fail((refused != null) ? refused : failure(
 				this.log + " could not be reached within " + Duration.ofNanos(this.timeoutNanos).toMillis() + " ms"));
 		return false;
@@ -174,8 +174,8 @@ public final class RecordSender<T> implements AutoCloseable {
 		return this.ticker.nanos() - next.since() >= this.timeoutNanos;
 	}
 
-	private static LockBackendException failure(String message) {
-		return new LockBackendException(message, null, /* retryable= */ true);
+	private static LockStoreException failure(String message) {
+		return new LockStoreException(message, null, /* retryable= */ true);
 	}
 
 	/** Sends the remaining records, if this does not take long, and closes the client. */
@@ -206,7 +206,7 @@ public final class RecordSender<T> implements AutoCloseable {
 		 * Sends a record. May block for some time.
 		 * @param message the record
 		 * @return a stage that completes when the log has accepted the record, or fails
-		 * with a {@link LockBackendException}
+		 * with a {@link LockStoreException}
 		 */
 		CompletionStage<?> send(T message);
 

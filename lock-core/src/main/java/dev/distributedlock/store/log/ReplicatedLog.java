@@ -3,7 +3,7 @@ package dev.distributedlock.store.log;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ public interface ReplicatedLog extends AutoCloseable {
 	 * @param partition the partition
 	 * @param record the record
 	 * @return a stage that completes when the log has accepted the record; if it fails,
-	 * the outcome is unknown. A {@link LockBackendException} is passed on unchanged
+	 * the outcome is unknown. A {@link LockStoreException} is passed on unchanged
 	 */
 	CompletionStage<?> append(int partition, byte[] record);
 
@@ -75,7 +75,7 @@ public interface ReplicatedLog extends AutoCloseable {
 		 * Replaces the current state. Called before the first record, and when records
 		 * were missed or the log was replaced.
 		 * @param snapshot a stored snapshot, {@code null} for the start of an empty log
-		 * @throws LockBackendException if the snapshot is of a later version
+		 * @throws LockStoreException if the snapshot is of a later version
 		 */
 		void restore(byte @Nullable [] snapshot);
 
@@ -94,7 +94,7 @@ public interface ReplicatedLog extends AutoCloseable {
 		 * Returns a snapshot of the current state, for a log that keeps a snapshot in
 		 * each instance. Must be called by the thread that passes the records.
 		 * @return the snapshot
-		 * @throws LockBackendException if this follower has stopped at an earlier record
+		 * @throws LockStoreException if this follower has stopped at an earlier record
 		 */
 		byte[] snapshot();
 
@@ -103,7 +103,7 @@ public interface ReplicatedLog extends AutoCloseable {
 		 * further records.
 		 * @param failure the reason
 		 */
-		void stop(LockBackendException failure);
+		void stop(LockStoreException failure);
 
 	}
 

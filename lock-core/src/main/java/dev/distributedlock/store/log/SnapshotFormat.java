@@ -2,7 +2,7 @@ package dev.distributedlock.store.log;
 
 import java.util.List;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.LockRecord;
 import dev.distributedlock.store.record.RecordHolder;
 import dev.distributedlock.store.record.RecordWaiter;
@@ -25,7 +25,7 @@ final class SnapshotFormat {
 	static BytesIn open(byte[] snapshot) {
 		int version = Frame.SNAPSHOT.version(snapshot);
 		if (version == Frame.NONE) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The snapshots of the log contain other data. Check that nothing else writes to them", null,
 					/* retryable= */ false);
 		}

@@ -15,8 +15,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.TimerThread;
@@ -82,8 +82,8 @@ final class KnownLocks {
 					this.calls);
 	}
 
-	private static LockBackendException closed() {
-		return new LockBackendException("The store was closed", null, /* retryable= */ true);
+	private static LockStoreException closed() {
+		return new LockStoreException("The store was closed", null, /* retryable= */ true);
 	}
 
 	/** Calls a lock, and forgets it afterwards if it is free. */
@@ -201,7 +201,7 @@ final class KnownLocks {
 				LockKey key = LockKey.parse(text);
 				found.put(key, observe(key, stored));
 			}
-			catch (LockBackendException | InvalidLockKeyException ex) {
+			catch (LockStoreException | InvalidLockKeyException ex) {
 				// What another program or version has written hides no other lock.
 			}
 		});

@@ -14,7 +14,7 @@ import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordDecision.Ended;
 import dev.distributedlock.store.record.RecordDecision.Granted;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +173,7 @@ public final class LockRecord {
 		if (this.holders.find(command.owner()) == null && !contested && admits(asking)) {
 			hold(asking, asking.lease(), time);
 		}
-		RecordHolder mine = prolong(command.owner(), LockBackend.ANY_GRANT, time.now() + asking.lease());
+		RecordHolder mine = prolong(command.owner(), LockStore.ANY_GRANT, time.now() + asking.lease());
 		if (mine != null) {
 			return new RecordDecision(released, new Acquired(mine.first(), mine.last(), contested), granted);
 		}

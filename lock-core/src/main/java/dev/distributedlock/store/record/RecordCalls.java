@@ -12,10 +12,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -50,11 +50,10 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 
 	<T> CompletionStage<T> send(Function<RecordStore, CompletionStage<T>> request) {
 		CompletableFuture<T> answer = new CompletableFuture<>();
-		Runnable endOfLimit = this.timeline
-			.after(this.timeout.toNanos(),
-					() -> answer.completeExceptionally(new LockBackendException(
-							"The store did not answer within " + this.timeout.toMillis() + "ms", new TimeoutException(),
-							/* retryable= */ true)));
+		Runnable endOfLimit = this.timeline.after(this.timeout.toNanos(),
+				() -> answer.completeExceptionally(
+						new LockStoreException("The store did not answer within " + this.timeout.toMillis() + "ms",
+								new TimeoutException(), /* retryable= */ true)));
 		CommandDeadline deadline = new CommandDeadline() {
 
 			@Override

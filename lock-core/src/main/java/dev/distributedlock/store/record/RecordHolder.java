@@ -1,7 +1,7 @@
 package dev.distributedlock.store.record;
 
 import dev.distributedlock.Internal;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 /**
  * An owner that holds a lock. Times are in microseconds.
@@ -45,7 +45,7 @@ public record RecordHolder(String owner, String instance, String address, long f
 	}
 
 	boolean isGrant(String owner, long token) {
-		return this.owner.equals(owner) && (token == this.first || token == LockBackend.ANY_GRANT);
+		return this.owner.equals(owner) && (token == this.first || token == LockStore.ANY_GRANT);
 	}
 
 	/** The range of a group of readers may include tokens of other instances. */

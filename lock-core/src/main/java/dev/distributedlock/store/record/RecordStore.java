@@ -9,11 +9,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small values that are replaced by compare-and-set: all that {@link RecordLockBackend}
+ * Small values that are replaced by compare-and-set: all that {@link RecordLockStore}
  * needs of a server. The store does not interpret the values, which are ASCII text, and
  * does not need to expire them.
  * <p>
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * <strong>Calls.</strong> One thread calls all methods, so none may block;
  * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may
- * complete on any thread, and fail with {@link dev.distributedlock.LockBackendException}.
+ * complete on any thread, and fail with {@link dev.distributedlock.LockStoreException}.
  * The caller limits the time for each answer.
  */
 public interface RecordStore extends AutoCloseable {

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordCommand.Kind;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -323,7 +323,7 @@ final class RecordWriter {
 
 		private void requireTime() {
 			if (nanos() - this.deadline > 0) {
-				throw new LockBackendException(describeTimeout(), null, /* retryable= */ true);
+				throw new LockStoreException(describeTimeout(), null, /* retryable= */ true);
 			}
 		}
 

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordCommand.Kind;
 import dev.distributedlock.store.record.RecordStore.Stored;
 
@@ -179,7 +179,7 @@ final class SeenRecord {
 
 	/**
 	 * Returns what is known after the store has shown a value.
-	 * @throws LockBackendException if the value has another format
+	 * @throws LockStoreException if the value has another format
 	 */
 	SeenRecord then(Stored next, Now now, WallClocks clocks) {
 		String text = next.value();
@@ -195,7 +195,7 @@ final class SeenRecord {
 		}
 		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
 			// Without the cause, which may quote what a stranger has stored.
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The record of the lock does not have the format " + FORMAT
 							+ ": it was written by a later version of this library, or by another program",
 					null, /* retryable= */ false);

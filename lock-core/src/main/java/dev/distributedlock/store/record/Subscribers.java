@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.Ticker;

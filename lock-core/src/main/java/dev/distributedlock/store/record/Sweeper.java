@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
 import dev.distributedlock.store.record.SeenRecord.Now;
@@ -145,7 +145,7 @@ final class Sweeper {
 				this.steps.add(() -> remove(lock));
 			}
 		}
-		catch (LockBackendException | InvalidLockKeyException ex) {
+		catch (LockStoreException | InvalidLockKeyException ex) {
 			// What another program or version has written hides no other lock.
 		}
 	}
@@ -192,7 +192,7 @@ final class Sweeper {
 		try {
 			lock.writer.observe(stored);
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			// A record in another format must not end every sweep.
 			lock.writer.observe(Stored.NONE);
 		}

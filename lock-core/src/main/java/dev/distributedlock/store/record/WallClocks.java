@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class WallClocks {
 
-	private static final Logger logger = LoggerFactory.getLogger(RecordLockBackend.class);
+	private static final Logger logger = LoggerFactory.getLogger(RecordLockStore.class);
 
 	private static final long TOLERANCE = TimeUnit.MINUTES.toMicros(1);
 

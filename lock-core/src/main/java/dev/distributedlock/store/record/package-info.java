@@ -4,7 +4,7 @@
  * <p>
  * A server that can replace a small value by compare-and-set only implements
  * {@link dev.distributedlock.store.record.RecordStore}, and
- * {@link dev.distributedlock.store.record.RecordLockBackend} does the rest. Stores that
+ * {@link dev.distributedlock.store.record.RecordLockStore} does the rest. Stores that
  * decide under a mutex, in a transaction or in a log use {@code LockRecord} themselves.
  */
 @NullMarked

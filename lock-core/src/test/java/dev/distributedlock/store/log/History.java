@@ -9,7 +9,7 @@ import java.util.UUID;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.Bye;
@@ -42,7 +42,7 @@ final class History {
 
 	private final long[] skews = new long[3];
 
-	private final List<Long> tokens = new ArrayList<>(List.of(LockBackend.ANY_GRANT));
+	private final List<Long> tokens = new ArrayList<>(List.of(LockStore.ANY_GRANT));
 
 	private long position = -1;
 
@@ -164,7 +164,7 @@ final class History {
 	}
 
 	private long token() {
-		return chance(2) ? LockBackend.ANY_GRANT : any(this.tokens);
+		return chance(2) ? LockStore.ANY_GRANT : any(this.tokens);
 	}
 
 	private boolean chance(int one) {

@@ -2,7 +2,7 @@ package dev.distributedlock.store.log;
 
 import java.util.UUID;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.LogCommand.Bye;
 import dev.distributedlock.store.log.LogCommand.Hello;
 import dev.distributedlock.store.log.LogCommand.Numbered;
@@ -44,7 +44,7 @@ class LaterVersionTests {
 	@Test
 	void laterVersionThatAllOthersReadIsRefusedWithWhatToDo() {
 		hello(UPGRADED, LATER);
-		assertThatThrownBy(() -> apply(later())).isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
+		assertThatThrownBy(() -> apply(later())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
 			assertThat(ex).hasMessageContaining("version 2")
 				.hasMessageContaining("Upgrade this instance")
@@ -62,13 +62,13 @@ class LaterVersionTests {
 		assertThat(apply(later()).command()).isNull();
 		this.millis += Sessions.FORGET_MILLIS + 1;
 		hello(UPGRADED, LATER);
-		assertThatThrownBy(() -> apply(later())).isInstanceOf(LockBackendException.class);
+		assertThatThrownBy(() -> apply(later())).isInstanceOf(LockStoreException.class);
 	}
 
 	@Test
 	void snapshotOfALaterVersionIsRefusedWithWhatToDo() {
 		byte[] snapshot = Frame.end(Frame.SNAPSHOT.begin(9));
-		assertThatThrownBy(() -> LockStateMachine.restored(snapshot)).isInstanceOf(LockBackendException.class)
+		assertThatThrownBy(() -> LockStateMachine.restored(snapshot)).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("version 9")
 			.hasMessageContaining("Upgrade this instance");
 	}

@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Timeline;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +39,7 @@ class LogPartitionTests {
 			LogPartition partition = partition(new Written(), messages);
 			byte[] later = Frame.end(Frame.SNAPSHOT.begin(LogCodec.VERSION + 1));
 			for (int i = 0; i < 2; i++) {
-				assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> partition.restore(later));
+				assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> partition.restore(later));
 			}
 			partition.restore(null);
 			assertThat(partition.snapshot()).isNotEmpty();

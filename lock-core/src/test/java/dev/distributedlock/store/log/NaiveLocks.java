@@ -18,7 +18,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.log.Decisions.Answer;
 import dev.distributedlock.store.log.Decisions.Granted;
 import dev.distributedlock.store.log.Decisions.Lost;
@@ -177,7 +177,7 @@ final class NaiveLocks {
 
 	private AcquireResult attempt(UUID session, AcquireCommand attempt) {
 		LockKey key = attempt.key();
-		Hold held = holder(key, attempt.owner(), LockBackend.ANY_GRANT);
+		Hold held = holder(key, attempt.owner(), LockStore.ANY_GRANT);
 		if (held == null && attempt.waiting()) {
 			Wait wait = waiter(key, attempt.owner());
 			if (wait == null) {
@@ -190,7 +190,7 @@ final class NaiveLocks {
 		}
 		grantQueued(key);
 		this.decisions.granted().removeIf((grant) -> grant.key().equals(key) && grant.owner().equals(attempt.owner()));
-		held = holder(key, attempt.owner(), LockBackend.ANY_GRANT);
+		held = holder(key, attempt.owner(), LockStore.ANY_GRANT);
 		if (held == null && first(key) == null && admits(attempt)) {
 			held = grant(session, attempt, attempt.lease().toMillis());
 		}
@@ -268,7 +268,7 @@ final class NaiveLocks {
 	private @Nullable Hold holder(LockKey key, String owner, long token) {
 		for (Hold hold : this.holds) {
 			if (hold.attempt.key().equals(key) && hold.attempt.owner().equals(owner)
-					&& (token == LockBackend.ANY_GRANT || token == hold.token)) {
+					&& (token == LockStore.ANY_GRANT || token == hold.token)) {
 				return hold;
 			}
 		}

@@ -29,9 +29,9 @@ record PlantedBug(String name, String type, String code, String bug) {
 
 	private static final Path SOURCES = Path.of("src", "main", "java");
 
-	private static final String BACKEND = "dev.distributedlock.store.";
+	private static final String STORE = "dev.distributedlock.store.";
 
-	private static final List<String> PACKAGES = List.of(BACKEND + "log.", BACKEND + "record.");
+	private static final List<String> PACKAGES = List.of(STORE + "log.", STORE + "record.");
 
 	/**
 	 * Runs the check of histories against classes with this bug.
@@ -78,7 +78,7 @@ record PlantedBug(String name, String type, String code, String bug) {
 	}
 
 	private static String path(String type) {
-		return (BACKEND + type).replace('.', '/');
+		return (STORE + type).replace('.', '/');
 	}
 
 	@Override

@@ -66,7 +66,7 @@ class PlantedBugsInTheLogTests {
 				new PlantedBug("a renewal shortens a lease", "record.RecordHolder",
 						"(candidate <= this.until) ? this : ", ""),
 				new PlantedBug("a renewal does not look at the token", "record.RecordHolder",
-						"(token == this.first || token == LockBackend.ANY_GRANT)", "token >= 0"),
+						"(token == this.first || token == LockStore.ANY_GRANT)", "token >= 0"),
 				new PlantedBug("readers do not ask who holds the lock alone", "record.LockRecord",
 						"Math.min(maxHolders, limit())", "maxHolders"),
 				new PlantedBug("there is a permit too many", "record.LockRecord",

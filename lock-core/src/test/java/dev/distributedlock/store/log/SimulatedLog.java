@@ -16,7 +16,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
@@ -34,7 +34,7 @@ import dev.distributedlock.store.log.LogCommand.Renewals;
  * A log of a simulated cluster, whose state machine answers at once. Its leaders have
  * different clocks, and now and then it continues from a snapshot.
  */
-public final class SimulatedLog implements LockBackend {
+public final class SimulatedLog implements LockStore {
 
 	private static final int SNAPSHOT_EVERY = 100;
 

@@ -16,7 +16,7 @@ class FullStackTests {
 	private static final AcquireCommand COMMAND = new AcquireCommand(LockKey.of("orders", 42), "owner", "test",
 			Duration.ofMinutes(10), /* waiting= */ false);
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	// With -Xint, a store that is guarded by a ReentrantLock blocks the next caller.
 	@Test

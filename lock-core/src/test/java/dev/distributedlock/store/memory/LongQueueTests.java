@@ -26,7 +26,7 @@ class LongQueueTests {
 
 	private final AtomicLong now = new AtomicLong();
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend(this.now::get);
+	private final InMemoryLockStore store = new InMemoryLockStore(this.now::get);
 
 	@Test
 	@Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -8,7 +8,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -128,7 +128,7 @@ class LockRecordTests {
 
 	private void release(String owner) {
 		LockRecord read = read();
-		assertThat(read.release(owner, LockBackend.ANY_GRANT, new RecordTime(this.now)).released()).isTrue();
+		assertThat(read.release(owner, LockStore.ANY_GRANT, new RecordTime(this.now)).released()).isTrue();
 		write(read);
 	}
 

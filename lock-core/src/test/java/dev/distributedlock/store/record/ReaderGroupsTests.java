@@ -13,7 +13,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.SimulatedCallers.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,21 +33,21 @@ class ReaderGroupsTests {
 
 	private final SimulatedRecords world = new SimulatedRecords(1);
 
-	private final LockBackend one = this.world.instance(Duration.ZERO);
+	private final LockStore one = this.world.instance(Duration.ZERO);
 
-	private final LockBackend other = this.world.instance(Duration.ZERO);
+	private final LockStore other = this.world.instance(Duration.ZERO);
 
-	private static CompletionStage<AcquireResult> send(LockBackend instance, String owner, Duration lease,
+	private static CompletionStage<AcquireResult> send(LockStore instance, String owner, Duration lease,
 			int maxHolders) {
 		return instance
 			.acquire(new AcquireCommand(KEY, owner, "shop", lease, /* waiting= */ false, 1, maxHolders));
 	}
 
-	private AcquireResult attempt(LockBackend instance, String owner, int maxHolders) {
+	private AcquireResult attempt(LockStore instance, String owner, int maxHolders) {
 		return this.world.await(send(instance, owner, LEASE, maxHolders));
 	}
 
-	private List<Long> read(LockBackend instance, String name, int count, Duration lease) {
+	private List<Long> read(LockStore instance, String name, int count, Duration lease) {
 		return IntStream.range(0, count)
 			.mapToObj((i) -> send(instance, name + i, lease, LockRequest.SHARED))
 			.toList()

@@ -11,7 +11,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -60,7 +60,7 @@ class RecordHistoryTests {
 			this.world.losses = this.world.random.nextDouble() / 20;
 			this.world.delay = () -> millis((this.world.random.nextInt(20) == 0) ? 3_000 : 30);
 			for (int i = 0; i < 6; i++) {
-				LockBackend instance = this.world.instance(Duration.ofMinutes(this.world.random.nextInt(15)));
+				LockStore instance = this.world.instance(Duration.ofMinutes(this.world.random.nextInt(15)));
 				for (int callers = i % 3; callers >= 0; callers--) {
 					new Owner(instance).ask();
 				}
@@ -75,12 +75,12 @@ class RecordHistoryTests {
 		/** Believes what the engine would believe. Its successor begins when it ends. */
 		private final class Owner implements StoreListener {
 
-			private final LockBackend instance;
+			private final LockStore instance;
 
 			private final AcquireCommand attempt = new AcquireCommand(KEY, "owner-" + History.this.owners++, "shop",
 					millis(4_000), History.this.world.random.nextInt(4) > 0);
 
-			private final LockBackend.Subscription subscription;
+			private final LockStore.Subscription subscription;
 
 			private long deniedAt;
 
@@ -90,7 +90,7 @@ class RecordHistoryTests {
 
 			private long validUntil;
 
-			Owner(LockBackend instance) {
+			Owner(LockStore instance) {
 				this.instance = instance;
 				this.subscription = instance.subscribe(this, History.this.world);
 			}

@@ -15,7 +15,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -90,7 +90,7 @@ final class SimulatedCallers {
 
 	final class Instance implements StoreListener {
 
-		final LockBackend store = SimulatedCallers.this.world.instance(Duration.ZERO);
+		final LockStore store = SimulatedCallers.this.world.instance(Duration.ZERO);
 
 		private final Map<String, Caller> callers = new HashMap<>();
 

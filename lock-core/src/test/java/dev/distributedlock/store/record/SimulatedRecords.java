@@ -22,8 +22,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.record.RecordStore.Outcome;
@@ -135,9 +135,9 @@ final class SimulatedRecords implements Timeline {
 	}
 
 	/** Starts an instance whose wall clock is ahead by a time. */
-	LockBackend instance(Duration ahead) {
+	LockStore instance(Duration ahead) {
 		Instant origin = Instant.parse("2027-01-01T00:00:00Z").plus(ahead);
-		return new RecordLockBackend("simulated", new Client(), StoreTraits.builder(), new RecordTokens(0), this,
+		return new RecordLockStore("simulated", new Client(), StoreTraits.builder(), new RecordTokens(0), this,
 				() -> origin.plusNanos(this.now));
 	}
 

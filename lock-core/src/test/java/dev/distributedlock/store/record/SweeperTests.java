@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,15 +30,15 @@ class SweeperTests {
 
 	private final SimulatedRecords world = new SimulatedRecords(1);
 
-	private final LockBackend holder = this.world.instance(Duration.ZERO);
+	private final LockStore holder = this.world.instance(Duration.ZERO);
 
 	private int owners;
 
-	private boolean acquires(LockBackend instance) {
+	private boolean acquires(LockStore instance) {
 		return acquires(instance, KEY, "owner-" + this.owners++, LEASE);
 	}
 
-	private boolean acquires(LockBackend instance, LockKey key, String owner, Duration lease) {
+	private boolean acquires(LockStore instance, LockKey key, String owner, Duration lease) {
 		return this.world
 			.await(instance.acquire(new AcquireCommand(key, owner, owner, lease, false))) instanceof Acquired;
 	}
@@ -46,14 +46,14 @@ class SweeperTests {
 	private void renewFor(int seconds, Duration lease) {
 		for (int i = 0; i < seconds; i += 3) {
 			this.world.advance(Duration.ofSeconds(3));
-			assertThat(this.world.await(this.holder.renew(KEY, "holder", LockBackend.ANY_GRANT, lease))).isTrue();
+			assertThat(this.world.await(this.holder.renew(KEY, "holder", LockStore.ANY_GRANT, lease))).isTrue();
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 4, 19, 31, 59 })
 	void firstCallerGetsTheLockOfADeadHolderSoonAfterItsLease(int phase) {
-		LockBackend survivor = this.world.instance(Duration.ZERO);
+		LockStore survivor = this.world.instance(Duration.ZERO);
 		acquires(this.holder, KEY, "holder", LEASE);
 		renewFor(phase, LEASE);
 		this.holder.close();
@@ -65,7 +65,7 @@ class SweeperTests {
 	@ValueSource(ints = { 3, 5, 14 })
 	void withoutAListingOnlyTheFirstCallOfARarelyUsedKeyIsDenied(int minutes) {
 		this.world.expires = true;
-		LockBackend survivor = this.world.instance(Duration.ZERO);
+		LockStore survivor = this.world.instance(Duration.ZERO);
 		acquires(this.holder, KEY, "holder", LEASE);
 		this.holder.close();
 		assertThat(acquires(survivor)).isFalse();
@@ -77,7 +77,7 @@ class SweeperTests {
 	@CsvSource({ "1,false", "1,true", "3,true", "5,false", "5,true", "60,true", "360,true" })
 	void jobThatIsKilledDuringARunLosesNoFurtherRun(int minutes, boolean expires) {
 		this.world.expires = expires;
-		LockBackend survivor = this.world.instance(Duration.ZERO);
+		LockStore survivor = this.world.instance(Duration.ZERO);
 		Duration period = Duration.ofMinutes(minutes);
 		Duration lease = period.minusSeconds(Math.min(120, period.toSeconds() / 10));
 		acquires(this.holder, KEY, "holder", lease);
@@ -103,7 +103,7 @@ class SweeperTests {
 
 	@Test
 	void recordsBehindThousandsOfLivingOnesAreRemoved() {
-		LockBackend survivor = this.world.instance(Duration.ZERO);
+		LockStore survivor = this.world.instance(Duration.ZERO);
 		for (int i = 0; i < 3_100; i++) {
 			acquires(survivor, LockKey.of("mails", i), "living-" + i, Duration.ofDays(1));
 		}
@@ -118,7 +118,7 @@ class SweeperTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 14, 48, 9_000, -1, -9_000 })
 	void wrongClockEndsNoLockThatItsInstanceDidNotAskFor(int hoursAhead) {
-		LockBackend wrong = this.world.instance(Duration.ofHours(hoursAhead));
+		LockStore wrong = this.world.instance(Duration.ofHours(hoursAhead));
 		acquires(this.holder, LockKey.of("fixed"), "fixed", Duration.ofMinutes(30));
 		acquires(this.holder, LockKey.of("kept"), "kept", Duration.ofHours(1));
 		this.world.await(this.holder.shorten(LockKey.of("kept"), "kept", Duration.ofMinutes(30)));
@@ -132,7 +132,7 @@ class SweeperTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void wrongClockIsReportedAndNoLongerEndsLeases(CapturedOutput output) {
-		LockBackend wrong = this.world.instance(Duration.ofHours(1));
+		LockStore wrong = this.world.instance(Duration.ofHours(1));
 		acquires(this.holder, KEY, "holder", LEASE);
 		renewFor(12, LEASE);
 		assertThat(acquires(wrong)).isFalse();
@@ -149,7 +149,7 @@ class SweeperTests {
 
 	@Test
 	void wrongClockIsDetectedFromALockThatIsNeverRenewed() {
-		LockBackend wrong = this.world.instance(Duration.ofHours(1));
+		LockStore wrong = this.world.instance(Duration.ofHours(1));
 		this.world.advance(Duration.ofSeconds(6));
 		acquires(this.holder, KEY, "holder", LEASE);
 		this.world.advance(Duration.ofSeconds(5));
@@ -160,7 +160,7 @@ class SweeperTests {
 	void oldRecordsAndOutagesAreNotReportedAsClockSkew() {
 		acquires(this.holder, KEY, "holder", Duration.ofDays(1));
 		this.world.advance(Duration.ofHours(2));
-		LockBackend late = this.world.instance(Duration.ofSeconds(30));
+		LockStore late = this.world.instance(Duration.ofSeconds(30));
 		renewFor(30, Duration.ofDays(1));
 		this.world.losses = 1;
 		this.world.advance(Duration.ofMinutes(20));

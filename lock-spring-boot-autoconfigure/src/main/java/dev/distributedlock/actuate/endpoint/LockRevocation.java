@@ -7,11 +7,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +83,7 @@ public final class LockRevocation {
 				return Optional.empty();
 			}
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			logger.warn(REVOKED, "Lock {} may have been taken away from its holder: the store did not confirm it "
 					+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 			publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ false);
@@ -120,7 +120,7 @@ public final class LockRevocation {
 				.map(LockHolder::instance)
 				.orElse(UNKNOWN);
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			// With much other data, the store may be too slow to list locks, but not to
 			// end a grant.
 			return UNKNOWN;

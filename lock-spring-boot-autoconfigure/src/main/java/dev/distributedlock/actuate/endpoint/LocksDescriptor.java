@@ -18,7 +18,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * Description of the locks of this instance and, on request, of all instances. Durations
  * are written as ISO-8601 text.
  *
- * @param backend the name of the store
+ * @param store the name of the store
  * @param instance the name of this instance, {@code null} if it has none
  * @param definitions the declared locks, with the options that are in effect
  * @param held the grants held now, longest first, at most 1000
@@ -36,7 +36,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param deadlocks the latest deadlocks that this instance has detected, newest first;
  * {@code null} if there are none
  */
-record LocksDescriptor(String backend, @Nullable String instance, List<DefinitionDescriptor> definitions,
+record LocksDescriptor(String store, @Nullable String instance, List<DefinitionDescriptor> definitions,
 		List<HeldDescriptor> held, List<WaitingDescriptor> waiting, @Nullable List<String> instances,
 		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated, @Nullable List<String> silentStores,
 		@Nullable Integer heldTotal, @Nullable Integer waitingTotal,

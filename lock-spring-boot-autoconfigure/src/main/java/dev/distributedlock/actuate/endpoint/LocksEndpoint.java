@@ -23,7 +23,7 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -55,7 +55,7 @@ public final class LocksEndpoint {
 
 	static final String REVOCATION_DISABLED = "Grants are only ended with distributed-lock.revocation.enabled=true";
 
-	private final LockBackend backend;
+	private final LockStore store;
 
 	private final LockMonitor monitor;
 
@@ -71,7 +71,7 @@ public final class LocksEndpoint {
 
 	/**
 	 * Creates an endpoint.
-	 * @param backend the store
+	 * @param store the store
 	 * @param monitor provides the held locks and the pending acquisitions
 	 * @param settings resolve the effective options of the declared locks
 	 * @param definitions provides the locks declared so far
@@ -79,12 +79,12 @@ public final class LocksEndpoint {
 	 * @param showValues when to show keys
 	 * @param revocation ends grants
 	 */
-	public LocksEndpoint(LockBackend backend, LockMonitor monitor, LockSettings settings,
+	public LocksEndpoint(LockStore store, LockMonitor monitor, LockSettings settings,
 			Supplier<List<LockDefinition>> definitions, @Nullable String instance, Show showValues,
 			LockRevocation revocation) {
-		this.backend = Objects.requireNonNull(backend, "'backend' must not be null");
+		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
-		this.settings = settings.withDefaultLease(backend.traits().defaultLease());
+		this.settings = settings.withDefaultLease(store.traits().defaultLease());
 		this.definitions = Objects.requireNonNull(definitions, "'definitions' must not be null");
 		this.instance = instance;
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");
@@ -105,7 +105,7 @@ public final class LocksEndpoint {
 	 * @return the description
 	 * @throws InvalidEndpointRequestException if a parameter is invalid, or if no store
 	 * can list its locks
-	 * @throws dev.distributedlock.LockBackendException if no store answers
+	 * @throws dev.distributedlock.LockStoreException if no store answers
 	 */
 	@ReadOperation
 	public LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
@@ -127,7 +127,7 @@ public final class LocksEndpoint {
 	 * @param identity the whole identity, instead of a key
 	 * @return the holder
 	 * @throws InvalidEndpointRequestException if the parameters do not identify a lock
-	 * @throws dev.distributedlock.LockBackendException if the store does not answer
+	 * @throws dev.distributedlock.LockStoreException if the store does not answer
 	 */
 	@ReadOperation
 	public HolderDescriptor holder(@Selector String name, @Nullable String key, @Nullable String identity) {
@@ -144,7 +144,7 @@ public final class LocksEndpoint {
 	 * @return whether the grant was ended, and whose it was
 	 * @throws InvalidEndpointRequestException if grants may not be ended, if the store
 	 * cannot do so, or if the parameters do not identify a lock
-	 * @throws dev.distributedlock.LockBackendException if the store does not answer; the
+	 * @throws dev.distributedlock.LockStoreException if the store does not answer; the
 	 * grant may have ended
 	 */
 	@DeleteOperation
@@ -205,7 +205,7 @@ public final class LocksEndpoint {
 			.stream()
 			.filter((waiter) -> state != State.HELD && (name == null || name.equals(waiter.name())))
 			.toList();
-		return new LocksDescriptor(this.backend.name(), this.instance,
+		return new LocksDescriptor(this.store.name(), this.instance,
 				this.definitions.get()
 					.stream()
 					.filter((definition) -> name == null || name.equals(definition.name()))
@@ -289,7 +289,7 @@ public final class LocksEndpoint {
 		Optional<LockHolder> holder = this.monitor.findHolder(lockKey);
 		if (holder.isEmpty()) {
 			return HolderDescriptor.none(name, shown,
-					this.backend.traits().has(StoreFeature.HOLDER) ? Boolean.FALSE : null);
+					this.store.traits().has(StoreFeature.HOLDER) ? Boolean.FALSE : null);
 		}
 		return HolderDescriptor.of(name, shown, holder.get());
 	}

@@ -4,10 +4,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class LockGrpcExceptionHandler implements GrpcExceptionHandler {
 		if (ex instanceof LockBusyException) {
 			return notProcessed(Status.ABORTED, "another request is working on the same resource");
 		}
-		if (ex instanceof LockBackendException || ex instanceof LockShutdownException
+		if (ex instanceof LockStoreException || ex instanceof LockShutdownException
 				|| ex instanceof LockInterruptedException) {
 			return notProcessed(Status.UNAVAILABLE, "locks are currently unavailable");
 		}

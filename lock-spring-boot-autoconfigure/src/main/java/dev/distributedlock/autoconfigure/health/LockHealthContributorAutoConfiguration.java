@@ -3,7 +3,7 @@ package dev.distributedlock.autoconfigure.health;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.health.LockHealthIndicator;
 import dev.distributedlock.leader.LeaderElection;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,14 +21,14 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(afterName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration",
 		beforeName = "org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration")
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
-@ConditionalOnBean({ LockBackend.class, LockMonitor.class })
+@ConditionalOnBean({ LockStore.class, LockMonitor.class })
 @ConditionalOnEnabledHealthIndicator("distributedlock")
 @EnableConfigurationProperties(LockHealthIndicatorProperties.class)
 public final class LockHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "distributedLockHealthIndicator", "distributedLockHealthContributor" })
-	LockHealthIndicator distributedLockHealthIndicator(LockBackend store, LockMonitor monitor,
+	LockHealthIndicator distributedLockHealthIndicator(LockStore store, LockMonitor monitor,
 			LockHealthIndicatorProperties properties, ObjectProvider<LeaderElection> elections) {
 		return new LockHealthIndicator(properties.health(store, monitor, elections));
 	}

@@ -7,7 +7,7 @@ import java.util.Map;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.health.LockHealth;
 import dev.distributedlock.leader.LeaderElection;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -30,7 +30,7 @@ public record LockHealthIndicatorProperties(@DefaultValue("true") boolean enable
 	 * @param elections the elections of the application
 	 * @return the health check
 	 */
-	public LockHealth health(LockBackend store, LockMonitor monitor, ObjectProvider<LeaderElection> elections) {
+	public LockHealth health(LockStore store, LockMonitor monitor, ObjectProvider<LeaderElection> elections) {
 		return new LockHealth(store, monitor, () -> leaderOf(elections.stream().toList()), this.timeout);
 	}
 

@@ -9,7 +9,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -30,14 +30,14 @@ import org.springframework.context.annotation.Bean;
 		"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
 		"org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
-@ConditionalOnBean({ MeterRegistry.class, LockRegistry.class, LockBackend.class })
+@ConditionalOnBean({ MeterRegistry.class, LockRegistry.class, LockStore.class })
 public final class LockMetricsAutoConfiguration {
 
 	@Bean("dev.distributedlock.metrics")
 	@ConditionalOnMissingBean
-	LockMetrics distributedLockMetrics(ObjectProvider<LockBackend> backend, ObjectProvider<LockDefinitions> definitions,
+	LockMetrics distributedLockMetrics(ObjectProvider<LockStore> store, ObjectProvider<LockDefinitions> definitions,
 			ObjectProvider<LockSettings> settings) {
-		return new LockMetrics(() -> backend.getObject().name(), () -> declaredNames(definitions, settings));
+		return new LockMetrics(() -> store.getObject().name(), () -> declaredNames(definitions, settings));
 	}
 
 	/**

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure.observation;
 
 import dev.distributedlock.observation.LockSpans;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import io.micrometer.tracing.Tracer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,9 +26,9 @@ public final class LockTracingAutoConfiguration {
 	// The tracer is looked up at the first lock. Its exporter may need the meter
 	// registry, whose binders need the lock registry.
 	@Bean("dev.distributedlock.spans")
-	LockSpans distributedLockSpans(ObjectProvider<Tracer> tracer, ObjectProvider<LockBackend> backend) {
+	LockSpans distributedLockSpans(ObjectProvider<Tracer> tracer, ObjectProvider<LockStore> store) {
 		return new LockSpans(SingletonSupplier.of(() -> find(tracer)),
-				SingletonSupplier.of(() -> backend.getObject().name()));
+				SingletonSupplier.of(() -> store.getObject().name()));
 	}
 
 	/** Missing spans are no reason to fail the call that needs the lock. */

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure.store;
 
 import dev.distributedlock.LockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +24,11 @@ public final class DisabledLocksAutoConfiguration {
 	@Bean("dev.distributedlock.store")
 	@Primary
 	@ConditionalOnMissingBean(value = LockRegistry.class, name = "dev.distributedlock.store")
-	InMemoryLockBackend distributedLockBackend() {
+	InMemoryLockStore distributedLockStore() {
 		logger
 			.warn("distributed-lock.enabled is false: instances of this application do not exclude each other, except "
 					+ "by @Idempotent and by locks with inTransaction = true");
-		return new InMemoryLockBackend();
+		return new InMemoryLockStore();
 	}
 
 }

@@ -63,7 +63,7 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	public static void warnIfReplaced(String property, Environment environment, String target) {
 		if (Binder.get(environment).bind(property, Bindable.listOf(String.class)).isBound()) {
 			logger.warn("'{}' has no effect, because locks are in {}. Next step: remove the property, or define a "
-					+ "LockBackend bean for that address", property, target);
+					+ "LockStore bean for that address", property, target);
 		}
 	}
 

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,14 +42,14 @@ public final class StoreProbe {
 	 * @param budget how long to wait for the answer
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
-	public static void check(LockBackend store, String target, boolean failFast, Duration budget,
+	public static void check(LockStore store, String target, boolean failFast, Duration budget,
 			BiFunction<String, Throwable, StoreStartupException> diagnosis) {
 		check(store, target, failFast, budget, 1, diagnosis);
 	}
 
 	/**
 	 * Checks a new store like
-	 * {@link #check(LockBackend, String, boolean, Duration, BiFunction)}, in several
+	 * {@link #check(LockStore, String, boolean, Duration, BiFunction)}, in several
 	 * attempts.
 	 * @param store the store
 	 * @param target the address of the store, without secrets
@@ -58,7 +58,7 @@ public final class StoreProbe {
 	 * @param attempts the maximum number of attempts
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
-	public static void check(LockBackend store, String target, boolean failFast, Duration budget, long attempts,
+	public static void check(LockStore store, String target, boolean failFast, Duration budget, long attempts,
 			BiFunction<String, Throwable, StoreStartupException> diagnosis) {
 		if (!failFast) {
 			warn(store, target);
@@ -84,7 +84,7 @@ public final class StoreProbe {
 	 * missing
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
-	public static void prepare(LockBackend store, Runnable creation, String target, boolean failFast,
+	public static void prepare(LockStore store, Runnable creation, String target, boolean failFast,
 			BiFunction<String, Throwable, StoreStartupException> diagnosis) {
 		try {
 			creation.run();
@@ -104,7 +104,7 @@ public final class StoreProbe {
 	 * @param budget how long to wait for the answer
 	 * @return the failure, {@code null} if the store can grant locks
 	 */
-	public static @Nullable Throwable problem(LockBackend store, Duration budget) {
+	public static @Nullable Throwable problem(LockStore store, Duration budget) {
 		try {
 			probe(store).toCompletableFuture().get(budget.toMillis(), TimeUnit.MILLISECONDS);
 			return null;
@@ -127,7 +127,7 @@ public final class StoreProbe {
 	 * @return whether it is
 	 */
 	public static boolean isPermanent(@Nullable Throwable failure) {
-		return failure instanceof LockBackendException refusal && !refusal.isRetryable();
+		return failure instanceof LockStoreException refusal && !refusal.isRetryable();
 	}
 
 	/**
@@ -161,7 +161,7 @@ public final class StoreProbe {
 		return false;
 	}
 
-	private static CompletionStage<Map<String, Object>> probe(LockBackend store) {
+	private static CompletionStage<Map<String, Object>> probe(LockStore store) {
 		try {
 			return store.probe();
 		}
@@ -171,7 +171,7 @@ public final class StoreProbe {
 		}
 	}
 
-	private static void warn(LockBackend store, String target) {
+	private static void warn(LockStore store, String target) {
 		CompletionStage<?> ignored = probe(store).exceptionally((ex) -> {
 			Throwable cause = (ex instanceof CompletionException && ex.getCause() != null) ? ex.getCause() : ex;
 			logger.warn("{}. Locks cannot be acquired until this store is available: {}", cause.getMessage(), target);

@@ -37,7 +37,7 @@ public final class StoreStartupException extends RuntimeException {
 						+ " beans and none is primary: " + cause.getBeanNamesFound()
 						+ ". Locks that are held through different ones may not exclude " + "each other.",
 				"Mark the one for locks as @Primary, or the others with defaultCandidate = false, or define a "
-						+ "LockBackend bean with the right one.",
+						+ "LockStore bean with the right one.",
 				cause);
 	}
 
@@ -57,14 +57,14 @@ public final class StoreStartupException extends RuntimeException {
 
 	/**
 	 * Returns how to start without a store, as the last line of a suggested action.
-	 * @param store what a sentence calls the store
-	 * @param backend its name in {@code distributed-lock.backend}
+	 * @param product what a sentence calls the store
+	 * @param store its name in {@code distributed-lock.store}
 	 * @return the text, with a line separator before it
 	 */
-	public static String wayOut(String store, String backend) {
-		return System.lineSeparator() + "To start without " + store + ", set 'distributed-lock." + backend
-				+ ".fail-fast' to false: the store is reported as down, and locks work as soon as " + store
-				+ " does. To use another store, set 'distributed-lock.backend', for example to "
+	public static String wayOut(String product, String store) {
+		return System.lineSeparator() + "To start without " + product + ", set 'distributed-lock." + store
+				+ ".fail-fast' to false: the store is reported as down, and locks work as soon as " + product
+				+ " does. To use another store, set 'distributed-lock.store', for example to "
 				+ "'in-memory' for tests, or to 'none' if all locks have inTransaction = true.";
 	}
 

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -21,14 +20,15 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.actuate.endpoint.HolderDescriptor.Holder;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksEndpoint.State;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -57,7 +57,7 @@ class LocksEndpointTests {
 
 	private static final LockRequest ORDER = LockRequest.of("orders", "alice").waitTime(Duration.ZERO);
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final DefaultLockRegistry here = registry(this.store, "shop-1");
 
@@ -252,17 +252,17 @@ class LocksEndpointTests {
 
 	@Test
 	void revocationThatTheStoreDoesNotConfirmIsAuditedAsSuch() {
-		LockBackend unconfirmed = new DelegatingLockBackend(this.store) {
+		LockStore unconfirmed = new DelegatingLockStore(this.store) {
 
 			@Override
 			public CompletionStage<Boolean> revoke(LockKey key, long token) {
-				return CompletableFuture.failedStage(new LockBackendException("planned by test", null, true));
+				return CompletableFuture.failedStage(new LockStoreException("planned by test", null, true));
 			}
 
 		};
 		try (LockLease lease = this.there.acquire(ORDER);
 				DefaultLockRegistry registry = registry(unconfirmed, "shop-3")) {
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> endpoint(registry, true).revoke("orders", lease.token(), "alice", null));
 			assertThat(this.published).singleElement()
 				.satisfies((event) -> assertThat(event.getData()).containsEntry("token", lease.token())
@@ -283,11 +283,11 @@ class LocksEndpointTests {
 
 	@Test
 	void oneOfSeveralHoldersIsRevokedThoughTheStoreCannotListItsLocks() {
-		LockBackend slow = new DelegatingLockBackend(this.store) {
+		LockStore slow = new DelegatingLockStore(this.store) {
 
 			@Override
 			public CompletionStage<List<StoredLock>> list(LockKey within, int limit) {
-				return CompletableFuture.failedStage(new LockBackendException("planned by test", null, true));
+				return CompletableFuture.failedStage(new LockStoreException("planned by test", null, true));
 			}
 
 		};
@@ -361,13 +361,13 @@ class LocksEndpointTests {
 				Show.NEVER, new LockRevocation(revocation, monitor, LockKeyDisplay.FINGERPRINT, this.published::add));
 	}
 
-	private static DefaultLockRegistry registry(LockBackend store, String instance) {
+	private static DefaultLockRegistry registry(LockStore store, String instance) {
 		return DefaultLockRegistry.builder(store).instance(instance).build();
 	}
 
-	private static final class SilentStore extends DelegatingLockBackend {
+	private static final class SilentStore extends DelegatingLockStore {
 
-		SilentStore(LockBackend delegate) {
+		SilentStore(LockStore delegate) {
 			super(delegate);
 		}
 

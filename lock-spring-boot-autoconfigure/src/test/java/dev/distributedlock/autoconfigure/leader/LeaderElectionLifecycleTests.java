@@ -7,11 +7,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.leader.LeadershipEvent;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,13 +31,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class LeaderElectionLifecycleTests {
 
-	private final InMemoryLockBackend store = new InMemoryLockBackend();
+	private final InMemoryLockStore store = new InMemoryLockStore();
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory")
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
-				DistributedLockAutoConfiguration.class))
-		.withBean("sharedStore", LockBackend.class, () -> this.store)
+		.withPropertyValues("distributed-lock.store=in-memory")
+		.withConfiguration(
+				AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+		.withBean("sharedStore", LockStore.class, () -> this.store)
 		.withUserConfiguration(Feed.class);
 
 	@Test

@@ -10,7 +10,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.FixedLocks;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -49,7 +49,7 @@ class LockMetricsAutoConfigurationTests {
 				MeterRegistry registry = context.getBean(MeterRegistry.class);
 				for (String name : List.of("orders", "stock")) {
 					assertThat(registry.get("distributed.lock.acquire")
-						.tags("lock.name", name, "lock.backend", "fixed", "outcome", "timeout")
+						.tags("lock.name", name, "lock.store", "fixed", "outcome", "timeout")
 						.timer()
 						.count()).isZero();
 				}
@@ -68,7 +68,7 @@ class LockMetricsAutoConfigurationTests {
 
 	@Test
 	void leadersAreVisible() {
-		try (DefaultLockRegistry locks = DefaultLockRegistry.builder(new InMemoryLockBackend()).build()) {
+		try (DefaultLockRegistry locks = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			this.withLocks.withBean(LeaderElection.class, () -> new LeaderElection(locks, "feed")).run((context) -> {
 				Gauge leader = context.getBean(MeterRegistry.class)
 					.get("distributed.lock.leader")

@@ -8,10 +8,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.LockTracer;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
@@ -23,9 +23,9 @@ import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.observation.LockSpans;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.observation.DefaultMeterObservationHandler;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -92,7 +92,7 @@ class LockTracingAutoConfigurationTests {
 
 	private final ApplicationContextRunner withoutTracer = new ApplicationContextRunner()
 		.withPropertyValues("distributed-lock.logging.keys=plain", "distributed-lock.defaults.wait-time=1m")
-		.withBean(LockBackend.class, Store::new)
+		.withBean(LockStore.class, Store::new)
 		.withBean(MeterRegistry.class, () -> this.meters)
 		.withBean(ObservationRegistry.class, () -> this.observations)
 		.withBean(Orders.class)
@@ -129,7 +129,7 @@ class LockTracingAutoConfigurationTests {
 			SpanData span = onlyChildOfTheRequest("acquired");
 			assertThat(span.getName()).isEqualTo("lock orders");
 			assertThat(attribute(span, "lock.name")).isEqualTo("orders");
-			assertThat(attribute(span, "lock.backend")).isEqualTo(context.getBean(LockBackend.class).name());
+			assertThat(attribute(span, "lock.store")).isEqualTo(context.getBean(LockStore.class).name());
 		});
 	}
 
@@ -214,12 +214,12 @@ class LockTracingAutoConfigurationTests {
 	@Test
 	void failureOfTheStoreIsAnErrorWithoutItsMessage() {
 		withLocks((locks) -> {
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> inRequest(() -> locks.acquire(LockRequest.of("broken", KEY))))
 				.withMessageContaining(KEY);
 			SpanData span = onlyChildOfTheRequest("error");
 			assertThat(span.getStatus().getStatusCode()).isEqualTo(StatusCode.ERROR);
-			assertThat(span.toString()).contains("LockBackendException");
+			assertThat(span.toString()).contains("LockStoreException");
 		});
 	}
 
@@ -271,7 +271,7 @@ class LockTracingAutoConfigurationTests {
 			.run((context) -> {
 				Accounts accounts = context.getBean(Accounts.class);
 				assertThat(inRequest(() -> accounts.book(KEY, this::ended))).isOne();
-				assertThat(attribute(onlyChildOfTheRequest("acquired"), "lock.backend")).isEqualTo("transaction");
+				assertThat(attribute(onlyChildOfTheRequest("acquired"), "lock.store")).isEqualTo("transaction");
 				this.exporter.reset();
 				free.set(false);
 				assertThatExceptionOfType(LockBusyException.class)
@@ -419,16 +419,16 @@ class LockTracingAutoConfigurationTests {
 	}
 
 	/** Fails for one name, with the key in its message. */
-	private static final class Store extends DelegatingLockBackend {
+	private static final class Store extends DelegatingLockStore {
 
 		Store() {
-			super(new InMemoryLockBackend());
+			super(new InMemoryLockStore());
 		}
 
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 			return command.key().value().startsWith("broken")
-					? CompletableFuture.failedStage(new LockBackendException("Refused " + command.key(), null, false))
+					? CompletableFuture.failedStage(new LockStoreException("Refused " + command.key(), null, false))
 					: super.acquire(command);
 		}
 

@@ -1,7 +1,7 @@
 package dev.distributedlock.autoconfigure.settings;
 
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DurationUnitCheckTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.shutdown-timeout=0", "patience=5")
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=0", "patience=5")
+		.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class));
 
 	@ParameterizedTest

@@ -7,11 +7,11 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -27,7 +27,7 @@ class KeyPrefixPropertyTests {
 
 	private static final LockRequest CLEANUP = LockRequest.of("cleanup").waitTime(Duration.ZERO);
 
-	private final InMemoryLockBackend memory = new InMemoryLockBackend();
+	private final InMemoryLockStore memory = new InMemoryLockStore();
 
 	@Test
 	void applicationsWithOtherPrefixesDoNotExcludeEachOther() {
@@ -66,8 +66,8 @@ class KeyPrefixPropertyTests {
 		return context.getBean(LockRegistry.class).acquire(CLEANUP);
 	}
 
-	private static ApplicationContextRunner application(LockBackend store, String prefix) {
-		return new ApplicationContextRunner().withBean(LockBackend.class, () -> store)
+	private static ApplicationContextRunner application(LockStore store, String prefix) {
+		return new ApplicationContextRunner().withBean(LockStore.class, () -> store)
 			.withPropertyValues("distributed-lock.key-prefix=" + prefix)
 			.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class));
 	}
@@ -76,7 +76,7 @@ class KeyPrefixPropertyTests {
 	 * A store for several applications, such as a table, which one of them must not
 	 * close.
 	 */
-	private final class Shared extends DelegatingLockBackend {
+	private final class Shared extends DelegatingLockStore {
 
 		Shared() {
 			super(KeyPrefixPropertyTests.this.memory);

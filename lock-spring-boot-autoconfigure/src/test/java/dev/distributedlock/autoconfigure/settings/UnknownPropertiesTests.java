@@ -2,7 +2,7 @@ package dev.distributedlock.autoconfigure.settings;
 
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,13 +26,13 @@ class UnknownPropertiesTests {
 	private static final String REPORT = "These properties do not exist";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.shutdown-timeout=100ms")
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
-				DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
-				AopAutoConfiguration.class));
+		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=100ms")
+		.withConfiguration(
+				AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+						DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@ParameterizedTest
-	@CsvSource({ "distributed-lock.bakend, distributed-lock.backend",
+	@CsvSource({ "distributed-lock.bakend, distributed-lock.store",
 			"distributed-lock.keyprefx, distributed-lock.key-prefix",
 			"distributed-lock.enable, distributed-lock.enabled",
 			"distributed-lock.defaults.wait-tme, distributed-lock.defaults.wait-time",

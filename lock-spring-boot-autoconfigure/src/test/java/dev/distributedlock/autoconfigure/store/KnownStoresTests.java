@@ -26,7 +26,7 @@ class KnownStoresTests {
 				"src/main/resources/META-INF/additional-spring-configuration-metadata.json")
 			.getContentAsString(StandardCharsets.UTF_8);
 		Set<Object> suggested = maps(JsonParserFactory.getJsonParser().parseMap(metadata).get("hints"))
-			.filter((hint) -> "distributed-lock.backend".equals(hint.get("name")))
+			.filter((hint) -> "distributed-lock.store".equals(hint.get("name")))
 			.flatMap((hint) -> maps(hint.get("values")))
 			.map((value) -> value.get("value"))
 			.collect(Collectors.toSet());

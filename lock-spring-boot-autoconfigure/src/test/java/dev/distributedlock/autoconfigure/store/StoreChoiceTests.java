@@ -7,7 +7,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -25,27 +25,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 class StoreChoiceTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory", "distributed-lock.defaults.wait-time=0s",
+		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.defaults.wait-time=0s",
 				"distributed-lock.shutdown-timeout=10ms")
-		.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
-				DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
-				AopAutoConfiguration.class));
+		.withConfiguration(
+				AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+						DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 
 	/** As when the client of the store is no longer on the class path. */
 	@Test
 	void furtherStoresDoNotReplaceTheDefaultOne() {
 		lacksTheDefaultStore(this.runner);
-		lacksTheDefaultStore(this.runner.withBean("archiveStore", InMemoryLockBackend.class, InMemoryLockBackend::new,
+		lacksTheDefaultStore(this.runner.withBean("archiveStore", InMemoryLockStore.class, InMemoryLockStore::new,
 				(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false)));
 		// The only way to define a further store with a BeanRegistrar.
 		lacksTheDefaultStore(new ApplicationContextRunner()
-			.withBean("ledgerStore", InMemoryLockBackend.class, InMemoryLockBackend::new,
+			.withBean("ledgerStore", InMemoryLockStore.class, InMemoryLockStore::new,
 					(bean) -> bean.setAutowireCandidate(false))
 			.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class)));
 	}
 
 	private static void lacksTheDefaultStore(ApplicationContextRunner runner) {
-		runner.withPropertyValues("distributed-lock.backend=kafka")
+		runner.withPropertyValues("distributed-lock.store=kafka")
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StoreStartupException.class)
 				.hasMessageContaining("Distributed locks need the store 'kafka'"));
@@ -56,7 +56,7 @@ class StoreChoiceTests {
 	void secondRegistryLeavesThatOfAnnotationsInPlace() {
 		this.runner
 			.withBean("archiveLocks", LockRegistry.class,
-					() -> DefaultLockRegistry.builder(new InMemoryLockBackend()).build(),
+					() -> DefaultLockRegistry.builder(new InMemoryLockStore()).build(),
 					(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false))
 			.run((context) -> {
 				assertThat(context).hasNotFailed().hasBean("dev.distributedlock.registry");
@@ -71,13 +71,11 @@ class StoreChoiceTests {
 
 	@Test
 	void severalDefaultStoresStopTheStartWithTheirNames() {
-		this.runner.withBean("one", InMemoryLockBackend.class)
-			.withBean("two", InMemoryLockBackend.class)
-			.run((context) -> {
-				var analysis = new StoreStartupFailureAnalyzer().analyze(context.getStartupFailure());
-				assertThat(analysis.getDescription()).contains("LockBackend", "one", "two");
-				assertThat(analysis.getAction()).contains("@Primary", "defaultCandidate = false");
-			});
+		this.runner.withBean("one", InMemoryLockStore.class).withBean("two", InMemoryLockStore.class).run((context) -> {
+			var analysis = new StoreStartupFailureAnalyzer().analyze(context.getStartupFailure());
+			assertThat(analysis.getDescription()).contains("LockStore", "one", "two");
+			assertThat(analysis.getAction()).contains("@Primary", "defaultCandidate = false");
+		});
 	}
 
 	/** One of them knows the cause, several beans of one type, but no remedy. */

@@ -10,9 +10,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,9 +25,9 @@ import static org.mockito.Mockito.mock;
  */
 class StoreProbeTests {
 
-	private static final LockBackendException PASSING = new LockBackendException("no leader", null, true);
+	private static final LockStoreException PASSING = new LockStoreException("no leader", null, true);
 
-	private static final LockBackendException MISTAKE = new LockBackendException("wrong password", null, false);
+	private static final LockStoreException MISTAKE = new LockStoreException("wrong password", null, false);
 
 	@Test
 	void storeThatCannotGrantLocksIsClosed() {
@@ -122,14 +122,14 @@ class StoreProbeTests {
 		return new StoreStartupException(target + ": " + failure.getMessage(), "Check it.", failure);
 	}
 
-	private static final class Store extends DelegatingLockBackend {
+	private static final class Store extends DelegatingLockStore {
 
 		private final Queue<CompletionStage<Map<String, Object>>> answers;
 
 		private boolean closed;
 
 		Store(List<CompletionStage<Map<String, Object>>> answers) {
-			super(new InMemoryLockBackend());
+			super(new InMemoryLockStore());
 			this.answers = new ArrayDeque<>(answers);
 		}
 

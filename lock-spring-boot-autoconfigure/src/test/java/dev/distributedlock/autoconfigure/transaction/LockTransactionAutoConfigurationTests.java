@@ -5,7 +5,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.transaction.CommitCheckRegistration;
 import dev.distributedlock.transaction.SpringLockTransactions;
@@ -38,10 +38,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LockTransactionAutoConfigurationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withPropertyValues("distributed-lock.backend=in-memory")
+		.withPropertyValues("distributed-lock.store=in-memory")
 		.withConfiguration(AutoConfigurations.of(LockTransactionAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
-				InMemoryLockBackendAutoConfiguration.class, AopAutoConfiguration.class));
+				InMemoryLockStoreAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@Test
 	void isListedForBoot() {

@@ -6,13 +6,13 @@ import java.util.concurrent.CompletionException;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 
 import org.springframework.web.bind.annotation.GetMapping;
@@ -52,7 +52,7 @@ class FailingShop {
 			case "stale-token" -> new StaleTokenException("Write under 'stock:secret' refused", "stock", 7, 8L);
 			case "interrupted" -> new LockInterruptedException("Interrupted, 'stock:secret'", null, "stock");
 			case "shutting-down" -> new LockShutdownException("The registry of 'shop' is closed");
-			case "store-unavailable" -> new LockBackendException("'stock:secret': no answer", null, true, "stock");
+			case "store-unavailable" -> new LockStoreException("'stock:secret': no answer", null, true, "stock");
 			case "lock-lost" -> new LockLostException("Lock 'stock:secret' was lost", null, "stock");
 			case "lock-lost-before" -> LockLostException.notBegun("Lock 'stock:secret' was lost", "stock");
 			case "deadlock" -> new LockDeadlockException("Lock 'stock:secret' would wait for itself");

@@ -42,7 +42,7 @@ record StoreSupportCheck(LockOperationSource operations, ObjectProvider<LockRegi
 			if (hasNoStore()) {
 				throw lock.declaration()
 					.invalid("the lock '" + lock.definition().name() + "'",
-							"has a lease, but 'distributed-lock.backend' is 'none'",
+							"has a lease, but 'distributed-lock.store' is 'none'",
 							"Choose a store there, or add inTransaction = true.");
 			}
 			return;
@@ -67,7 +67,7 @@ record StoreSupportCheck(LockOperationSource operations, ObjectProvider<LockRegi
 	}
 
 	private boolean hasNoStore() {
-		return this.properties.getProperty("distributed-lock.backend", "").trim().equalsIgnoreCase("none");
+		return this.properties.getProperty("distributed-lock.store", "").trim().equalsIgnoreCase("none");
 	}
 
 	private static boolean isPlain(DeclaredLock lock) {
@@ -78,7 +78,7 @@ record StoreSupportCheck(LockOperationSource operations, ObjectProvider<LockRegi
 		return lock.declaration()
 			.invalid(isPlain(lock) ? "the lock '" + lock.definition().name() + "'" : lock.kind(),
 					"is not supported: " + cause.getMessage(),
-					"Choose a store that supports it in " + "'distributed-lock.backend', or "
+					"Choose a store that supports it in " + "'distributed-lock.store', or "
 							+ (isPlain(lock) ? "change its times." : "remove the attribute."));
 	}
 

@@ -15,7 +15,7 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisKeys;
@@ -76,8 +76,8 @@ class ClusterHangIntegrationTests {
 			.setTimeout((int) timeout.toMillis())
 			.setRetryAttempts(0);
 		RedissonClient client = Node.connect(config);
-		try (RedissonLockBackend backend = new RedissonLockBackend(client, "hang");
-				DefaultLockRegistry registry = DefaultLockRegistry.builder(backend)
+		try (RedissonLockStore store = new RedissonLockStore(client, "hang");
+				DefaultLockRegistry registry = DefaultLockRegistry.builder(store)
 					.commandTimeout(timeout)
 					.listener(new LockListener() {
 

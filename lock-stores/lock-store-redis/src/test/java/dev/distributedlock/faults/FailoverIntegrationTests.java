@@ -14,15 +14,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.LettuceLockBackend;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.LettuceLockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import io.lettuce.core.RedisClient;
@@ -104,8 +104,8 @@ class FailoverIntegrationTests {
 	@CsvSource({ "1, 0", "2, 0", "1, 1" })
 	void locksGoOnWithEachNewMaster(int failovers, int replicas) throws Exception {
 		RedissonClient client = connect();
-		try (RedissonLockBackend backend = new RedissonLockBackend(client, "failover", replicas)) {
-			underLoad(backend, failovers, this::kill);
+		try (RedissonLockStore store = new RedissonLockStore(client, "failover", replicas)) {
+			underLoad(store, failovers, this::kill);
 		}
 		finally {
 			client.shutdown(0, 2, TimeUnit.SECONDS);
@@ -123,8 +123,8 @@ class FailoverIntegrationTests {
 		// An instance remembers its last ten thousand releases.
 		this.pauseNanos = TimeUnit.MILLISECONDS.toNanos(50);
 		RedissonClient client = connect();
-		try (RedissonLockBackend backend = new RedissonLockBackend(client, "failover", replicas)) {
-			underLoad(backend, 1, this::stall);
+		try (RedissonLockStore store = new RedissonLockStore(client, "failover", replicas)) {
+			underLoad(store, 1, this::stall);
 		}
 		finally {
 			client.shutdown(0, 2, TimeUnit.SECONDS);
@@ -136,9 +136,9 @@ class FailoverIntegrationTests {
 		RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId("mymaster").withTimeout(COMMAND_TIMEOUT);
 		this.sentinels.forEach((sentinel) -> uri.withSentinel("127.0.0.1", sentinel.port()));
 		RedisClient client = RedisClient.create();
-		client.setOptions(LettuceLockBackend.options(COMMAND_TIMEOUT));
-		try (LettuceLockBackend backend = new LettuceLockBackend(client, uri.build(), "failover")) {
-			underLoad(backend, 1, this::kill);
+		client.setOptions(LettuceLockStore.options(COMMAND_TIMEOUT));
+		try (LettuceLockStore store = new LettuceLockStore(client, uri.build(), "failover")) {
+			underLoad(store, 1, this::kill);
 		}
 		finally {
 			client.shutdown(Duration.ZERO, COMMAND_TIMEOUT);
@@ -166,9 +166,9 @@ class FailoverIntegrationTests {
 			.until(() -> info(master).contains("master_link_status:up"));
 	}
 
-	private void underLoad(LockBackend backend, int failovers, Consumer<RedisServer> fault) throws Exception {
+	private void underLoad(LockStore store, int failovers, Consumer<RedisServer> fault) throws Exception {
 		ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(backend)
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(store)
 			.commandTimeout(COMMAND_TIMEOUT)
 			.build()) {
 			for (int i = 0; i < THREADS; i++) {
@@ -206,7 +206,7 @@ class FailoverIntegrationTests {
 				lease.ensureValid();
 				this.sections.incrementAndGet();
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				if (!ex.isRetryable()) {
 					this.unexpected.add(ex);
 				}

@@ -8,13 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.LettuceLockBackend;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.LettuceLockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import io.lettuce.core.RedisClient;
@@ -68,7 +68,7 @@ class FixedAddressIntegrationTests {
 	@CsvSource({ "single, 8, 0", "single, 8, 1", "single, 3, 0", "replicated, 8, 1", "replicated, 3, 0" })
 	void locksGoOnWithTheNewMaster(String mode, int pool, int replicas) {
 		RedissonClient client = Redisson.create(config(mode, pool));
-		try (RedissonLockBackend store = new RedissonLockBackend(client, this.keys.prefix(), replicas);
+		try (RedissonLockStore store = new RedissonLockStore(client, this.keys.prefix(), replicas);
 				DefaultLockRegistry locks = DefaultLockRegistry.builder(store).build()) {
 			// as many connections as the pool may have
 			acquireTogether(locks, "before").forEach(LockLease::close);
@@ -79,7 +79,7 @@ class FixedAddressIntegrationTests {
 			this.successor.send("REPLICAOF", "NO", "ONE");
 			this.master.send("REPLICAOF", "127.0.0.1", Integer.toString(this.successor.port()));
 			awaitLink(this.master);
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> locks.acquire(request("meanwhile").waitTime(Duration.ofSeconds(5))))
 				.withMessageContaining("READONLY");
 			this.address.leadTo(this.successor.port());
@@ -221,7 +221,7 @@ class FixedAddressIntegrationTests {
 
 		private final Runnable end;
 
-		private final LockBackend store;
+		private final LockStore store;
 
 		private final DefaultLockRegistry locks;
 
@@ -230,10 +230,10 @@ class FixedAddressIntegrationTests {
 			if (client.equals("lettuce")) {
 				Duration timeout = Duration.ofSeconds(5);
 				RedisClient lettuce = RedisClient.create();
-				lettuce.setOptions(LettuceLockBackend.options(timeout));
+				lettuce.setOptions(LettuceLockStore.options(timeout));
 				RedisURI uri = RedisURI.create(url);
 				uri.setTimeout(timeout);
-				this.store = new LettuceLockBackend(lettuce, uri, prefix);
+				this.store = new LettuceLockStore(lettuce, uri, prefix);
 				this.end = () -> lettuce.shutdown(Duration.ZERO, timeout);
 			}
 			else {
@@ -244,7 +244,7 @@ class FixedAddressIntegrationTests {
 					.setAddress(url)
 					.setConnectionMinimumIdleSize(1);
 				RedissonClient redisson = Redisson.create(config);
-				this.store = new RedissonLockBackend(redisson, prefix);
+				this.store = new RedissonLockStore(redisson, prefix);
 				this.end = () -> redisson.shutdown(0, 2, TimeUnit.SECONDS);
 			}
 			this.locks = DefaultLockRegistry.builder(this.store).build();

@@ -15,7 +15,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * A JVM whose stack ends while it uses locks, and what is found afterwards.
@@ -42,7 +42,7 @@ public final class JvmErrors {
 	/** A recursion without end through one lock, as a cycle of entities would be. */
 	private static void recursionThroughOneLock(int rounds, boolean warm) throws Exception {
 		for (int i = 0; i < rounds; i++) {
-			InMemoryLockBackend store = new InMemoryLockBackend();
+			InMemoryLockStore store = new InMemoryLockStore();
 			DefaultLockRegistry registry = registry(store);
 			LockOperations locks = new LockTemplate(registry);
 			LockRequest request = LockRequest.of("orders", 42);
@@ -83,7 +83,7 @@ public final class JvmErrors {
 		}
 	}
 
-	private static DefaultLockRegistry registry(InMemoryLockBackend store) {
+	private static DefaultLockRegistry registry(InMemoryLockStore store) {
 		return DefaultLockRegistry.builder(store)
 			.commandTimeout(Duration.ofMillis(500))
 			.shutdownTimeout(Duration.ZERO)

@@ -9,8 +9,8 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.LettuceLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
@@ -49,29 +49,29 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
+	protected LockStore open(List<Integer> ports) {
 		return open(ports.get(0), TIMEOUT);
 	}
 
-	private LockBackend open(int port, Duration timeout) {
+	private LockStore open(int port, Duration timeout) {
 		RedisClient client = RedisClient.create();
 		closing(() -> client.shutdown(Duration.ZERO, TIMEOUT));
-		client.setOptions(LettuceLockBackend.options(timeout));
+		client.setOptions(LettuceLockStore.options(timeout));
 		RedisURI uri = RedisURI.Builder.redis("127.0.0.1", port).withTimeout(timeout).build();
-		return new LettuceLockBackend(client, uri, PREFIX);
+		return new LettuceLockStore(client, uri, PREFIX);
 	}
 
 	// A replica keeps the connections that it had as a master.
 	@Test
 	void connectionsToADemotedMasterAreReplaced() throws Exception {
 		// The first command of a client may take longer than the limit of the others.
-		LockBackend store = closing(open(this.server.port(), PATIENCE));
+		LockStore store = closing(open(this.server.port(), PATIENCE));
 		LockKey key = LockKey.of("demoted");
-		assertThat(store.renew(key, "owner", LockBackend.ANY_GRANT, TIMEOUT)).succeedsWithin(PATIENCE).isEqualTo(false);
+		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).succeedsWithin(PATIENCE).isEqualTo(false);
 		List<String> renewals = connections("eval");
 		assertThat(renewals).hasSize(1);
 		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
-		assertThat(store.renew(key, "owner", LockBackend.ANY_GRANT, TIMEOUT)).failsWithin(PATIENCE)
+		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).failsWithin(PATIENCE)
 			.withThrowableThat()
 			.withMessageContaining("READONLY");
 		Awaitility.await("it was replaced")

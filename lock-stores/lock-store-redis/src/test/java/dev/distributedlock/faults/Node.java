@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisConnectionException;
@@ -18,7 +18,7 @@ final class Node implements AutoCloseable {
 
 	private final RedissonClient client;
 
-	private final RedissonLockBackend backend;
+	private final RedissonLockStore store;
 
 	private final DefaultLockRegistry registry;
 
@@ -35,8 +35,8 @@ final class Node implements AutoCloseable {
 			.setPingConnectionInterval(1000)
 			.setRetryAttempts(0);
 		this.client = connect(config);
-		this.backend = new RedissonLockBackend(this.client, prefix);
-		this.registry = DefaultLockRegistry.builder(this.backend).instance(name).commandTimeout(commandTimeout).build();
+		this.store = new RedissonLockStore(this.client, prefix);
+		this.registry = DefaultLockRegistry.builder(this.store).instance(name).commandTimeout(commandTimeout).build();
 	}
 
 	/** Creates a client whose timeouts may be too short for its first connection. */
@@ -62,7 +62,7 @@ final class Node implements AutoCloseable {
 	/** Closes everything but the client. */
 	void closeLocks() {
 		this.registry.close();
-		this.backend.close();
+		this.store.close();
 	}
 
 	@Override

@@ -14,13 +14,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
@@ -163,7 +163,7 @@ class RedisFaultsIntegrationTests {
 				Node there = node(redis, "there")) {
 			LockLease lease = here.locks().acquire(ORDER.leaseTime(Duration.ofSeconds(6)));
 			redis.send("CONFIG", "SET", "maxmemory", "1");
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> there.locks().acquire(LockRequest.of("orders", 43)))
 				.withMessageContaining("memory");
 			assertThatExceptionOfType(LockBusyException.class)
@@ -194,7 +194,7 @@ class RedisFaultsIntegrationTests {
 							try (LockLease lease = node.locks().acquire(request)) {
 								sections.incrementAndGet();
 							}
-							catch (LockBackendException ex) {
+							catch (LockStoreException ex) {
 								troubles.incrementAndGet();
 								Duration took = PAUSES.timeWithout(start, System.nanoTime());
 								slowest.accumulateAndGet(took, (a, b) -> (a.compareTo(b) > 0) ? a : b);
@@ -243,9 +243,9 @@ class RedisFaultsIntegrationTests {
 			node.locks().acquire(ORDER).close();
 			redis.pause();
 			long start = System.nanoTime();
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> node.locks().acquire(ORDER.waitTime(Duration.ofMillis(1500))));
-			assertThatExceptionOfType(LockBackendException.class)
+			assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> node.locks().tryAcquire(ORDER.waitTime(Duration.ZERO)));
 			assertThat(PAUSES.timeWithout(start, System.nanoTime())).isLessThan(Duration.ofMillis(3500));
 			redis.resume();
@@ -270,7 +270,7 @@ class RedisFaultsIntegrationTests {
 			Awaitility.await("Redis has granted it").until(() -> !counters(redis).equals(before));
 			assertThatExceptionOfType(CompletionException.class)
 				.isThrownBy(() -> caller.orTimeout(10, TimeUnit.SECONDS).join())
-				.withCauseInstanceOf(LockBackendException.class);
+				.withCauseInstanceOf(LockStoreException.class);
 			proxy.cut();
 			proxy.pass();
 			this.keys.assertNoneLeft(redis);

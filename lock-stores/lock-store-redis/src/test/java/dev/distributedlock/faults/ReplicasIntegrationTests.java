@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -42,7 +42,7 @@ class ReplicasIntegrationTests {
 
 	private final RedissonClient client = client(this.master);
 
-	private final RedissonLockBackend store = new RedissonLockBackend(this.client, "lock", 1);
+	private final RedissonLockStore store = new RedissonLockStore(this.client, "lock", 1);
 
 	private final DefaultLockRegistry locks = DefaultLockRegistry.builder(this.store)
 		.commandTimeout(Duration.ofSeconds(1))
@@ -90,7 +90,7 @@ class ReplicasIntegrationTests {
 		this.master.kill();
 		this.replica.send("REPLICAOF", "NO", "ONE");
 		RedissonClient other = client(this.replica);
-		try (RedissonLockBackend promoted = new RedissonLockBackend(other, "lock");
+		try (RedissonLockStore promoted = new RedissonLockStore(other, "lock");
 				DefaultLockRegistry others = DefaultLockRegistry.builder(promoted).build()) {
 			assertThat(others.tryAcquire(ORDER)).isEmpty();
 			assertThat(others.findHolder(ORDER.key()).orElseThrow().token()).isEqualTo(token);
@@ -112,9 +112,9 @@ class ReplicasIntegrationTests {
 		LockRequest request = ORDER.waitTime(Duration.ofSeconds(20)).leaseTime(Duration.ofSeconds(5));
 		RedissonClient promoted = client(this.replica);
 		try (RedisServer other = replicaOf(this.master);
-				RedissonLockBackend backend = new RedissonLockBackend(this.client, "lock", replicas);
-				DefaultLockRegistry registry = DefaultLockRegistry.builder(backend).build();
-				RedissonLockBackend next = new RedissonLockBackend(promoted, "lock");
+				RedissonLockStore store = new RedissonLockStore(this.client, "lock", replicas);
+				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build();
+				RedissonLockStore next = new RedissonLockStore(promoted, "lock");
 				DefaultLockRegistry others = DefaultLockRegistry.builder(next).build()) {
 			awaitLink(other);
 			LockLease lease = registry.acquire(request);
@@ -135,7 +135,7 @@ class ReplicasIntegrationTests {
 	void grantThatNoReplicaHasIsGivenBack() {
 		this.locks.acquire(ORDER).close();
 		this.replica.pause();
-		assertThatExceptionOfType(LockBackendException.class)
+		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> this.locks.acquire(ORDER.waitTime(Duration.ofSeconds(3))))
 			.withMessageContaining("only 0 of 1 replicas");
 		Awaitility.await()
@@ -168,12 +168,12 @@ class ReplicasIntegrationTests {
 			.setMasterConnectionMinimumIdleSize(1)
 			.setSlaveConnectionMinimumIdleSize(1);
 		RedissonClient three = Node.connect(config);
-		try (RedissonLockBackend backend = new RedissonLockBackend(three, "lock", 1)) {
-			assertThat(backend.probe()).succeedsWithin(Duration.ofSeconds(20));
+		try (RedissonLockStore store = new RedissonLockStore(three, "lock", 1)) {
+			assertThat(store.probe()).succeedsWithin(Duration.ofSeconds(20));
 			other.kill();
 			this.master.send("SCRIPT", "FLUSH");
 			// The engine would try again, so the store is asked directly.
-			assertThat(backend.probe()).succeedsWithin(Duration.ofSeconds(20));
+			assertThat(store.probe()).succeedsWithin(Duration.ofSeconds(20));
 		}
 		finally {
 			three.shutdown();
@@ -184,8 +184,8 @@ class ReplicasIntegrationTests {
 	@Test
 	void changesOfHolderAreFastAllTheSame() throws Exception {
 		RedissonClient other = client(this.master);
-		try (RedissonLockBackend backend = new RedissonLockBackend(other, "lock", 1);
-				DefaultLockRegistry others = DefaultLockRegistry.builder(backend).build()) {
+		try (RedissonLockStore store = new RedissonLockStore(other, "lock", 1);
+				DefaultLockRegistry others = DefaultLockRegistry.builder(store).build()) {
 			long start = System.nanoTime();
 			CompletableFuture<Void> one = CompletableFuture.runAsync(() -> sections(this.locks));
 			sections(others);

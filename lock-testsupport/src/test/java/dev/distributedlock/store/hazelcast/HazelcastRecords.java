@@ -11,10 +11,10 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.HazelcastInstanceNotActiveException;
 import com.hazelcast.map.IMap;
 import com.hazelcast.query.Predicates;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.BlockingCalls;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
 
@@ -115,9 +115,9 @@ public final class HazelcastRecords implements RecordStore {
 	}
 
 	/** Names only the type of the cause, whose message may contain a key. */
-	private static LockBackendException failure(Throwable cause) {
+	private static LockStoreException failure(Throwable cause) {
 		boolean retryable = cause instanceof HazelcastException || cause instanceof HazelcastInstanceNotActiveException;
-		return new LockBackendException("Hazelcast failed with " + cause.getClass().getSimpleName(), cause, retryable);
+		return new LockStoreException("Hazelcast failed with " + cause.getClass().getSimpleName(), cause, retryable);
 	}
 
 }

@@ -60,14 +60,14 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 	 * On a machine with nothing but a JDK, the shop keeps its locks in its own database.
 	 */
 	private static void useDatabaseWithoutRedis(ConfigurableEnvironment environment) {
-		boolean wanted = environment.getProperty("distributed-lock.backend", "redis").equals("redis")
+		boolean wanted = environment.getProperty("distributed-lock.store", "redis").equals("redis")
 				&& programs(environment).stream().anyMatch((redis) -> !redis.answers());
 		if (wanted && RedisProgram.find().isEmpty()) {
 			logger.info(WITHOUT_REDIS);
 			// The page of the shop shows the sentence, too.
 			environment.getPropertySources()
 				.addFirst(new MapPropertySource("withoutRedis",
-						Map.of("distributed-lock.backend", "jdbc", "info.shop.without-redis", WITHOUT_REDIS)));
+						Map.of("distributed-lock.store", "jdbc", "info.shop.without-redis", WITHOUT_REDIS)));
 		}
 	}
 
@@ -76,7 +76,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 		if (!environment.getProperty("shop.embedded-servers", boolean.class, true)) {
 			return List.of();
 		}
-		return switch (environment.getProperty("distributed-lock.backend", "redis")) {
+		return switch (environment.getProperty("distributed-lock.store", "redis")) {
 			case "redis" -> redis(environment);
 			// A server that loses no locks in a restart may vote as soon as it runs.
 			case "redlock" -> addresses(environment, "distributed-lock.redlock.addresses")

@@ -82,7 +82,7 @@ class EmbeddedServerTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "shop.embedded-servers=false", "spring.data.redis.host=redis.example.org",
 			"spring.data.redis.url=redis://localhost", "spring.data.redis.sentinel.nodes=localhost:26379",
-			"spring.data.redis.cluster.nodes[0]=localhost:7000", "distributed-lock.backend=jdbc" })
+			"spring.data.redis.cluster.nodes[0]=localhost:7000", "distributed-lock.store=jdbc" })
 	void isNotWantedWhereRedisIsSomebodyElses(String property) {
 		MockEnvironment environment = new MockEnvironment().withProperty("spring.data.redis.host", "127.0.0.1");
 		assertThat(EmbeddedServersInitializer.programs(environment)).containsExactly(new RedisProgram(6379, false));
@@ -93,13 +93,13 @@ class EmbeddedServerTests {
 
 	@Test
 	void storesHaveTheServersThatTheirPropertiesName() {
-		MockEnvironment environment = new MockEnvironment().withProperty("distributed-lock.backend", "redlock")
+		MockEnvironment environment = new MockEnvironment().withProperty("distributed-lock.store", "redlock")
 			.withProperty("distributed-lock.redlock.addresses",
 					"redis://127.0.0.1:1, redis://localhost:2, redis://example.org:3")
 			.withProperty("distributed-lock.zookeeper.connect-string", "127.0.0.1:4");
 		assertThat(EmbeddedServersInitializer.programs(environment)).containsExactly(new RedisProgram(1, true),
 				new RedisProgram(2, true));
-		environment.setProperty("distributed-lock.backend", "zookeeper");
+		environment.setProperty("distributed-lock.store", "zookeeper");
 		assertThat(EmbeddedServersInitializer.programs(environment)).containsExactly(new ZooKeeperProgram(4));
 	}
 

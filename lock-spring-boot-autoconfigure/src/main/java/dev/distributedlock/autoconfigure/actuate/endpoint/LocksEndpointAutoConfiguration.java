@@ -11,7 +11,7 @@ import dev.distributedlock.actuate.endpoint.LocksEndpoint;
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
@@ -31,7 +31,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(afterName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
-@ConditionalOnBean({ LockBackend.class, LockMonitor.class })
+@ConditionalOnBean({ LockStore.class, LockMonitor.class })
 @ConditionalOnAvailableEndpoint(LocksEndpoint.class)
 @EnableConfigurationProperties({ DistributedLockProperties.class, LocksEndpointProperties.class,
 		LockRevocationProperties.class })
@@ -47,11 +47,10 @@ public final class LocksEndpointAutoConfiguration {
 
 	@Bean("dev.distributedlock.locksEndpoint")
 	@ConditionalOnMissingBean
-	LocksEndpoint distributedLocksEndpoint(LockBackend backend, LockMonitor monitor,
-			ObjectProvider<LockSettings> settings, ObjectProvider<LockDefinitions> definitions,
-			DistributedLockProperties lockProperties, LocksEndpointProperties properties, LockRevocation revocation,
-			Environment environment) {
-		return new LocksEndpoint(backend, monitor,
+	LocksEndpoint distributedLocksEndpoint(LockStore store, LockMonitor monitor, ObjectProvider<LockSettings> settings,
+			ObjectProvider<LockDefinitions> definitions, DistributedLockProperties lockProperties,
+			LocksEndpointProperties properties, LockRevocation revocation, Environment environment) {
+		return new LocksEndpoint(store, monitor,
 				settings.getIfAvailable(() -> new LockSettings(LockOptions.NONE, Map.of())),
 				() -> definitions.orderedStream().flatMap((some) -> some.all().stream()).toList(),
 				InstanceName.of(lockProperties, environment), properties.showValues(), revocation);

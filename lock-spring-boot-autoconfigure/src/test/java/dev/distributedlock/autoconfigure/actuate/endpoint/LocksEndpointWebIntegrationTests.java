@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockHolder;
@@ -17,6 +16,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,7 +76,7 @@ class LocksEndpointWebIntegrationTests {
 		assertThat(response.statusCode()).isEqualTo(200);
 		assertThat(response.body()).doesNotContain("alice");
 		assertThat(this.json.from(response.body())).isStrictlyEqualToJson("""
-				{"backend": "fixed", "instance": "inventory-3",
+				{"store": "fixed", "instance": "inventory-3",
 				 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
 				   "mode": "permits=3", "fair": false,
 				   "onFailure": "SKIP",
@@ -143,7 +143,7 @@ class LocksEndpointWebIntegrationTests {
 
 	@Test
 	void storeThatDoesNotAnswerIsServiceUnavailable() throws Exception {
-		this.locks.lookupFailure = new LockBackendException("gone", null, true);
+		this.locks.lookupFailure = new LockStoreException("gone", null, true);
 		assertThat(get("/actuator/locks/orders?key=alice").statusCode()).isEqualTo(503);
 	}
 
@@ -164,7 +164,7 @@ class LocksEndpointWebIntegrationTests {
 	void healthHasTheComponentAndLivenessHasNot() throws Exception {
 		String health = get("/actuator/health/distributedLock").body();
 		assertThat(this.json.from(health)).extractingJsonPathValue("$.status").isEqualTo("UP");
-		assertThat(this.json.from(health)).extractingJsonPathValue("$.details.backend").isEqualTo("fixed");
+		assertThat(this.json.from(health)).extractingJsonPathValue("$.details.store").isEqualTo("fixed");
 		assertThat(get("/actuator/health/liveness").body()).doesNotContain("distributedLock");
 	}
 

@@ -13,8 +13,8 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.cassandra.CassandraLockBackend.Problem;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 
 /**
  * Converts exceptions of the driver to exceptions of this library.
@@ -24,20 +24,20 @@ final class CassandraFailure {
 	private CassandraFailure() {
 	}
 
-	static LockBackendException of(Throwable failure, CassandraLockBackendOptions options) {
+	static LockStoreException of(Throwable failure, CassandraLockStoreOptions options) {
 		Throwable cause = cause(failure);
-		if (cause instanceof LockBackendException known) {
+		if (cause instanceof LockStoreException known) {
 			return known;
 		}
 		Problem problem = problem(cause);
-		return new LockBackendException(
+		return new LockStoreException(
 				"Cassandra could not serve locks from the table '" + options.table() + "': "
 						+ ((cause instanceof DriverException) ? cause.getMessage() : cause),
 				cause, problem == Problem.PASSING);
 	}
 
-	static LockBackendException late(Duration timeout) {
-		return new LockBackendException("Cassandra was busy with other requests for " + timeout.toMillis() + "ms", null,
+	static LockStoreException late(Duration timeout) {
+		return new LockStoreException("Cassandra was busy with other requests for " + timeout.toMillis() + "ms", null,
 				/* retryable= */ true);
 	}
 
@@ -69,7 +69,7 @@ final class CassandraFailure {
 	 */
 	static boolean isDoubtful(Throwable failure) {
 		Throwable cause = cause(failure);
-		if (cause instanceof LockBackendException && cause.getCause() != null) {
+		if (cause instanceof LockStoreException && cause.getCause() != null) {
 			cause = cause.getCause();
 		}
 		return cause instanceof WriteTimeoutException || cause instanceof CASWriteUnknownException

@@ -16,7 +16,7 @@ import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
@@ -55,7 +55,7 @@ final class CassandraRecords implements RecordStore {
 
 	private final CqlSession session;
 
-	private final CassandraLockBackendOptions options;
+	private final CassandraLockStoreOptions options;
 
 	private final ConsistencyLevel quorum;
 
@@ -68,7 +68,7 @@ final class CassandraRecords implements RecordStore {
 
 	private final RecordPoll poll = new RecordPoll(this::readAll);
 
-	CassandraRecords(CqlSession session, CassandraLockBackendOptions options) {
+	CassandraRecords(CqlSession session, CassandraLockStoreOptions options) {
 		this.session = session;
 		this.options = options;
 		this.quorum = options.localDatacenter() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM;

@@ -29,7 +29,7 @@ final class ClusterCheck {
 	 * Returns details for operators.
 	 * @throws UnsupportedOperationException if the cluster is not safe for locks
 	 */
-	static Map<String, Object> details(CqlSession session, CassandraLockBackendOptions options) {
+	static Map<String, Object> details(CqlSession session, CassandraLockStoreOptions options) {
 		Optional<Version> version = session.getMetadata()
 			.getNodes()
 			.values()
@@ -48,7 +48,7 @@ final class ClusterCheck {
 		return version.<Map<String, Object>>map((oldest) -> Map.of("version", oldest.toString())).orElse(Map.of());
 	}
 
-	private static Optional<KeyspaceMetadata> keyspace(CqlSession session, CassandraLockBackendOptions options) {
+	private static Optional<KeyspaceMetadata> keyspace(CqlSession session, CassandraLockStoreOptions options) {
 		int dot = options.table().indexOf('.');
 		return (dot < 0) ? Optional.empty()
 				: session.getMetadata().getKeyspace(CqlIdentifier.fromCql(options.table().substring(0, dot)));

@@ -1,7 +1,7 @@
 /**
  * Locks in Cassandra, over a {@code CqlSession} that may be the application's own: a
  * table with a row for each lock, whose column {@code value} is its
- * {@linkplain dev.distributedlock.store.record.RecordLockBackend record}.
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record}.
  * <ul>
  * <li><b>Exclusion</b>: a lightweight transaction, on which a majority of the replicas
  * agrees, writes only if the row still has the version that was seen.</li>

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 import com.datastax.oss.driver.api.core.CqlSession;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -41,18 +41,18 @@ class CassandraClusterTests {
 
 	private static CqlSession two;
 
-	private static CassandraLockBackend first;
+	private static CassandraLockStore first;
 
-	private static CassandraLockBackend second;
+	private static CassandraLockStore second;
 
 	@BeforeAll
 	static void start() {
 		cluster = new CassandraCluster(3);
 		one = Sessions.open(cluster.urls());
-		first = new CassandraLockBackend(one);
+		first = new CassandraLockStore(one);
 		first.createTable();
 		two = Sessions.connect(cluster.urls(), Sessions.KEYSPACE);
-		second = new CassandraLockBackend(two);
+		second = new CassandraLockStore(two);
 	}
 
 	@AfterAll
@@ -111,32 +111,32 @@ class CassandraClusterTests {
 		LockKey kept = LockKey.of("minority");
 		long token = Awaitility.await("the first answer of new servers")
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> (Acquired) await(first.acquire(command(kept, "holder"))), (acquired) -> true)
 			.token();
 		cluster.kill(0);
 		Awaitility.await("two of three go on")
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> await(first.renew(kept, "holder", token, LEASE)));
 		cluster.kill(1);
 		for (int i = 0; i < 5; i++) {
 			LockKey free = LockKey.of("free", i);
 			assertThatThrownBy(() -> await(first.acquire(command(free, "late"))))
-				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+				.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 		}
 		cluster.start(0);
 		cluster.start(1);
 		cluster.awaitAll();
 		AcquireResult other = Awaitility.await("the servers are back")
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> await(first.acquire(command(kept, "other"))), (result) -> true);
 		assertThat(other).isInstanceOf(Denied.class);
 		// A server that has just started may not know yet that the others are there.
 		Awaitility.await("the release by the holder")
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> await(first.release(kept, "holder", token)));
 	}
 

@@ -12,8 +12,8 @@ import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.cassandra.CassandraLockBackend.Problem;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -48,9 +48,9 @@ class CassandraFailureTests {
 	@ParameterizedTest
 	@MethodSource("failures")
 	void onlyWhatPassesIsRepeated(Throwable failure, Problem problem) {
-		LockBackendException translated = CassandraFailure.of(new CompletionException(failure),
-				CassandraLockBackendOptions.defaults());
-		assertThat(CassandraLockBackend.problem(translated)).isEqualTo(problem);
+		LockStoreException translated = CassandraFailure.of(new CompletionException(failure),
+				CassandraLockStoreOptions.defaults());
+		assertThat(CassandraLockStore.problem(translated)).isEqualTo(problem);
 		assertThat(translated.isRetryable()).isEqualTo(problem == Problem.PASSING);
 		assertThat(translated).hasMessageContaining("distributed_lock").hasMessageContaining(failure.getMessage());
 	}
@@ -66,7 +66,7 @@ class CassandraFailureTests {
 
 	private static boolean isDoubtful(Throwable failure) {
 		return CassandraFailure
-			.isDoubtful(new CompletionException(CassandraFailure.of(failure, CassandraLockBackendOptions.defaults())));
+			.isDoubtful(new CompletionException(CassandraFailure.of(failure, CassandraLockStoreOptions.defaults())));
 	}
 
 }

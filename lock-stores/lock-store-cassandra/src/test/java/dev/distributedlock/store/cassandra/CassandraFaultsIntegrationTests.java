@@ -13,13 +13,13 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.CassandraServer;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.PausedHolder;
@@ -44,7 +44,7 @@ class CassandraFaultsIntegrationTests {
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	/** The first command of a session takes long on a loaded machine. */
-	private static final CassandraLockBackendOptions OPTIONS = CassandraLockBackendOptions.defaults()
+	private static final CassandraLockStoreOptions OPTIONS = CassandraLockStoreOptions.defaults()
 		.withCommandTimeout(Duration.ofSeconds(15));
 
 	private final LockKey key = LockKey.of("faults", System.nanoTime());
@@ -53,19 +53,19 @@ class CassandraFaultsIntegrationTests {
 
 	private static CqlSession session;
 
-	private CassandraLockBackend store;
+	private CassandraLockStore store;
 
 	private TcpProxy proxy;
 
 	private CqlSession proxied;
 
-	private CassandraLockBackend behindProxy;
+	private CassandraLockStore behindProxy;
 
 	@BeforeAll
 	static void open() {
 		CassandraServer.SHARED.assumePresent();
 		session = Sessions.open(List.of(CassandraServer.SHARED.url()));
-		try (CassandraLockBackend store = new CassandraLockBackend(session)) {
+		try (CassandraLockStore store = new CassandraLockStore(session)) {
 			store.createTable();
 		}
 	}
@@ -73,10 +73,10 @@ class CassandraFaultsIntegrationTests {
 	@BeforeEach
 	void connect() {
 		String url = CassandraServer.SHARED.url();
-		this.store = new CassandraLockBackend(session, OPTIONS);
+		this.store = new CassandraLockStore(session, OPTIONS);
 		this.proxy = new TcpProxy(Integer.parseInt(url.substring(url.indexOf(':') + 1)));
 		this.proxied = Sessions.connect(List.of("127.0.0.1:" + this.proxy.port()), Sessions.KEYSPACE);
-		this.behindProxy = new CassandraLockBackend(silentAtAWrite(this.proxied), OPTIONS);
+		this.behindProxy = new CassandraLockStore(silentAtAWrite(this.proxied), OPTIONS);
 	}
 
 	/** An attempt reads before it writes, and needs that answer. */
@@ -162,7 +162,7 @@ class CassandraFaultsIntegrationTests {
 			.atMost(PATIENCE)
 			.until(() -> await(this.store.holder(this.key)).isPresent());
 		this.proxy.cut();
-		assertThatThrownBy(() -> await(answer)).isInstanceOf(LockBackendException.class);
+		assertThatThrownBy(() -> await(answer)).isInstanceOf(LockStoreException.class);
 		this.proxy.silent(false);
 	}
 
@@ -198,7 +198,7 @@ class CassandraFaultsIntegrationTests {
 				.allMatch((row) -> row.isNull("value")));
 	}
 
-	private AcquireResult attempt(LockBackend store, String owner) {
+	private AcquireResult attempt(LockStore store, String owner) {
 		return await(store.acquire(command(owner)));
 	}
 

@@ -17,7 +17,7 @@ final class CassandraHolderProcess {
 	}
 
 	public static void main(String[] arguments) throws InterruptedException {
-		PausedHolder.hold(new CassandraLockBackend(Sessions.connect(List.of(arguments), Sessions.KEYSPACE)), REQUEST);
+		PausedHolder.hold(new CassandraLockStore(Sessions.connect(List.of(arguments), Sessions.KEYSPACE)), REQUEST);
 	}
 
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore.Stored;
 
 /**
@@ -36,7 +36,7 @@ record ConsulAnswer(int status, String body, long index) {
 		}
 		String text = answer.problem().isEmpty() ? answer.body : answer.problem();
 		String reason = text.substring(0, Math.min(text.length(), 200)).strip();
-		throw new LockBackendException(
+		throw new LockStoreException(
 				"Consul answered " + answer.status + " (" + reason + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
 				null, /* retryable= */ !denied && answer.status >= 429);

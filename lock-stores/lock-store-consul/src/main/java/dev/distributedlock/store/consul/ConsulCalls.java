@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +132,7 @@ final class ConsulCalls {
 	private CompletableFuture<ConsulAnswer> limited(Duration limit) {
 		CompletableFuture<ConsulAnswer> answer = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),
-				() -> answer.completeExceptionally(new LockBackendException("Consul did not answer in time", null,
+				() -> answer.completeExceptionally(new LockStoreException("Consul did not answer in time", null,
 						/* retryable= */ true)));
 		CompletionStage<?> ignored = answer.whenComplete((done, failure) -> cancel.run());
 		return answer;
@@ -160,10 +160,10 @@ final class ConsulCalls {
 		}
 	}
 
-	private static LockBackendException failure(Throwable failure) {
+	private static LockStoreException failure(Throwable failure) {
 		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		return (cause instanceof LockBackendException known) ? known : new LockBackendException(
+		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
 				"Consul cannot be reached (" + cause + ')', cause, /* retryable= */ true);
 	}
 

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.StoredNames;
@@ -146,7 +146,7 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 	}
 
 	private String name(String key) {
-		return this.prefix + ConsulLockBackendOptions.escaped(key);
+		return this.prefix + ConsulLockStoreOptions.escaped(key);
 	}
 
 	private String key(String name) {

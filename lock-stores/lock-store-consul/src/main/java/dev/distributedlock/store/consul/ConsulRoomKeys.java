@@ -35,7 +35,7 @@ final class ConsulRoomKeys {
 	private final String tickets;
 
 	ConsulRoomKeys(String prefix, LockKey key) {
-		this.room = prefix + "/waiters/" + ConsulLockBackendOptions.escaped(key.value()) + '/';
+		this.room = prefix + "/waiters/" + ConsulLockStoreOptions.escaped(key.value()) + '/';
 		this.open = this.room + "open";
 		this.tickets = this.room + "ticket/";
 	}
@@ -49,7 +49,7 @@ final class ConsulRoomKeys {
 	}
 
 	private static String escape(String name) {
-		return ConsulLockBackendOptions.escaped(StoredNames.unescape(name));
+		return ConsulLockStoreOptions.escaped(StoredNames.unescape(name));
 	}
 
 	/** Returns the operations of a visit, which fail if the room is closed. */

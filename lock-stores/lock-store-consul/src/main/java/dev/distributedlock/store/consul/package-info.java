@@ -1,8 +1,8 @@
 /**
  * Locks in Consul, over the HTTP interface of an agent. The key
  * {@code <prefix>/locks/<key>} has the
- * {@linkplain dev.distributedlock.store.record.RecordLockBackend record} of a lock while
- * it is held or waited for. Its {@linkplain dev.distributedlock.store.record.WaitingRoom
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while it
+ * is held or waited for. Its {@linkplain dev.distributedlock.store.record.WaitingRoom
  * waiting room} is below {@code <prefix>/waiters/<key>/}.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if the key still has the modify index

@@ -35,12 +35,12 @@ class ConsulClusterIntegrationTests extends RecordStoreContract implements Waiti
 
 	@Override
 	protected RecordStore open(int instance) {
-		return ConsulLockBackendIntegrationTests.open(cluster.urls().get(instance), this.prefix);
+		return ConsulLockStoreIntegrationTests.open(cluster.urls().get(instance), this.prefix);
 	}
 
 	@Override
 	protected RecordStore openUnreachable() {
-		return ConsulLockBackendIntegrationTests.open("http://127.0.0.1:1", this.prefix);
+		return ConsulLockStoreIntegrationTests.open("http://127.0.0.1:1", this.prefix);
 	}
 
 }

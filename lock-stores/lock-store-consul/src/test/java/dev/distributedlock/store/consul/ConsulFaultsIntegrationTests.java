@@ -5,7 +5,7 @@ import java.net.http.HttpClient;
 import java.util.Collection;
 import java.util.List;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.FaultsContract;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,9 +30,9 @@ class ConsulFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
+	protected LockStore open(List<Integer> ports) {
 		URI agent = URI.create("http://127.0.0.1:" + ports.get(this.opened++ % ports.size()));
-		return new ConsulLockBackend(agent, "", HttpClient.newBuilder(), ConsulLockBackendOptions.defaults());
+		return new ConsulLockStore(agent, "", HttpClient.newBuilder(), ConsulLockStoreOptions.defaults());
 	}
 
 	@Override

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;
@@ -24,21 +24,21 @@ final class EtcdFailure {
 	private EtcdFailure() {
 	}
 
-	static LockBackendException of(Throwable failure) {
+	static LockStoreException of(Throwable failure) {
 		Throwable cause = failure;
 		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
 				&& cause.getCause() != null) {
 			cause = cause.getCause();
 		}
-		if (cause instanceof LockBackendException known) {
+		if (cause instanceof LockStoreException known) {
 			return known;
 		}
 		EtcdException answered = find(cause);
 		if (answered == null) {
-			return new LockBackendException("etcd cannot be reached" + root(cause), cause,
+			return new LockStoreException("etcd cannot be reached" + root(cause), cause,
 					/* retryable= */ true);
 		}
-		return new LockBackendException("etcd answered " + answered.getErrorCode() + hint(answered), cause,
+		return new LockStoreException("etcd answered " + answered.getErrorCode() + hint(answered), cause,
 				isRetryable(answered));
 	}
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.WaitingRoom;
 import io.etcd.jetcd.ByteSequence;

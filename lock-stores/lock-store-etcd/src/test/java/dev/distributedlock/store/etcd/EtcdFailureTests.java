@@ -3,7 +3,7 @@ package dev.distributedlock.store.etcd;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import io.grpc.Status;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +22,7 @@ class EtcdFailureTests {
 			"RESOURCE_EXHAUSTED, etcdserver: too many requests, true",
 			"RESOURCE_EXHAUSTED, etcdserver: mvcc: database space exceeded, false" })
 	void answerSaysWhetherItCanBeRepeated(Status.Code code, String text, boolean retryable) {
-		LockBackendException failure = EtcdFailure
+		LockStoreException failure = EtcdFailure
 			.of(new CompletionException(code.toStatus().withDescription(text).asRuntimeException()));
 		assertThat(failure.isRetryable()).isEqualTo(retryable);
 		assertThat(failure).hasMessageContaining(code.name());
@@ -39,7 +39,7 @@ class EtcdFailureTests {
 
 	@Test
 	void loginThatFailedForTheConnectionCanBeRepeated() {
-		LockBackendException failure = EtcdFailure
+		LockStoreException failure = EtcdFailure
 			.of(Status.UNAUTHENTICATED.withCause(Status.UNAVAILABLE.asRuntimeException()).asRuntimeException());
 		assertThat(failure.isRetryable()).isTrue();
 		assertThat(failure).hasMessageNotContaining("credentials");

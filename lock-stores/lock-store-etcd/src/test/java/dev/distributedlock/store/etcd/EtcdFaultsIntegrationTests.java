@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.EtcdServer;
 import dev.distributedlock.testsupport.FaultsContract;
 import io.etcd.jetcd.Client;
@@ -40,13 +40,13 @@ class EtcdFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
-		return new EtcdLockBackend(closing(client(ports)));
+	protected LockStore open(List<Integer> ports) {
+		return new EtcdLockStore(closing(client(ports)));
 	}
 
 	@Override
 	protected Collection<String> entries() {
-		return new EtcdRecords(this.looker, EtcdLockBackendOptions.DEFAULT_PREFIX).list("", 100)
+		return new EtcdRecords(this.looker, EtcdLockStoreOptions.DEFAULT_PREFIX).list("", 100)
 			.toCompletableFuture()
 			.orTimeout(10, TimeUnit.SECONDS)
 			.join()

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentMap;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Attempts {
 
-	private final LockStore store;
+	private final LockRows lockRows;
 
 	private final Workers workers;
 
 	/** Attempts by lock that no worker has begun with. */
 	private final ConcurrentMap<LockKey, List<Attempt>> queued = new ConcurrentHashMap<>();
 
-	Attempts(LockStore store, Workers workers) {
-		this.store = store;
+	Attempts(LockRows lockRows, Workers workers) {
+		this.lockRows = lockRows;
 		this.workers = workers;
 	}
 
@@ -83,7 +83,7 @@ final class Attempts {
 		List<Attempt> due = batch.stream().filter((attempt) -> !attempt.deadline.hasPassed()).toList();
 		Map<Attempt, Exchange> results = new HashMap<>();
 		if (!due.isEmpty()) {
-			this.store.acquire(connection, due.stream().map(Attempt::command).toList(), due.get(0).again)
+			this.lockRows.acquire(connection, due.stream().map(Attempt::command).toList(), due.get(0).again)
 				.forEach((result) -> results.put(due.get(results.size()), result));
 		}
 		return results;

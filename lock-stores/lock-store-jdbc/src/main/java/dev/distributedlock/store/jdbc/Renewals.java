@@ -20,15 +20,15 @@ final class Renewals {
 
 	private static final int MOST = 500;
 
-	private final LockStore store;
+	private final LockRows lockRows;
 
 	private final Workers workers;
 
 	/** Renewals by owner that no worker has begun with. */
 	private final ConcurrentMap<String, Renewal> queued = new ConcurrentHashMap<>();
 
-	Renewals(LockStore store, Workers workers) {
-		this.store = store;
+	Renewals(LockRows lockRows, Workers workers) {
+		this.lockRows = lockRows;
 		this.workers = workers;
 	}
 
@@ -71,7 +71,7 @@ final class Renewals {
 		List<RenewCommand> commands = batch.stream().map(Renewal::command).toList();
 		this.workers.call(Urgency.RENEWAL, (connection) -> {
 			batch.forEach(this::begin);
-			return this.store.renew(connection, commands);
+			return this.lockRows.renew(connection, commands);
 		}).whenComplete((renewed, ex) -> {
 			batch.forEach(this::begin);
 			if (ex == null) {

@@ -29,7 +29,7 @@ final class SchemaScript {
 			String text = new String(script.readAllBytes(), StandardCharsets.UTF_8);
 			return COMMENT.matcher(text)
 				.replaceAll("")
-				.replace(JdbcLockBackendOptions.DEFAULT_TABLE, table)
+				.replace(JdbcLockStoreOptions.DEFAULT_TABLE, table)
 				.strip()
 				.replaceFirst(";$", "");
 		}

@@ -93,10 +93,10 @@ final class Session {
 				return work.run(this.connection);
 			}
 			catch (SQLException ex) {
-				if (!SqlProblem.isConflict(ex) || conflicts == LockStore.MOST_CONFLICTS) {
+				if (!SqlProblem.isConflict(ex) || conflicts == LockRows.MOST_CONFLICTS) {
 					throw ex;
 				}
-				LockStore.pauseAfter(conflicts);
+				LockRows.pauseAfter(conflicts);
 			}
 		}
 	}

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,9 +160,9 @@ enum SqlProblem {
 	 * @param table the table of locks
 	 * @return the exception
 	 */
-	static LockBackendException exception(Throwable failure, String table) {
+	static LockStoreException exception(Throwable failure, String table) {
 		SqlProblem problem = of(failure);
-		return new LockBackendException("The database could not serve locks from the table '" + table + "': "
+		return new LockStoreException("The database could not serve locks from the table '" + table + "': "
 				+ text(failure) + ". Next step: " + problem.nextStep, failure,
 				problem == PASSING || problem == READ_ONLY);
 	}

@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.Internal;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -292,7 +292,7 @@ public final class TransactionLocks {
 	 * @param failure the exception of {@link #lock}
 	 * @return the exception, with the next step if it is known
 	 */
-	public static LockBackendException exception(SQLException failure) {
+	public static LockStoreException exception(SQLException failure) {
 		String nextStep = switch (SqlProblem.of(failure)) {
 			case READ_ONLY -> ". Next step: run the method in a read-write transaction on the primary (remove "
 					+ "readOnly = true from its @Transactional, or from that of its caller), or remove "
@@ -300,7 +300,7 @@ public final class TransactionLocks {
 			case NO_TABLE -> ". Next step: create the table in this database, as docs/transactions.md shows";
 			default -> "";
 		};
-		return new LockBackendException(
+		return new LockStoreException(
 				"A lock could not be taken in the transaction: " + failure.getMessage() + nextStep, failure,
 				/* retryable= */ false);
 	}

@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -115,7 +115,7 @@ final class Workers implements AutoCloseable {
 	 * Runs work on the connection of a worker, and repeats it if another transaction was
 	 * faster.
 	 * @return a stage that completes with the result, or with a
-	 * {@link LockBackendException}
+	 * {@link LockStoreException}
 	 */
 	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
 		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
@@ -319,7 +319,7 @@ final class Workers implements AutoCloseable {
 
 		private void fail(String reason) {
 			this.answer.completeExceptionally(
-					new LockBackendException(reason, null, /* retryable= */ true));
+					new LockStoreException(reason, null, /* retryable= */ true));
 		}
 
 	}

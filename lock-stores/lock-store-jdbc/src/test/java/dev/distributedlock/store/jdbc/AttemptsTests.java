@@ -10,12 +10,12 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockStore.Exchange;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -47,7 +47,7 @@ class AttemptsTests {
 		};
 		try (Workers workers = new Workers(slow, 1, TIMEOUT, table, this.now::get)) {
 			Attempts attempts = new Attempts(
-					new LockStore(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
+					new LockRows(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
 			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));
 			CompletableFuture<Boolean> other = deadline()
 				.applyTo(() -> workers.call(Workers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
@@ -58,7 +58,7 @@ class AttemptsTests {
 			assertThat(other).as("any other call after its deadline").isCompletedExceptionally();
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(first::join)
 				.havingCause()
-				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+				.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 		}
 	}
 

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.List;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -43,13 +43,13 @@ abstract class JdbcFaultsContract extends FaultsContract {
 	@BeforeEach
 	void start() {
 		this.operator = closing(this.database.pool(8));
-		JdbcLockBackend store = closing(store(this.operator));
+		JdbcLockStore store = closing(store(this.operator));
 		store.createTable();
 		this.view = new JdbcStoreView(this.operator, TABLE, store.table());
 	}
 
-	private static JdbcLockBackend store(HikariDataSource pool) {
-		return new JdbcLockBackend(pool, JdbcLockBackendOptions.builder().table(TABLE).workers(4).build());
+	private static JdbcLockStore store(HikariDataSource pool) {
+		return new JdbcLockStore(pool, JdbcLockStoreOptions.builder().table(TABLE).workers(4).build());
 	}
 
 	@Override
@@ -58,7 +58,7 @@ abstract class JdbcFaultsContract extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
+	protected LockStore open(List<Integer> ports) {
 		return store(closing(this.database.pool(30, (config) -> config.setJdbcUrl(this.database.url(ports.get(0))))));
 	}
 

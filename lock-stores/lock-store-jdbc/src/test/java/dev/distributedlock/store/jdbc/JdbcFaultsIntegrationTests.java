@@ -37,9 +37,9 @@ class JdbcFaultsIntegrationTests {
 		return pool;
 	}
 
-	private JdbcLockBackend store(HikariDataSource pool, int workers) {
-		JdbcLockBackend store = new JdbcLockBackend(pool,
-				JdbcLockBackendOptions.builder().table(this.table).workers(workers).build());
+	private JdbcLockStore store(HikariDataSource pool, int workers) {
+		JdbcLockStore store = new JdbcLockStore(pool,
+				JdbcLockStoreOptions.builder().table(this.table).workers(workers).build());
 		store.createTable();
 		this.opened.add(0, store);
 		return store;
@@ -52,7 +52,7 @@ class JdbcFaultsIntegrationTests {
 		}
 	}
 
-	private void assertNothingHeld(HikariDataSource pool, JdbcLockBackend store) {
+	private void assertNothingHeld(HikariDataSource pool, JdbcLockStore store) {
 		JdbcStoreView view = new JdbcStoreView(pool, this.table, store.table());
 		Awaitility.await("nothing is left in the table")
 			.atMost(Duration.ofSeconds(30))
@@ -62,8 +62,8 @@ class JdbcFaultsIntegrationTests {
 	@Test
 	void waiterGetsItsLockAlthoughTheConnectionThatHearsOfItWasKilled() throws Exception {
 		HikariDataSource pool = pool(Database.POSTGRESQL, 30);
-		JdbcLockBackend one = store(pool, 2);
-		JdbcLockBackend other = store(pool, 2);
+		JdbcLockStore one = store(pool, 2);
+		JdbcLockStore other = store(pool, 2);
 		try (DefaultLockRegistry here = DefaultLockRegistry.builder(one).build();
 				DefaultLockRegistry there = DefaultLockRegistry.builder(other).build()) {
 			LockRequest request = LockRequest.of("messages", 1).waitTime(Duration.ofSeconds(20));
@@ -93,7 +93,7 @@ class JdbcFaultsIntegrationTests {
 	void applicationThatHasTakenAllConnectionsStopsNoRenewalAndNoRelease(Database database) throws Exception {
 		HikariDataSource pool = pool(database, 8);
 		pool.setConnectionTimeout(1_000);
-		JdbcLockBackend store = store(pool, 1);
+		JdbcLockStore store = store(pool, 1);
 		DefaultLockRegistry locks = DefaultLockRegistry.builder(store).build();
 		this.opened.add(0, locks);
 		LockRequest request = LockRequest.of("pool", 1)

@@ -16,17 +16,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
@@ -49,20 +49,20 @@ class JdbcStoreIntegrationTests {
 
 	private final List<AutoCloseable> opened = new ArrayList<>();
 
-	private JdbcLockBackend store(HikariDataSource pool) {
+	private JdbcLockStore store(HikariDataSource pool) {
 		return store(pool, Duration.ofSeconds(15));
 	}
 
-	private JdbcLockBackend store(HikariDataSource pool, Duration commandTimeout) {
+	private JdbcLockStore store(HikariDataSource pool, Duration commandTimeout) {
 		this.opened.add(0, pool);
-		JdbcLockBackend store = new JdbcLockBackend(pool,
-				JdbcLockBackendOptions.builder().table(this.table).commandTimeout(commandTimeout).build());
+		JdbcLockStore store = new JdbcLockStore(pool,
+				JdbcLockStoreOptions.builder().table(this.table).commandTimeout(commandTimeout).build());
 		this.opened.add(0, store);
 		return store;
 	}
 
-	private JdbcLockBackend storeWithTable(HikariDataSource pool) {
-		JdbcLockBackend store = store(pool);
+	private JdbcLockStore storeWithTable(HikariDataSource pool) {
+		JdbcLockStore store = store(pool);
 		store.createTable();
 		return store;
 	}
@@ -82,7 +82,7 @@ class JdbcStoreIntegrationTests {
 		return new AcquireCommand(key, owner, "instance", Duration.ofSeconds(60), false);
 	}
 
-	private static long acquire(LockBackend store, String owner) {
+	private static long acquire(LockStore store, String owner) {
 		return ((Acquired) await(store.acquire(command(owner)))).token();
 	}
 
@@ -109,7 +109,7 @@ class JdbcStoreIntegrationTests {
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void tokensAndTimesAreThoseOfTheDatabaseWhateverTheTimeZone(Database database) throws Exception {
 		HikariDataSource pool = database.pool(10);
-		JdbcLockBackend here = storeWithTable(pool);
+		JdbcLockStore here = storeWithTable(pool);
 		long before = clock(pool, JdbcDialect.valueOf(database.name()));
 		long first = acquire(here, "one");
 		assertThat(first).isBetween(before, clock(pool, JdbcDialect.valueOf(database.name())));
@@ -124,7 +124,7 @@ class JdbcStoreIntegrationTests {
 				// It has none.
 				case SQLSERVER -> "select 1";
 			};
-			JdbcLockBackend there = store(database.pool(10, (config) -> config.setConnectionInitSql(statement)));
+			JdbcLockStore there = store(database.pool(10, (config) -> config.setConnectionInitSql(statement)));
 			long second = acquire(there, "two");
 			assertThat(second - first).isBetween(1L, Duration.ofMinutes(5).toNanos() / 1_000);
 			LockHolder holder = await(here.holder(KEY)).orElseThrow();
@@ -141,7 +141,7 @@ class JdbcStoreIntegrationTests {
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void tokensRiseAlthoughTheClockIsBehindThem(Database database) {
 		HikariDataSource pool = database.pool(10);
-		JdbcLockBackend store = storeWithTable(pool);
+		JdbcLockStore store = storeWithTable(pool);
 		long first = acquire(store, "one");
 		await(store.release(KEY, "one"));
 		long future = first + Duration.ofHours(1).toNanos() / 1_000;
@@ -152,7 +152,7 @@ class JdbcStoreIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void sharedLocksThatHaveEndedDoNotHideOthersFromAList(Database database) {
-		JdbcLockBackend store = storeWithTable(database.pool(10));
+		JdbcLockStore store = storeWithTable(database.pool(10));
 		for (int i = 0; i < 20; i++) {
 			await(store.acquire(new AcquireCommand(LockKey.of("reports", i), "reader", "instance", Duration.ofMillis(1),
 					/* waiting= */ false, 1, LockRequest.SHARED)));
@@ -168,7 +168,7 @@ class JdbcStoreIntegrationTests {
 	@Test
 	void rowOfALaterVersionDoesNotPreventTheRenewalOfOtherLocks() {
 		HikariDataSource pool = Database.H2.pool(10);
-		JdbcLockBackend store = storeWithTable(pool);
+		JdbcLockStore store = storeWithTable(pool);
 		LockKey shared = LockKey.of("reports");
 		Duration lease = Duration.ofSeconds(60);
 		acquire(store, "one");
@@ -176,17 +176,17 @@ class JdbcStoreIntegrationTests {
 				new AcquireCommand(shared, "reader", "instance", lease, /* waiting= */ false, 1, LockRequest.SHARED)));
 		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(shared) + "'");
 		List<CompletionStage<Boolean>> renewed = store
-			.renewAll(List.of(new RenewCommand(shared, "reader", LockBackend.ANY_GRANT, lease),
-					new RenewCommand(KEY, "one", LockBackend.ANY_GRANT, lease)));
+			.renewAll(List.of(new RenewCommand(shared, "reader", LockStore.ANY_GRANT, lease),
+					new RenewCommand(KEY, "one", LockStore.ANY_GRANT, lease)));
 		assertThat(await(renewed.get(1))).isTrue();
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(renewed.get(0)))
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(renewed.get(0)))
 			.withMessageContaining("another version");
 	}
 
 	@Test
 	void rowOfALaterVersionDoesNotHideTheGrantsOfOtherLocks() {
 		HikariDataSource pool = Database.H2.pool(10);
-		JdbcLockBackend store = storeWithTable(pool);
+		JdbcLockStore store = storeWithTable(pool);
 		Set<LockKey> granted = ConcurrentHashMap.newKeySet();
 		store.subscribe(new StoreListener() {
 
@@ -214,7 +214,7 @@ class JdbcStoreIntegrationTests {
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void rowsThatNobodyUsesAreDeletedAndTokensGoOnRising(Database database) throws Exception {
 		HikariDataSource pool = database.pool(10);
-		JdbcLockBackend store = storeWithTable(pool);
+		JdbcLockStore store = storeWithTable(pool);
 		long first = acquire(store, "one");
 		LockKey held = LockKey.of("held");
 		await(store.acquire(command(held, "holder")));
@@ -231,7 +231,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	/** Deletes what is unused, and returns whether the row of the lock is gone. */
-	private static boolean purges(JdbcLockBackend store, Connection connection, Duration idle) throws SQLException {
+	private static boolean purges(JdbcLockStore store, Connection connection, Duration idle) throws SQLException {
 		store.table().purge(connection, idle, LockTable.BEGIN, 10);
 		return store.table().read(connection, Names.id(KEY)) == null;
 	}
@@ -239,7 +239,7 @@ class JdbcStoreIntegrationTests {
 	@Test
 	void rowOfReadersThatHaveCrashedIsDeleted() throws Exception {
 		HikariDataSource pool = Database.H2.pool(10);
-		JdbcLockBackend store = storeWithTable(pool);
+		JdbcLockStore store = storeWithTable(pool);
 		for (String reader : List.of("one", "two")) {
 			await(store.acquire(new AcquireCommand(KEY, reader, "instance", Duration.ofSeconds(60),
 					/* waiting= */ false, 1, LockRequest.SHARED)));
@@ -247,7 +247,7 @@ class JdbcStoreIntegrationTests {
 		try (Connection connection = pool.getConnection()) {
 			Database.execute(pool, "update " + this.table + " set last_token=last_token-7200000000,held_until=0");
 			assertThat(purges(store, connection, Duration.ofHours(1))).as("of an earlier version").isFalse();
-			assertThat(await(store.renew(KEY, "one", LockBackend.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
+			assertThat(await(store.renew(KEY, "one", LockStore.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
 			assertThat(purges(store, connection, Duration.ofHours(1))).as("held for two hours").isFalse();
 			Database.execute(pool, "update " + this.table + " set held_until=held_until-7200000000");
 			assertThat(purges(store, connection, Duration.ofHours(1))).as("not renewed since").isTrue();
@@ -257,8 +257,8 @@ class JdbcStoreIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void missingTableIsToldWithTheNextStep(Database database) {
-		JdbcLockBackend store = store(database.pool(10));
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+		JdbcLockStore store = store(database.pool(10));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(store.probe()))
 			.withMessageContaining(this.table)
 			.withMessageContaining("Next step: create the table")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
@@ -271,10 +271,10 @@ class JdbcStoreIntegrationTests {
 	@Test
 	void databaseThatTakesNoWritesIsWorthATry() {
 		storeWithTable(Database.POSTGRESQL.pool(10));
-		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10,
+		JdbcLockStore store = store(Database.POSTGRESQL.pool(10,
 				(config) -> config.setConnectionInitSql("set default_transaction_read_only=on")));
 		for (CompletionStage<?> command : List.of(store.probe(), store.acquire(command("one")))) {
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(command))
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(command))
 				.withMessageContaining("read-only")
 				.satisfies((ex) -> assertThat(ex.isRetryable()).isTrue())
 				.satisfies((ex) -> assertThat(SqlProblem.of(ex)).isEqualTo(SqlProblem.READ_ONLY));
@@ -286,7 +286,7 @@ class JdbcStoreIntegrationTests {
 	void grantThatNoSynchronousReplicaHasConfirmedFails() {
 		HikariDataSource operator = Database.POSTGRESQL.pool(10);
 		storeWithTable(operator);
-		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10), Duration.ofSeconds(1));
+		JdbcLockStore store = store(Database.POSTGRESQL.pool(10), Duration.ofSeconds(1));
 		// Skips the test on an external server, whose configuration must not change.
 		Database.POSTGRESQL.server().signal("-CONT");
 		Database.execute(operator, "alter system set synchronous_standby_names='absent'");
@@ -296,7 +296,7 @@ class JdbcStoreIntegrationTests {
 			// cancelled in time.
 			Awaitility.await("the new configuration")
 				.atMost(Duration.ofSeconds(30))
-				.untilAsserted(() -> assertThatExceptionOfType(LockBackendException.class)
+				.untilAsserted(() -> assertThatExceptionOfType(LockStoreException.class)
 					.isThrownBy(() -> await(store.acquire(command(LockKey.of("orders", System.nanoTime()), "one"))))
 					.withMessageContaining("replica")
 					.satisfies((ex) -> assertThat(ex.isRetryable()).isTrue()));
@@ -307,13 +307,13 @@ class JdbcStoreIntegrationTests {
 		}
 		Awaitility.await("the old configuration")
 			.atMost(Duration.ofSeconds(30))
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(() -> acquire(store, "one") > 0);
 	}
 
 	@Test
 	void poolOfReadOnlyConnectionsIsUsedForWritesAllTheSame() {
-		JdbcLockBackend store = storeWithTable(Database.POSTGRESQL.pool(10, (config) -> config.setReadOnly(true)));
+		JdbcLockStore store = storeWithTable(Database.POSTGRESQL.pool(10, (config) -> config.setReadOnly(true)));
 		assertThat(acquire(store, "one")).isPositive();
 	}
 
@@ -323,8 +323,8 @@ class JdbcStoreIntegrationTests {
 		storeWithTable(operator);
 		String visitor = "v" + this.table;
 		Database.execute(operator, "create role " + visitor + " login");
-		JdbcLockBackend store = store(Database.POSTGRESQL.pool(10, (config) -> config.setUsername(visitor)));
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+		JdbcLockStore store = store(Database.POSTGRESQL.pool(10, (config) -> config.setUsername(visitor)));
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(store.probe()))
 			.withMessageContaining("Next step: grant the user")
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse());
 	}
@@ -341,11 +341,11 @@ class JdbcStoreIntegrationTests {
 		Database.execute(operator, "create function " + function + " as $$ begin " + failure + "; end $$");
 		HikariDataSource pool = Database.POSTGRESQL.pool(10,
 				(config) -> config.setConnectionInitSql("set search_path to " + schema + ", pg_catalog, public"));
-		JdbcLockBackend store = store(pool);
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> await(store.probe()))
+		JdbcLockStore store = store(pool);
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(store.probe()))
 			.withMessageContaining("pg_notify");
-		JdbcLockBackend silent = new JdbcLockBackend(pool,
-				JdbcLockBackendOptions.builder().table(this.table).notifications(false).build());
+		JdbcLockStore silent = new JdbcLockStore(pool,
+				JdbcLockStoreOptions.builder().table(this.table).notifications(false).build());
 		this.opened.add(0, silent);
 		assertThat(await(silent.probe())).containsEntry("messages", "poll");
 		assertThat(await(silent.revoke(KEY, acquire(silent, "one")))).isTrue();
@@ -355,7 +355,7 @@ class JdbcStoreIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) {
-		JdbcLockBackend store = storeWithTable(database.pool(10));
+		JdbcLockStore store = storeWithTable(database.pool(10));
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).shutdownTimeout(Duration.ZERO).build();
 		this.opened.add(0, registry);
 		LockRequest seats = LockRequest.of("seats")
@@ -377,11 +377,11 @@ class JdbcStoreIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void instancesThatCreateTheTableAtTheSameTimeAllSucceed(Database database) {
-		List<JdbcLockBackend> stores = new ArrayList<>();
+		List<JdbcLockStore> stores = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
 			stores.add(store(database.pool(3)));
 		}
-		stores.parallelStream().forEach(JdbcLockBackend::createTable);
+		stores.parallelStream().forEach(JdbcLockStore::createTable);
 		stores.forEach((store) -> assertThat(await(store.probe())).isNotEmpty());
 	}
 

@@ -55,8 +55,8 @@ class PgBouncerIntegrationTests {
 
 	@Test
 	void sessionsOfTheApplicationStayAsTheyAre() throws SQLException {
-		try (JdbcLockBackend one = new JdbcLockBackend(this.application);
-				JdbcLockBackend other = new JdbcLockBackend(this.application)) {
+		try (JdbcLockStore one = new JdbcLockStore(this.application);
+				JdbcLockStore other = new JdbcLockStore(this.application)) {
 			one.createTable();
 			try (DefaultLockRegistry here = DefaultLockRegistry.builder(one).build();
 					DefaultLockRegistry there = DefaultLockRegistry.builder(other).build()) {

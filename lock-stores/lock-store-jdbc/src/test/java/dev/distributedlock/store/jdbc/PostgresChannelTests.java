@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.record.Subscribers;
@@ -120,10 +120,10 @@ class PostgresChannelTests {
 	/** The engine then subscribes again, and must hear each message once. */
 	@Test
 	void subscriptionThatFailsForLackOfThreadsLeavesNoListener() {
-		JdbcLockBackendOptions options = JdbcLockBackendOptions.builder().dialect("postgresql").build();
+		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder().dialect("postgresql").build();
 		AtomicInteger left = new AtomicInteger();
 		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
-				JdbcLockBackend store = new JdbcLockBackend(pool, options)) {
+				JdbcLockStore store = new JdbcLockStore(pool, options)) {
 			FutureTask<Subscription> first = new FutureTask<>(() -> store.subscribe(counting(left), Ticker.system()));
 			new Thread(first) {
 

@@ -25,7 +25,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.store.record.LockRecord;
@@ -73,9 +73,9 @@ class PostgresQueueIntegrationTests {
 
 	private final LockTable table = new LockTable(JdbcDialect.POSTGRESQL, this.name, Duration.ofMinutes(2));
 
-	private final LockStore store = new LockStore(this.table, "dl_one");
+	private final LockRows lockRows = new LockRows(this.table, "dl_one");
 
-	private final LockStore other = new LockStore(this.table, "dl_two");
+	private final LockRows other = new LockRows(this.table, "dl_two");
 
 	private HikariDataSource pool;
 
@@ -106,7 +106,7 @@ class PostgresQueueIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "dl_one", LockTable.NOWHERE + "polls" })
 	void contendedSectionTakesTwoStatements(String address) throws SQLException {
-		List<LockStore> instances = IntStream.range(0, 16).mapToObj((i) -> new LockStore(this.table, address)).toList();
+		List<LockRows> instances = IntStream.range(0, 16).mapToObj((i) -> new LockRows(this.table, address)).toList();
 		for (int i = 0; i < instances.size(); i++) {
 			acquire(instances.get(i), this.connection, waiting(i + "-first"), false);
 		}
@@ -125,7 +125,7 @@ class PostgresQueueIntegrationTests {
 	@Test
 	void releaseWithTheNextAttemptTakesOneStatement() throws SQLException {
 		put(heldWith("first"));
-		assertThat(this.store.exchange(before(() -> null), "holder", 1, waiting("next")).released()).isTrue();
+		assertThat(this.lockRows.exchange(before(() -> null), "holder", 1, waiting("next")).released()).isTrue();
 		assertThat(this.statements).isOne();
 		assertThat(owners()).containsExactly("first", "next");
 	}
@@ -133,12 +133,12 @@ class PostgresQueueIntegrationTests {
 	@Test
 	void lockThatIsNoLongerContendedTakesOneStatementForEachCommand() throws SQLException {
 		put(heldWith());
-		acquire(this.store, this.connection, waiting("waiter"), false);
+		acquire(this.lockRows, this.connection, waiting("waiter"), false);
 		put(heldWith());
 		Connection counted = before(() -> null);
-		assertThat(this.store.release(counted, KEY, "holder", 1)).isTrue();
-		assertThat(acquire(this.store, counted, waiting("next"), false)).isInstanceOf(Acquired.class);
-		assertThat(this.store.release(counted, KEY, "next", LockBackend.ANY_GRANT)).isTrue();
+		assertThat(this.lockRows.release(counted, KEY, "holder", 1)).isTrue();
+		assertThat(acquire(this.lockRows, counted, waiting("next"), false)).isInstanceOf(Acquired.class);
+		assertThat(this.lockRows.release(counted, KEY, "next", LockStore.ANY_GRANT)).isTrue();
 		assertThat(this.statements).isEqualTo(3);
 	}
 
@@ -147,9 +147,9 @@ class PostgresQueueIntegrationTests {
 		put(heldWith("first"));
 		Connection busy = before(() -> this.connection.createStatement()
 			.executeUpdate("update " + this.name + " set version=version+1"));
-		this.store.acquire(busy, List.of(reading("reader"), reading("second-reader"), waiting("writer")), false);
-		assertThat(acquire(this.store, busy, waiting("forgotten"), true)).isInstanceOf(Denied.class);
-		assertThat(this.store.release(busy, KEY, "second-reader", LockBackend.ANY_GRANT)).isFalse();
+		this.lockRows.acquire(busy, List.of(reading("reader"), reading("second-reader"), waiting("writer")), false);
+		assertThat(acquire(this.lockRows, busy, waiting("forgotten"), true)).isInstanceOf(Denied.class);
+		assertThat(this.lockRows.release(busy, KEY, "second-reader", LockStore.ANY_GRANT)).isFalse();
 		assertThat(owners()).containsExactly("holder", "first", "reader", "writer", "forgotten");
 		assertThat(this.statements).isEqualTo(6);
 	}
@@ -159,7 +159,7 @@ class PostgresQueueIntegrationTests {
 		put(heldWith("first", "second"));
 		Connection racing = before(
 				() -> (this.statements == 3) && this.other.release(this.connection, KEY, "holder", 1));
-		assertThat(this.store.release(racing, KEY, "first", LockBackend.ANY_GRANT)).isTrue();
+		assertThat(this.lockRows.release(racing, KEY, "first", LockStore.ANY_GRANT)).isTrue();
 		assertThat(owners()).doesNotContain("holder", "first");
 	}
 
@@ -168,7 +168,7 @@ class PostgresQueueIntegrationTests {
 		put(held(waiter("first", "dl_one", read().now() - 2 * SECOND)));
 		Connection racing = before(
 				() -> (this.statements == 2) && this.other.release(this.connection, KEY, "holder", 1));
-		assertThat(acquire(this.store, racing, waiting("first"), true)).isInstanceOf(Acquired.class);
+		assertThat(acquire(this.lockRows, racing, waiting("first"), true)).isInstanceOf(Acquired.class);
 		assertThat(owners()).containsExactly("first");
 	}
 
@@ -177,10 +177,10 @@ class PostgresQueueIntegrationTests {
 		put(heldForAnHourUntil(HOUR));
 		long version = read().row().version();
 
-		acquire(this.store, this.connection, waiting("second"), true);
+		acquire(this.lockRows, this.connection, waiting("second"), true);
 		assertThat(read().row().version()).isEqualTo(version);
 
-		assertThat(this.store.release(this.connection, KEY, "holder", 1)).isTrue();
+		assertThat(this.lockRows.release(this.connection, KEY, "holder", 1)).isTrue();
 		assertThat(owners()).containsExactly("first", "second");
 	}
 
@@ -194,7 +194,7 @@ class PostgresQueueIntegrationTests {
 		Connection paused = before(() -> (this.statements == 3)
 				&& denials.add(acquire(this.other, this.connection, waiting("first"), true)));
 
-		this.store.release(paused, KEY, "holder", 1);
+		this.lockRows.release(paused, KEY, "holder", 1);
 
 		assertThat(read().row().owner()).isEqualTo("first");
 		assertThat(((Denied) denials.get(0)).lastToken()).isGreaterThan(read().row().firstToken());
@@ -204,14 +204,14 @@ class PostgresQueueIntegrationTests {
 	void leaseCountsFromTheDenialThatHasJoinedTheQueue() throws SQLException {
 		put(heldWith());
 
-		assertThat(((Denied) acquire(this.store, this.connection, waiting("first"), false)).lastToken()).isOne();
+		assertThat(((Denied) acquire(this.lockRows, this.connection, waiting("first"), false)).lastToken()).isOne();
 	}
 
 	@Test
 	void waiterThatStaysSilentAtTheEndOfALongLeaseLosesItsPlace() throws SQLException {
 		put(heldForAnHourUntil(-1));
 
-		assertThat(acquire(this.store, this.connection, waiting("second"), true)).isInstanceOf(Acquired.class);
+		assertThat(acquire(this.lockRows, this.connection, waiting("second"), true)).isInstanceOf(Acquired.class);
 	}
 
 	private LockRecord heldForAnHourUntil(long left) throws SQLException {
@@ -227,7 +227,7 @@ class PostgresQueueIntegrationTests {
 		PostgresQueue queue = new PostgresQueue(this.table, "dl_two");
 		Connection racing = before(
 				() -> (this.statements == 2) ? queue.join(this.connection, ID, waiting("late")) : null);
-		acquire(this.store, racing, waiting("new"), true);
+		acquire(this.lockRows, racing, waiting("new"), true);
 		assertThat(owners()).containsExactly("holder", "late", "new");
 	}
 
@@ -245,7 +245,7 @@ class PostgresQueueIntegrationTests {
 	void releaseThatWaitsForTheRowSkipsTheWaiterThatHasLeft() throws Exception {
 		put(heldWith("first", "second"));
 		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
-		behind((first) -> this.other.release(first, KEY, "first", LockBackend.ANY_GRANT),
+		behind((first) -> this.other.release(first, KEY, "first", LockStore.ANY_GRANT),
 				(second) -> queue.passOn(second, ID, KEY, "holder", 1, null));
 		assertThat(owners()).containsExactly("second");
 	}
@@ -274,7 +274,7 @@ class PostgresQueueIntegrationTests {
 	void leaseDoesNotBeginBeforeTheLastAttemptOfTheWaiter() throws SQLException {
 		long seen = read().now() + HOUR;
 		put(held(waiter("first", "dl_two", seen)));
-		this.store.release(this.connection, KEY, "holder", 1);
+		this.lockRows.release(this.connection, KEY, "holder", 1);
 		assertThat(read().row().until()).isEqualTo(seen + LockRecord.CLAIM);
 	}
 
@@ -283,9 +283,10 @@ class PostgresQueueIntegrationTests {
 		put(heldWith());
 		Database.execute(this.pool, "update " + this.name + " set state=E'2\\nW\\ta\\tb\\tc\\td\\te\\t1\\tg\\n'");
 		LockRow before = read().row();
-		assertThatIllegalStateException().isThrownBy(() -> this.store.release(this.connection, KEY, "holder", 1))
+		assertThatIllegalStateException().isThrownBy(() -> this.lockRows.release(this.connection, KEY, "holder", 1))
 			.withMessageContaining("another version");
-		assertThatIllegalStateException().isThrownBy(() -> acquire(this.store, this.connection, waiting("new"), false))
+		assertThatIllegalStateException()
+			.isThrownBy(() -> acquire(this.lockRows, this.connection, waiting("new"), false))
 			.withMessageContaining("another version");
 		assertThat(read().row()).isEqualTo(before);
 	}
@@ -298,7 +299,7 @@ class PostgresQueueIntegrationTests {
 			LockRow before = put(anyLock(random));
 			String address = any(random, ADDRESSES);
 			String owner = any(random, List.of("holder", "holder", "holder", "holder", "holder", "w0", "hold"));
-			long token = any(random, List.of(before.firstToken(), before.firstToken(), LockBackend.ANY_GRANT, 7L));
+			long token = any(random, List.of(before.firstToken(), before.firstToken(), LockStore.ANY_GRANT, 7L));
 			AcquireCommand next = (random.nextInt(3) == 0) ? anyAttempt(random) : null;
 			Outcome outcome = new PostgresQueue(this.table, address).passOn(this.connection, ID, KEY, owner, token,
 					next);
@@ -424,9 +425,9 @@ class PostgresQueueIntegrationTests {
 		return new AcquireCommand(KEY, owner, "shop", Duration.ofHours(1), /* waiting= */ true, 1, LockRequest.SHARED);
 	}
 
-	private static AcquireResult acquire(LockStore store, Connection connection, AcquireCommand command, boolean again)
-			throws SQLException {
-		return store.acquire(connection, List.of(command), again).get(0).next();
+	private static AcquireResult acquire(LockRows lockRows, Connection connection, AcquireCommand command,
+			boolean again) throws SQLException {
+		return lockRows.acquire(connection, List.of(command), again).get(0).next();
 	}
 
 	private Reading read() throws SQLException {

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLInvalidAuthorizationSpecException;
 import java.sql.SQLTransientConnectionException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +45,7 @@ class SqlProblemTests {
 	void reasonBehindAPoolThatHasNoConnectionCounts() {
 		SQLException refused = new SQLInvalidAuthorizationSpecException("password authentication failed", "28P01");
 		SQLException failure = new SQLTransientConnectionException("Connection is not available", refused);
-		LockBackendException told = SqlProblem.exception(failure, "locks");
+		LockStoreException told = SqlProblem.exception(failure, "locks");
 		assertThat(SqlProblem.of(told)).isEqualTo(SqlProblem.NO_LOGIN);
 		assertThat(told.isRetryable()).isFalse();
 		assertThat(told).hasMessageContaining("'locks'").hasMessageContaining("password authentication failed");

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.jdbc.Workers.Urgency;
 import dev.distributedlock.testsupport.LibraryThreads;
 import org.awaitility.Awaitility;
@@ -148,7 +148,7 @@ class WorkersTests {
 		for (CompletableFuture<Integer> call : calls(3)) {
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(call::join)
 				.havingCause()
-				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
+				.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue())
 				.withMessageContaining("too many connections for role");
 		}
 		assertThat(this.workers.isStarving()).isTrue();
@@ -214,7 +214,7 @@ class WorkersTests {
 			throw new OutOfMemoryError("planned by test");
 		});
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(failed.toCompletableFuture()::join)
-			.withCauseInstanceOf(LockBackendException.class);
+			.withCauseInstanceOf(LockStoreException.class);
 		call(Urgency.RENEWAL).join();
 		Awaitility.await("the other one is closed").until(() -> this.open.get() == 1);
 	}

@@ -3,7 +3,7 @@ package dev.distributedlock.store.kafka;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -17,13 +17,13 @@ final class KafkaFailure {
 	private KafkaFailure() {
 	}
 
-	static LockBackendException of(String what, Throwable thrown) {
+	static LockStoreException of(String what, Throwable thrown) {
 		boolean wrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
 		Throwable cause = (wrapper && thrown.getCause() != null) ? thrown.getCause() : thrown;
-		if (cause instanceof LockBackendException known) {
+		if (cause instanceof LockStoreException known) {
 			return known;
 		}
-		return new LockBackendException(what + ": " + reason(cause), cause, !needsAHuman(cause));
+		return new LockStoreException(what + ": " + reason(cause), cause, !needsAHuman(cause));
 	}
 
 	/**

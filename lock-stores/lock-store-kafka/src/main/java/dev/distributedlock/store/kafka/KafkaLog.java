@@ -26,7 +26,7 @@ final class KafkaLog implements ReplicatedLog {
 	 */
 	private static final long SPARE_RECORDS = 20_000;
 
-	private final KafkaLockBackendOptions options;
+	private final KafkaLockStoreOptions options;
 
 	private final RecordProducer producer;
 
@@ -43,7 +43,7 @@ final class KafkaLog implements ReplicatedLog {
 
 	private volatile @Nullable Opened opened;
 
-	KafkaLog(Map<String, Object> clients, KafkaLockBackendOptions options, Ticker ticker) {
+	KafkaLog(Map<String, Object> clients, KafkaLockStoreOptions options, Ticker ticker) {
 		this.options = options;
 		ClientSettings settings = new ClientSettings(clients, options.answerTimeout());
 		this.producer = new RecordProducer(settings::producer, options.answerTimeout());

@@ -13,7 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -45,11 +45,11 @@ final class KafkaTopics implements AutoCloseable {
 
 	private final Admin admin;
 
-	private final KafkaLockBackendOptions options;
+	private final KafkaLockStoreOptions options;
 
 	private boolean warned;
 
-	KafkaTopics(Admin admin, KafkaLockBackendOptions options) {
+	KafkaTopics(Admin admin, KafkaLockStoreOptions options) {
 		this.admin = admin;
 		this.options = options;
 	}
@@ -57,7 +57,7 @@ final class KafkaTopics implements AutoCloseable {
 	/**
 	 * Checks whether the topics are suitable for locks; blocks.
 	 * @return the id of the log's topic
-	 * @throws LockBackendException if they are not, with the necessary changes
+	 * @throws LockStoreException if they are not, with the necessary changes
 	 */
 	Uuid check() throws InterruptedException {
 		String log = this.options.topic();
@@ -73,7 +73,7 @@ final class KafkaTopics implements AutoCloseable {
 		settings(snapshotTopic, configs.get(resource(snapshots)), snapshotConfig(), mistakes);
 		warnOnce(logTopic);
 		if (!mistakes.isEmpty()) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"Locks cannot be stored in Kafka with its current settings: " + String.join("; ", mistakes)
 							+ ". Change that with kafka-configs, or delete the topics and set "
 							+ "distributed-lock.kafka.create-topics=true",
@@ -87,12 +87,12 @@ final class KafkaTopics implements AutoCloseable {
 		try {
 			return describe(topic);
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			if (!(ex.getCause() instanceof UnknownTopicOrPartitionException)) {
 				throw ex;
 			}
 			if (!this.options.createTopics()) {
-				throw new LockBackendException(
+				throw new LockStoreException(
 						"The topic '" + topic + "' does not exist. Create it with " + partitions + " partition(s) and "
 								+ new TreeMap<>(config) + ", or set distributed-lock.kafka.create-topics=true",
 						ex.getCause(), /* retryable= */ false);
@@ -104,7 +104,7 @@ final class KafkaTopics implements AutoCloseable {
 			logger.info("Created the topic '{}' for locks: {} partitions, {} replicas", topic, partitions,
 					this.options.replicationFactor());
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			if (!(ex.getCause() instanceof TopicExistsException)) {
 				throw ex;
 			}

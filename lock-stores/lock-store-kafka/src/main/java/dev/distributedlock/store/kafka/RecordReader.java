@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.kafka.KafkaSnapshots.Snapshot;
 import dev.distributedlock.store.log.LogReader;
@@ -36,7 +36,7 @@ final class RecordReader implements AutoCloseable {
 
 	private final ClientSettings clients;
 
-	private final KafkaLockBackendOptions options;
+	private final KafkaLockStoreOptions options;
 
 	private final KafkaSnapshots snapshots;
 
@@ -51,7 +51,7 @@ final class RecordReader implements AutoCloseable {
 	/** Used only by the thread of the reader. */
 	private @Nullable Uuid known;
 
-	RecordReader(KafkaLog log, ClientSettings clients, KafkaLockBackendOptions options, RecordSender<?> sender,
+	RecordReader(KafkaLog log, ClientSettings clients, KafkaLockStoreOptions options, RecordSender<?> sender,
 			KafkaSnapshots snapshots, Map<Integer, Follower> followers, Ticker ticker) {
 		this.log = log;
 		this.clients = clients;
@@ -104,14 +104,14 @@ final class RecordReader implements AutoCloseable {
 			long next = (snapshot != null) ? snapshot.position() + 1 : 0;
 			long beginning = beginnings.getOrDefault(partition, 0L);
 			if (beginning > next) {
-				throw new LockBackendException("The log of locks begins at offset " + beginning + " of " + partition
+				throw new LockStoreException("The log of locks begins at offset " + beginning + " of " + partition
 						+ ", but the newest snapshot ends before " + next + ": records in between were deleted. Stop "
 						+ "all instances, delete the topics of the log and of its snapshots, and check that "
 						+ "retention.ms=-1", null, /* retryable= */ false);
 			}
 			long end = ends.getOrDefault(partition, next);
 			if (end < next) {
-				throw new LockBackendException("The log of locks ends at offset " + end + " of " + partition
+				throw new LockStoreException("The log of locks ends at offset " + end + " of " + partition
 						+ ", but its newest snapshot is later: Kafka has lost records. Stop all instances, and delete "
 						+ "the topics of the log and of its snapshots", null,
 						/* retryable= */ false);
@@ -140,7 +140,7 @@ final class RecordReader implements AutoCloseable {
 
 	private void show(ConsumerRecord<byte[], byte[]> message) {
 		if (message.timestampType() != TimestampType.LOG_APPEND_TIME) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"A record of '" + message.topic() + "' has the timestamp of its sender: set "
 							+ "message.timestamp.type=LogAppendTime again, stop all instances, and delete the topic",
 					null, /* retryable= */ false);
@@ -153,7 +153,7 @@ final class RecordReader implements AutoCloseable {
 	private static void checkSame(Uuid topic, CompletableFuture<Uuid> current) {
 		// A failed check is no evidence of a change.
 		if (!current.isCompletedExceptionally() && !topic.equals(current.join())) {
-			throw new LockBackendException("The topic of the log of locks was deleted and created again", null,
+			throw new LockStoreException("The topic of the log of locks was deleted and created again", null,
 					/* retryable= */ true);
 		}
 	}

@@ -3,7 +3,7 @@ package dev.distributedlock.store.kafka;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ClusterChaosContract;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
@@ -39,8 +39,8 @@ class ChaosKafkaTests extends ClusterChaosContract {
 	}
 
 	@Override
-	protected LockBackend open() {
-		return new KafkaLockBackend(Map.of("bootstrap.servers", this.nodes.servers()), KafkaChaosProcess.OPTIONS);
+	protected LockStore open() {
+		return new KafkaLockStore(Map.of("bootstrap.servers", this.nodes.servers()), KafkaChaosProcess.OPTIONS);
 	}
 
 	@Override

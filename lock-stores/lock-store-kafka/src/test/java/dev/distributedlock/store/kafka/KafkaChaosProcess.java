@@ -9,7 +9,7 @@ import dev.distributedlock.testsupport.ChaosWorker;
  */
 final class KafkaChaosProcess {
 
-	static final KafkaLockBackendOptions OPTIONS = KafkaLockBackendOptions.defaults()
+	static final KafkaLockStoreOptions OPTIONS = KafkaLockStoreOptions.defaults()
 		.withTopic("chaos", 1)
 		.creatingTopics(3);
 
@@ -18,7 +18,7 @@ final class KafkaChaosProcess {
 
 	/** Arguments: those of the worker, and the addresses of the cluster. */
 	public static void main(String[] arguments) throws Exception {
-		ChaosWorker.run(new KafkaLockBackend(Map.of("bootstrap.servers", arguments[2]), OPTIONS), arguments);
+		ChaosWorker.run(new KafkaLockStore(Map.of("bootstrap.servers", arguments[2]), OPTIONS), arguments);
 	}
 
 }

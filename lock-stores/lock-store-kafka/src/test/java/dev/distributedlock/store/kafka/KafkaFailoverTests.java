@@ -19,12 +19,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.test.KafkaClusterTestKit;
 import org.apache.kafka.common.test.TestKitNodes;
@@ -46,13 +46,13 @@ class KafkaFailoverTests {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(120);
 
-	private static final KafkaLockBackendOptions OPTIONS = KafkaLockBackendOptions.defaults()
+	private static final KafkaLockStoreOptions OPTIONS = KafkaLockStoreOptions.defaults()
 		.withTopic("failover", 1)
 		.creatingTopics(3);
 
 	private static final LockKey KEY = LockKey.of("contended");
 
-	private final List<KafkaLockBackend> instances = new ArrayList<>();
+	private final List<KafkaLockStore> instances = new ArrayList<>();
 
 	private final AtomicInteger inside = new AtomicInteger();
 
@@ -81,17 +81,17 @@ class KafkaFailoverTests {
 		Map<String, Object> clients = Map.of("bootstrap.servers", started.bootstrapServers());
 		this.admin = Admin.create(clients);
 		for (int i = 0; i < 3; i++) {
-			this.instances.add(new KafkaLockBackend(clients, OPTIONS));
+			this.instances.add(new KafkaLockStore(clients, OPTIONS));
 		}
 		this.instances.forEach((instance) -> Awaitility.await()
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> !await(instance.probe()).isEmpty()));
 	}
 
 	@AfterEach
 	void stop() throws Exception {
-		this.instances.forEach(KafkaLockBackend::close);
+		this.instances.forEach(KafkaLockStore::close);
 		if (this.admin != null) {
 			this.admin.close(Duration.ZERO);
 		}
@@ -103,7 +103,7 @@ class KafkaFailoverTests {
 	@Test
 	void noGrantIsWrongAndNoLeaseIsLostWhenLeadersGo() throws Exception {
 		LockKey kept = LockKey.of("kept");
-		KafkaLockBackend holder = this.instances.get(0);
+		KafkaLockStore holder = this.instances.get(0);
 		AcquireCommand command = command(kept, "holder", Duration.ofMinutes(5));
 		long token = ((Acquired) await(holder.acquire(command))).token();
 		AtomicBoolean ended = new AtomicBoolean();
@@ -132,16 +132,16 @@ class KafkaFailoverTests {
 					.acquire(command(LockKey.of(UUID.randomUUID()), "late", Duration.ofSeconds(5))));
 				return false;
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				failure.set(ex);
 				return true;
 			}
 		});
-		assertThat(Objects.requireNonNull(failure.get())).isInstanceOfSatisfying(LockBackendException.class,
+		assertThat(Objects.requireNonNull(failure.get())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> assertThat(ex.isRetryable()).isTrue());
 	}
 
-	private void competeUntil(AtomicBoolean ended, LockBackend instance) {
+	private void competeUntil(AtomicBoolean ended, LockStore instance) {
 		while (!ended.get()) {
 			String owner = UUID.randomUUID().toString();
 			try {
@@ -151,14 +151,14 @@ class KafkaFailoverTests {
 					section(instance, owner, acquired.token(), sent + lease.toNanos());
 				}
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				// Whether it was granted is not known: it is given back below.
 			}
 			giveBack(instance, owner);
 		}
 	}
 
-	private void section(LockBackend instance, String owner, long token, long validUntil) {
+	private void section(LockStore instance, String owner, long token, long validUntil) {
 		if (this.inside.incrementAndGet() > 1) {
 			this.violations.add("two holders at token " + token);
 		}
@@ -169,7 +169,7 @@ class KafkaFailoverTests {
 		try {
 			await(instance.renew(KEY, owner, token, Duration.ofSeconds(1)));
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			// It has taken its time, which is all that it is for.
 		}
 		if (this.inside.decrementAndGet() > 0 && System.nanoTime() < validUntil) {
@@ -177,13 +177,13 @@ class KafkaFailoverTests {
 		}
 	}
 
-	private static void giveBack(LockBackend instance, String owner) {
+	private static void giveBack(LockStore instance, String owner) {
 		for (boolean answered = false; !answered;) {
 			try {
 				await(instance.release(KEY, owner));
 				answered = true;
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				// Again: the lease is long.
 			}
 		}
@@ -236,7 +236,7 @@ class KafkaFailoverTests {
 	private static <T> T answer(Supplier<CompletionStage<T>> command) {
 		return Awaitility.await("an answer")
 			.atMost(PATIENCE)
-			.ignoreException(LockBackendException.class)
+			.ignoreException(LockStoreException.class)
 			.until(() -> await(command.get()), (answer) -> true);
 	}
 

@@ -2,7 +2,7 @@ package dev.distributedlock.store.kafka;
 
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +15,7 @@ class KafkaFailureTests {
 	/** Brokers that do not answer cause this failure, which is logged and shown. */
 	@Test
 	void timeoutIsNamedAlthoughItHasNoMessage() {
-		LockBackendException failure = KafkaFailure.of("The topic could not be read", new TimeoutException());
+		LockStoreException failure = KafkaFailure.of("The topic could not be read", new TimeoutException());
 		assertThat(failure).hasMessageEndingWith(": TimeoutException");
 		assertThat(failure.isRetryable()).isTrue();
 	}

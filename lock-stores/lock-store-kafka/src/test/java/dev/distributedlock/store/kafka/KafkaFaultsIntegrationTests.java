@@ -7,7 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.KeptLock;
@@ -37,10 +37,10 @@ class KafkaFaultsIntegrationTests {
 
 	private static KafkaNodes nodes;
 
-	private final KafkaLockBackendOptions options = options("faults-" + UUID.randomUUID());
+	private final KafkaLockStoreOptions options = options("faults-" + UUID.randomUUID());
 
-	static KafkaLockBackendOptions options(String topic) {
-		return KafkaLockBackendOptions.defaults().withTopic(topic, 1).creatingTopics(SIZE);
+	static KafkaLockStoreOptions options(String topic) {
+		return KafkaLockStoreOptions.defaults().withTopic(topic, 1).creatingTopics(SIZE);
 	}
 
 	@BeforeAll
@@ -55,13 +55,13 @@ class KafkaFaultsIntegrationTests {
 		}
 	}
 
-	private KafkaLockBackend open() {
-		return new KafkaLockBackend(Map.of("bootstrap.servers", nodes.servers()), this.options);
+	private KafkaLockStore open() {
+		return new KafkaLockStore(Map.of("bootstrap.servers", nodes.servers()), this.options);
 	}
 
 	@Test
 	void leaderThatIsKilledUnderLoadTakesNoLockWithIt() throws Exception {
-		try (KafkaLockBackend one = open(); KafkaLockBackend two = open()) {
+		try (KafkaLockStore one = open(); KafkaLockStore two = open()) {
 			KeptLock kept = new KeptLock(one);
 			nodes.awaitReplicas(this.options.topic());
 			ContendedRun seen = ContendedRun.of(one, two, () -> {
@@ -80,7 +80,7 @@ class KafkaFaultsIntegrationTests {
 
 	@Test
 	void minorityGrantsNothingAndForgetsNothing() throws Exception {
-		try (KafkaLockBackend one = open(); KafkaLockBackend two = open()) {
+		try (KafkaLockStore one = open(); KafkaLockStore two = open()) {
 			KeptLock kept = new KeptLock(one);
 			nodes.awaitReplicas(this.options.topic());
 			int leader = nodes.leader(this.options.topic());
@@ -98,7 +98,7 @@ class KafkaFaultsIntegrationTests {
 	@ValueSource(strings = { "-STOP", "-KILL" })
 	void silentHolderIsReplacedWhenItsLeaseHasEnded(String signal) throws Exception {
 		try (PausedHolder holder = PausedHolder.start(KafkaHolderProcess.class, nodes.servers(), this.options.topic());
-				KafkaLockBackend store = open();
+				KafkaLockStore store = open();
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build()) {
 			holder.assertReplaced(signal, LEASE, registry);
 		}
@@ -106,14 +106,14 @@ class KafkaFaultsIntegrationTests {
 
 	@Test
 	void topicWhoseRecordsOneReplicaMayConfirmIsRefused() throws Exception {
-		try (KafkaLockBackend store = open()) {
+		try (KafkaLockStore store = open()) {
 			new KeptLock(store).assertHeld(store);
 		}
 		nodes.set(this.options.topic(), "min.insync.replicas", "1");
 		Awaitility.await("a node that knows it").atMost(1, TimeUnit.MINUTES).untilAsserted(() -> {
-			try (KafkaLockBackend store = open()) {
+			try (KafkaLockStore store = open()) {
 				assertThatThrownBy(() -> store.probe().toCompletableFuture().get(1, TimeUnit.MINUTES)).cause()
-					.isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
+					.isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 						assertThat(ex.isRetryable()).isFalse();
 						assertThat(ex).hasMessageContaining("min.insync.replicas=1, but needs 2");
 					});

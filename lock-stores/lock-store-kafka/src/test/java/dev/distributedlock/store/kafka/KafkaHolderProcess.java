@@ -15,7 +15,7 @@ final class KafkaHolderProcess {
 	/** Arguments: the addresses of the cluster, and the topic. */
 	public static void main(String[] arguments) throws InterruptedException {
 		PausedHolder.hold(
-				new KafkaLockBackend(Map.of("bootstrap.servers", arguments[0]),
+				new KafkaLockStore(Map.of("bootstrap.servers", arguments[0]),
 						KafkaFaultsIntegrationTests.options(arguments[1])),
 				PausedHolder.request(KafkaFaultsIntegrationTests.LEASE));
 	}

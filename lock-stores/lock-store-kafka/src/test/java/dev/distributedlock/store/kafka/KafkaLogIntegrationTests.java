@@ -11,12 +11,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.RecordSender;
@@ -49,28 +49,28 @@ class KafkaLogIntegrationTests {
 
 	private final String topic = "log-" + UUID.randomUUID();
 
-	private final List<KafkaLockBackend> opened = new ArrayList<>();
+	private final List<KafkaLockStore> opened = new ArrayList<>();
 
-	private KafkaLockBackend open(KafkaLockBackendOptions options) {
-		KafkaLockBackend backend = new KafkaLockBackend(this.broker.clients(), options);
-		this.opened.add(backend);
-		return backend;
+	private KafkaLockStore open(KafkaLockStoreOptions options) {
+		KafkaLockStore store = new KafkaLockStore(this.broker.clients(), options);
+		this.opened.add(store);
+		return store;
 	}
 
-	private KafkaLockBackendOptions options(int partitions) {
-		return KafkaLockBackendOptions.defaults()
+	private KafkaLockStoreOptions options(int partitions) {
+		return KafkaLockStoreOptions.defaults()
 			.withTopic(this.topic, partitions)
 			.withAnswerTimeout(Duration.ofSeconds(30));
 	}
 
 	@AfterEach
 	void close() {
-		this.opened.forEach(KafkaLockBackend::close);
+		this.opened.forEach(KafkaLockStore::close);
 	}
 
 	@Test
 	void missingTopicIsRefusedWithHowToCreateIt() {
-		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockBackendException.class,
+		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
 					assertThat(ex.isRetryable()).isFalse();
 					assertThat(ex).hasMessageContaining(this.topic).hasMessageContaining("create-topics=true");
@@ -85,7 +85,7 @@ class KafkaLogIntegrationTests {
 		this.broker.create(this.topic + "-snapshots", 1, Map.of("cleanup.policy", "compact"));
 		assertThat(await(open(options(1)).probe())).containsEntry("topic", this.topic);
 		this.broker.set(this.topic, name, value);
-		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockBackendException.class,
+		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
 					assertThat(ex.isRetryable()).isFalse();
 					assertThat(ex).hasMessageContaining(name + '=' + value);
@@ -95,7 +95,7 @@ class KafkaLogIntegrationTests {
 	@Test
 	void anotherNumberOfPartitionsIsRefused() {
 		await(open(options(2).creatingTopics(1)).probe());
-		assertThatThrownBy(() -> await(open(options(3)).probe())).isInstanceOfSatisfying(LockBackendException.class,
+		assertThatThrownBy(() -> await(open(options(3)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
 					assertThat(ex.isRetryable()).isFalse();
 					assertThat(ex).hasMessageContaining("has 2 partitions, not 3");
@@ -117,10 +117,10 @@ class KafkaLogIntegrationTests {
 
 	@Test
 	void instanceThatComesLaterKnowsWhoHoldsTheLock() {
-		KafkaLockBackend first = open(options(1).creatingTopics(1));
+		KafkaLockStore first = open(options(1).creatingTopics(1));
 		LockKey key = LockKey.of("a");
 		long token = acquired(first, key, "one");
-		KafkaLockBackend later = open(options(1));
+		KafkaLockStore later = open(options(1));
 		assertThat(await(later.acquire(command(key, "two")))).isInstanceOf(Denied.class);
 		first.close();
 		assertThat(await(later.release(key, "one"))).isTrue();
@@ -163,7 +163,7 @@ class KafkaLogIntegrationTests {
 
 	@Test
 	void topicThatIsCreatedAgainLosesAllLocksAndGoesOn(CapturedOutput output) {
-		KafkaLockBackend first = open(options(1).creatingTopics(1));
+		KafkaLockStore first = open(options(1).creatingTopics(1));
 		LockKey key = LockKey.of("a");
 		List<String> lost = new CopyOnWriteArrayList<>();
 		first.subscribe(new StoreListener() {
@@ -183,7 +183,7 @@ class KafkaLogIntegrationTests {
 		Awaitility.await("the loss").atMost(PATIENCE).until(() -> lost.contains("one"));
 		Awaitility.await("a new grant")
 			.atMost(PATIENCE)
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.untilAsserted(() -> assertThat(acquired(first, key, "two")).isGreaterThan(token));
 		assertThat(await(open(options(1)).acquire(command(key, "three")))).isInstanceOf(Denied.class);
 		assertThat(output).contains("locks are lost");
@@ -191,13 +191,13 @@ class KafkaLogIntegrationTests {
 
 	@Test
 	void recordsThatNoSnapshotCoversMustNotBeDeleted() {
-		KafkaLockBackend first = open(options(1).creatingTopics(1));
+		KafkaLockStore first = open(options(1).creatingTopics(1));
 		for (int i = 0; i < 5; i++) {
 			await(first.probe());
 		}
 		first.close();
 		this.broker.deleteBefore(this.topic, 4);
-		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockBackendException.class,
+		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
 					assertThat(ex.isRetryable()).isFalse();
 					assertThat(ex).hasMessageContaining("begins at offset 4").hasMessageContaining("retention.ms=-1");
@@ -208,8 +208,8 @@ class KafkaLogIntegrationTests {
 		return new AcquireCommand(key, owner, "instance", Duration.ofSeconds(60), false);
 	}
 
-	private static long acquired(LockBackend backend, LockKey key, String owner) {
-		return ((Acquired) await(backend.acquire(command(key, owner)))).token();
+	private static long acquired(LockStore store, LockKey key, String owner) {
+		return ((Acquired) await(store.acquire(command(key, owner)))).token();
 	}
 
 	private static <T> T await(CompletionStage<T> stage) {

@@ -16,7 +16,7 @@ class KafkaLogTests {
 
 	@Test
 	void snapshotIsTriedAgainAfterAnError() {
-		KafkaLockBackendOptions options = KafkaLockBackendOptions.defaults();
+		KafkaLockStoreOptions options = KafkaLockStoreOptions.defaults();
 		KafkaLog log = new KafkaLog(Map.of(), options, () -> {
 			throw new OutOfMemoryError("planned by test");
 		});

@@ -28,7 +28,7 @@ class RecordReaderTests {
 		ClientSettings clients = mock(ClientSettings.class);
 		given(clients.consumer()).willAnswer((call) -> new MockConsumer<byte[], byte[]>("none"));
 		given(clients.admin()).willAnswer((call) -> uselessAdmin());
-		RecordReader reader = new RecordReader(mock(KafkaLog.class), clients, KafkaLockBackendOptions.defaults(),
+		RecordReader reader = new RecordReader(mock(KafkaLog.class), clients, KafkaLockStoreOptions.defaults(),
 				mock(RecordSender.class), mock(KafkaSnapshots.class), Map.of(), Ticker.system());
 		reader.start();
 		assertThat(this.closed.await(60, TimeUnit.SECONDS)).isTrue();

@@ -1,6 +1,6 @@
 package dev.distributedlock.store.kubernetes;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 
 /**
  * A response of the API server.
@@ -42,7 +42,7 @@ record ApiResponse(int status, Json json, boolean authorizedBefore) {
 		boolean denied = this.status == UNAUTHORIZED || this.status == FORBIDDEN;
 		boolean retryable = this.status == TOO_MANY_REQUESTS || this.status >= 500
 				|| (this.authorizedBefore && (denied || !is(this.status)));
-		throw new LockBackendException("The Kubernetes API server responded with " + this.status + message(), null,
+		throw new LockStoreException("The Kubernetes API server responded with " + this.status + message(), null,
 				retryable);
 	}
 

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.BlockingCalls;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +122,7 @@ final class ApiServer {
 		String token = this.token.get().strip();
 		// The client would quote an invalid header in its exception.
 		if (!token.chars().allMatch((c) -> c > ' ' && c <= '~')) {
-			throw new LockBackendException("The bearer token must be one line of ASCII characters without spaces", null,
+			throw new LockStoreException("The bearer token must be one line of ASCII characters without spaces", null,
 					/* retryable= */ false);
 		}
 		return (token.isEmpty() ? request : request.header("Authorization", "Bearer " + token)).build();
@@ -134,8 +134,8 @@ final class ApiServer {
 		this.otherCalls.close();
 	}
 
-	private static LockBackendException failure(Throwable cause) {
-		return new LockBackendException("The Kubernetes API server cannot be reached (" + cause + ')', cause,
+	private static LockStoreException failure(Throwable cause) {
+		return new LockStoreException("The Kubernetes API server cannot be reached (" + cause + ')', cause,
 				/* retryable= */ true);
 	}
 
@@ -174,8 +174,7 @@ final class ApiServer {
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
-				throw new LockBackendException("The store was closed", ex,
-						/* retryable= */ true);
+				throw new LockStoreException("The store was closed", ex, /* retryable= */ true);
 			}
 		}
 
@@ -186,7 +185,7 @@ final class ApiServer {
 		private void awaitThrottle() throws InterruptedException {
 			for (long pause = throttle().remainingNanos(); pause > 0; pause = throttle().remainingNanos()) {
 				if (pause >= remainingNanos() || ApiServer.this.closed.await(pause, TimeUnit.NANOSECONDS)) {
-					throw new LockBackendException("The Kubernetes API server is throttling requests, and has asked "
+					throw new LockStoreException("The Kubernetes API server is throttling requests, and has asked "
 							+ "for a pause (Retry-After) that ends in " + TimeUnit.NANOSECONDS.toMillis(pause) + "ms",
 							null, /* retryable= */ true);
 				}
@@ -216,8 +215,8 @@ final class ApiServer {
 			}
 		}
 
-		private LockBackendException timedOut() {
-			return new LockBackendException(
+		private LockStoreException timedOut() {
+			return new LockStoreException(
 					"The Kubernetes API server did not respond within " + ApiServer.this.timeout.toMillis() + "ms",
 					new TimeoutException(), /* retryable= */ true);
 		}

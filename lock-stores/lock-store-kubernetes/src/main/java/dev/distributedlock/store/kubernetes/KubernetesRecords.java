@@ -9,9 +9,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.kubernetes.ApiServer.Call;
 import dev.distributedlock.store.record.RecordStore;
 
@@ -64,7 +64,7 @@ final class KubernetesRecords implements RecordStore {
 	 */
 	private static Stored written(Json lease) {
 		if (!lease.text("metadata", "deletionTimestamp").isEmpty()) {
-			throw new LockBackendException("The Lease of the lock was being deleted", null,
+			throw new LockStoreException("The Lease of the lock was being deleted", null,
 					/* retryable= */ true);
 		}
 		return Leases.stored(lease);
@@ -126,7 +126,7 @@ final class KubernetesRecords implements RecordStore {
 	private void requireVerbs(Call call) {
 		List<String> missing = VERBS.stream().filter((verb) -> isDenied(call, verb)).toList();
 		if (!missing.isEmpty()) {
-			throw new LockBackendException("The account lacks the verbs " + missing
+			throw new LockStoreException("The account lacks the verbs " + missing
 					+ " for leases.coordination.k8s.io in the namespace '" + this.leases.namespace() + "'", null,
 					/* retryable= */ false);
 		}

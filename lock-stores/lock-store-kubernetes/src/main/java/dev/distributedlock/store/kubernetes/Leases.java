@@ -9,8 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
 import org.jspecify.annotations.Nullable;
@@ -130,7 +130,7 @@ record Leases(String namespace, String prefix) {
 		String version = lease.text("metadata", "resourceVersion");
 		String uid = lease.text("metadata", "uid");
 		if (!version.matches("[1-9]\\d{0,14}") || uid.isEmpty()) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The Kubernetes API server returned no Lease with a uid and a "
 							+ "resourceVersion of up to 15 digits, from which fencing tokens are derived",
 					null, /* retryable= */ false);

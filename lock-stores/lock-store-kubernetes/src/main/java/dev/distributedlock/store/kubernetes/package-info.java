@@ -1,7 +1,7 @@
 /**
  * Locks in Leases ({@code coordination.k8s.io/v1}) of a Kubernetes API server. The Lease
  * {@code <prefix>-<digest of the key>} has the
- * {@linkplain dev.distributedlock.store.record.RecordLockBackend record} of a lock in an
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock in an
  * annotation, and exists while the lock is held or waited for.
  * <ul>
  * <li><b>Exclusion</b>: the API server writes only if the Lease still has the {@code uid}

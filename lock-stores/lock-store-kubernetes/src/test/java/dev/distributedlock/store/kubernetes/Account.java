@@ -32,9 +32,9 @@ record Account(Path folder) {
 		return new KubernetesRecords(server(port, PATIENCE), leases(prefix));
 	}
 
-	KubernetesLockBackend backend(int port, String prefix, Duration timeout) {
-		return new KubernetesLockBackend(url(port), () -> read("token"), http(),
-				new KubernetesLockBackendOptions(read("namespace"), prefix, timeout, 0));
+	KubernetesLockStore store(int port, String prefix, Duration timeout) {
+		return new KubernetesLockStore(url(port), () -> read("token"), http(),
+				new KubernetesLockStoreOptions(read("namespace"), prefix, timeout, 0));
 	}
 
 	private static URI url(int port) {

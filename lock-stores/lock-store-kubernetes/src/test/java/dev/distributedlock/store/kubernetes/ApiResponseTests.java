@@ -1,6 +1,6 @@
 package dev.distributedlock.store.kubernetes;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +20,7 @@ class ApiResponseTests {
 	@CsvSource({ "401,false,false", "401,true,true", "403,false,false", "403,true,true", "404,true,false",
 			"422,true,false", "500,false,true", "504,false,true" })
 	void failureIsRetryableIfWaitingMayHelp(int status, boolean authorizedBefore, boolean retryable) {
-		assertThatExceptionOfType(LockBackendException.class)
+		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(new ApiResponse(status, STATUS, authorizedBefore)::body)
 			.withMessageContainingAll(String.valueOf(status), "is forbidden")
 			.withMessageNotContaining("0123456789")
@@ -31,7 +31,7 @@ class ApiResponseTests {
 	void responseOfAProxyIsNeitherAMissingLeaseNorASuccessAndIsNotQuoted() {
 		Json page = Json.parse("{\"message\":\"Authorization: Bearer secret\"}");
 		assertThat(new ApiResponse(404, page, true).is(ApiResponse.NOT_FOUND)).isFalse();
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(new ApiResponse(200, page, true)::body)
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(new ApiResponse(200, page, true)::body)
 			.withMessageNotContaining("secret");
 	}
 

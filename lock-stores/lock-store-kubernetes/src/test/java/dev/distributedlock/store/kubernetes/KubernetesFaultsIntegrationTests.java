@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import dev.distributedlock.testsupport.KubernetesServer;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,8 +37,8 @@ class KubernetesFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
-		return this.account.backend(ports.get(0), "lock", Duration.ofSeconds(2));
+	protected LockStore open(List<Integer> ports) {
+		return this.account.store(ports.get(0), "lock", Duration.ofSeconds(2));
 	}
 
 	@Override

@@ -11,14 +11,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
@@ -55,7 +55,7 @@ class LeasesIntegrationTests {
 	private final KubernetesRecords records = account.records(cluster.port(), this.prefix);
 
 	@AutoClose
-	private final LockBackend backend = account.backend(cluster.port(), this.prefix, Account.PATIENCE);
+	private final LockStore store = account.store(cluster.port(), this.prefix, Account.PATIENCE);
 
 	@BeforeAll
 	static void createAccount() {
@@ -73,7 +73,7 @@ class LeasesIntegrationTests {
 	@ParameterizedTest
 	@MethodSource("texts")
 	void kubectlShowsTheHolderAndAnyLockNameButNoKey(String name) {
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(this.backend).instance("pod-7").build();
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).instance("pod-7").build();
 				LockLease lease = registry.acquire(LockRequest.of(name, "alice@example.com"))) {
 			assertThat(holders()).containsExactly("pod-7 (" + name + ')');
 			assertThat(cluster.call("GET", this.leases.path(lease.key()), "").body()).doesNotContain("alice");
@@ -89,7 +89,7 @@ class LeasesIntegrationTests {
 	@Test
 	void firstPartOfAKeyIsNotTakenForTheName() {
 		LockKey key = LockKey.of("alice", "smith");
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(this.backend).instance("pod-7").build();
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).instance("pod-7").build();
 				LockLease lease = registry.acquire(new LockRequest("Users.rename", key, LockOptions.NONE))) {
 			assertThat(holders()).containsExactly("pod-7 (Users.rename)");
 			assertThat(cluster.call("GET", this.leases.path(lease.key()), "").body()).doesNotContain("alice", "smith");
@@ -98,8 +98,8 @@ class LeasesIntegrationTests {
 
 	@Test
 	void holderColumnFollowsTheLockAndKeepsItsName() {
-		join(this.backend.acquire(new AcquireCommand(KEY, "a", "pod-a", Account.PATIENCE, true, 1, 1, 0, "orders")));
-		try (LockBackend other = account.backend(cluster.port(), this.prefix, Account.PATIENCE)) {
+		join(this.store.acquire(new AcquireCommand(KEY, "a", "pod-a", Account.PATIENCE, true, 1, 1, 0, "orders")));
+		try (LockStore other = account.store(cluster.port(), this.prefix, Account.PATIENCE)) {
 			join(other.acquire(new AcquireCommand(KEY, "b", "pod-b", Account.PATIENCE, true)));
 			assertThat(holders()).containsExactly("pod-a (orders)");
 			join(other.release(KEY, "a"));
@@ -111,7 +111,7 @@ class LeasesIntegrationTests {
 	@Test
 	void manyHoldersAreAbbreviated() {
 		IntStream.range(0, 5)
-			.forEach((i) -> join(this.backend
+			.forEach((i) -> join(this.store
 				.acquire(new AcquireCommand(KEY, "o" + i, "p" + i, Account.PATIENCE, false, 1, 5, 0, "orders"))));
 		assertThat(holders()).containsExactly("p0,p1,p2 + 2 more (orders)");
 	}
@@ -161,7 +161,7 @@ class LeasesIntegrationTests {
 		cluster.call("DELETE", this.leases.path(KEY) + "?propagationPolicy=Foreground", "");
 		Stored terminating = join(this.records.read(KEY));
 		assertThat(terminating.exists()).isTrue();
-		assertThatThrownBy(() -> write(terminating, "renewed")).hasCauseInstanceOf(LockBackendException.class);
+		assertThatThrownBy(() -> write(terminating, "renewed")).hasCauseInstanceOf(LockStoreException.class);
 		assertThat(join(this.records.read(KEY))).isEqualTo(Stored.NONE);
 	}
 
@@ -176,16 +176,16 @@ class LeasesIntegrationTests {
 				"{'metadata':{'name':'" + this.leases.name(KEY) + "'},'spec':{'holderIdentity':'operator'}}");
 
 		assertThat(join(this.records.list("", 10))).isEmpty();
-		assertThatThrownBy(() -> join(this.backend.acquire(new AcquireCommand(KEY, "a", "a", Account.PATIENCE, true))))
+		assertThatThrownBy(() -> join(this.store.acquire(new AcquireCommand(KEY, "a", "a", Account.PATIENCE, true))))
 			.hasMessageContaining("another program");
-		assertThatThrownBy(() -> join(this.backend.release(KEY, "a"))).hasMessageContaining("another program");
+		assertThatThrownBy(() -> join(this.store.release(KEY, "a"))).hasMessageContaining("another program");
 		assertThat(cluster.call("GET", this.leases.path(KEY), "").body()).isEqualTo(before);
 	}
 
 	@Test
 	@Tag("proof")
 	void leaseOfADeadHolderIsDeletedByAnInstanceThatNeverAskedForIt() {
-		try (LockBackend dead = account.backend(cluster.port(), this.prefix, Account.PATIENCE)) {
+		try (LockStore dead = account.store(cluster.port(), this.prefix, Account.PATIENCE)) {
 			join(dead.acquire(new AcquireCommand(KEY, "a", "dead", Duration.ofSeconds(1), false)));
 		}
 		eventually().atMost(Duration.ofMinutes(3)).until(() -> holders().isEmpty());

@@ -14,13 +14,13 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.leader.LeaderElection;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
@@ -120,7 +120,7 @@ class RequestsIntegrationTests {
 				.withThrowableThat()
 				.havingCause()
 				.withMessageContaining("Retry-After")
-				.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+				.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 		});
 		long before = rejections("throttled");
 
@@ -184,8 +184,8 @@ class RequestsIntegrationTests {
 	}
 
 	private DefaultLockRegistry registry(String instance) {
-		LockBackend backend = closing(account(instance).backend(this.cluster.port(), this.prefix, Account.PATIENCE));
-		return closing(DefaultLockRegistry.builder(backend).instance(instance).build());
+		LockStore store = closing(account(instance).store(this.cluster.port(), this.prefix, Account.PATIENCE));
+		return closing(DefaultLockRegistry.builder(store).instance(instance).build());
 	}
 
 	private Account account(String instance) {

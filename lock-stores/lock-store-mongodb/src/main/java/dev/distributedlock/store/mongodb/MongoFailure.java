@@ -4,7 +4,7 @@ import java.util.Set;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 
 /**
  * Converts exceptions of the driver to exceptions of this library.
@@ -19,8 +19,8 @@ final class MongoFailure {
 	private MongoFailure() {
 	}
 
-	static LockBackendException of(Exception failure) {
-		return new LockBackendException("MongoDB could not serve locks: " + describe(failure), failure,
+	static LockStoreException of(Exception failure) {
+		return new LockStoreException("MongoDB could not serve locks: " + describe(failure), failure,
 				failure instanceof MongoException && !isMistake(failure));
 	}
 

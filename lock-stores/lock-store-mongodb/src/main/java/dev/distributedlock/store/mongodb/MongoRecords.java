@@ -34,7 +34,7 @@ import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.Updates;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.BlockingCalls;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
@@ -59,7 +59,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 	 * The threads of each of the two kinds of calls. A call occupies one for a round trip
 	 * and a commit, so their number limits the locks per second.
 	 */
-	private static final int THREADS = MongoLockBackend.MAX_CONNECTIONS / 2;
+	private static final int THREADS = MongoLockStore.MAX_CONNECTIONS / 2;
 
 	private static final int WAITING_CALLS = 100_000;
 

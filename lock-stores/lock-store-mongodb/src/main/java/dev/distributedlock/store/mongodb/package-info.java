@@ -1,8 +1,8 @@
 /**
  * Locks in MongoDB: a collection with a document for each lock, whose field {@code value}
- * is its {@linkplain dev.distributedlock.store.record.RecordLockBackend record}. The
- * field {@code room} is its {@linkplain dev.distributedlock.store.record.WaitingRoom
- * waiting room}.
+ * is its {@linkplain dev.distributedlock.store.record.RecordLockStore record}. The field
+ * {@code room} is its {@linkplain dev.distributedlock.store.record.WaitingRoom waiting
+ * room}.
  * <ul>
  * <li><b>Exclusion</b>: a write takes effect only if the document still has the version
  * that was seen. Writes and reads count only when a majority has them.</li>

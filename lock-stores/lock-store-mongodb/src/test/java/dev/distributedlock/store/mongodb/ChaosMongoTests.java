@@ -2,7 +2,7 @@ package dev.distributedlock.store.mongodb;
 
 import java.util.List;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ClusterChaosContract;
 import dev.distributedlock.testsupport.MongoServer;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,7 @@ class ChaosMongoTests extends ClusterChaosContract {
 	}
 
 	@Override
-	protected LockBackend open() {
+	protected LockStore open() {
 		return new CountedLocks(this.cluster.url());
 	}
 

@@ -5,13 +5,13 @@ import java.util.concurrent.CompletionStage;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
 
 /**
  * A store with a client of its own, whose probe counts the locks that are held or waited
  * for.
  */
-final class CountedLocks extends DelegatingLockBackend {
+final class CountedLocks extends DelegatingLockStore {
 
 	private final MongoClient client;
 
@@ -20,7 +20,7 @@ final class CountedLocks extends DelegatingLockBackend {
 	}
 
 	private CountedLocks(MongoClient client) {
-		super(new MongoLockBackend(client.getDatabase("chaos")));
+		super(new MongoLockStore(client.getDatabase("chaos")));
 		this.client = client;
 	}
 

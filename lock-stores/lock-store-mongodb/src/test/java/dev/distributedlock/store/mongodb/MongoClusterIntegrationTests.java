@@ -10,7 +10,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.Ticker;
@@ -38,7 +38,7 @@ class MongoClusterIntegrationTests {
 		this.cluster.close();
 	}
 
-	private LockBackend open() {
+	private LockStore open() {
 		return new CountedLocks(this.cluster.url());
 	}
 
@@ -51,7 +51,7 @@ class MongoClusterIntegrationTests {
 	/** Otherwise, an election could take it back while its owner uses the lock. */
 	@Test
 	void grantThatNoMajorityHasIsNotTold() {
-		try (LockBackend holder = open(); LockBackend waiter = open()) {
+		try (LockStore holder = open(); LockStore waiter = open()) {
 			LockKey key = LockKey.of("unconfirmed");
 			Duration lease = Duration.ofMinutes(5);
 			long token = Awaitility.await("the first grant")
@@ -103,7 +103,7 @@ class MongoClusterIntegrationTests {
 
 	@Test
 	void minorityGrantsNothingAndForgetsNothing() {
-		try (LockBackend one = open(); LockBackend two = open()) {
+		try (LockStore one = open(); LockStore two = open()) {
 			KeptLock kept = new KeptLock(one);
 			List<Integer> others = others();
 			others.forEach(this.cluster::kill);

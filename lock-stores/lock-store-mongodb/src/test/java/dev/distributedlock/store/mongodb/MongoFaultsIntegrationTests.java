@@ -20,7 +20,7 @@ import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -51,7 +51,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 		MongoClient looker = closing(MongoClients.create(this.cluster.url()));
 		this.documents = looker.getDatabase("faults")
 			.withReadPreference(ReadPreference.primary())
-			.getCollection(MongoLockBackend.DEFAULT_COLLECTION);
+			.getCollection(MongoLockStore.DEFAULT_COLLECTION);
 	}
 
 	@Override
@@ -64,7 +64,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	 * was given. Proxies therefore have the same ports, on another address.
 	 */
 	@Override
-	protected LockBackend open(List<Integer> ports) throws IOException {
+	protected LockStore open(List<Integer> ports) throws IOException {
 		MongoClientSettings.Builder settings = MongoClientSettings.builder();
 		List<Integer> servers = ports;
 		if (this.cluster != null && !ports.equals(ports())) {
@@ -88,7 +88,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 		settings.applyConnectionString(new ConnectionString(servers.stream()
 			.map((port) -> "127.0.0.1:" + port)
 			.collect(Collectors.joining(",", "mongodb://", "/?replicaSet=locks"))));
-		return new MongoLockBackend(closing(MongoClients.create(settings.build())).getDatabase("faults"));
+		return new MongoLockStore(closing(MongoClients.create(settings.build())).getDatabase("faults"));
 	}
 
 	@Override

@@ -7,7 +7,7 @@ import com.rabbitmq.stream.AuthenticationFailureException;
 import com.rabbitmq.stream.Constants;
 import com.rabbitmq.stream.StreamDoesNotExistException;
 import com.rabbitmq.stream.StreamException;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 
 /**
  * Converts exceptions of the client to exceptions of this library.
@@ -21,14 +21,14 @@ final class StreamFailure {
 	private StreamFailure() {
 	}
 
-	static LockBackendException of(String what, Exception thrown) {
-		return (thrown instanceof LockBackendException known) ? known
-				: new LockBackendException(what + ": " + reason(thrown), thrown, !needsAHuman(thrown));
+	static LockStoreException of(String what, Exception thrown) {
+		return (thrown instanceof LockStoreException known) ? known
+				: new LockStoreException(what + ": " + reason(thrown), thrown, !needsAHuman(thrown));
 	}
 
 	/** Returns the exception for the server's answer to a record. */
-	static LockBackendException of(short code) {
-		return new LockBackendException("RabbitMQ did not accept a record: code " + code, null,
+	static LockStoreException of(short code) {
+		return new LockStoreException("RabbitMQ did not accept a record: code " + code, null,
 				!NEED_A_HUMAN.contains(code));
 	}
 

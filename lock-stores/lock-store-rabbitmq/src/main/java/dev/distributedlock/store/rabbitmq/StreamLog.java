@@ -15,7 +15,7 @@ import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.EnvironmentBuilder;
 import com.rabbitmq.stream.StreamDoesNotExistException;
 import com.rabbitmq.stream.StreamException;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.LogReader;
 import dev.distributedlock.store.log.RecordSender;
@@ -54,7 +54,7 @@ final class StreamLog implements ReplicatedLog {
 
 	private static final long CLOSE_MILLIS = 3_000;
 
-	private final RabbitLockBackendOptions options;
+	private final RabbitLockStoreOptions options;
 
 	private final LeaderEpochs epochs = new LeaderEpochs();
 
@@ -86,7 +86,7 @@ final class StreamLog implements ReplicatedLog {
 	/** The last record that was shown; only used by the thread of the reader. */
 	private @Nullable Mark last;
 
-	StreamLog(EnvironmentBuilder client, RabbitLockBackendOptions options) {
+	StreamLog(EnvironmentBuilder client, RabbitLockStoreOptions options) {
 		this.options = options;
 		Duration timeout = options.answerTimeout();
 		this.environment = client.lazyInitialization(true)
@@ -126,7 +126,7 @@ final class StreamLog implements ReplicatedLog {
 			follow(start, resumed != null);
 		}
 		catch (StreamDoesNotExistException ex) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The stream '" + this.options.stream() + "' or '" + this.options.snapshotStream()
 							+ "' does not exist. Create both with " + SETTINGS
 							+ ", or set distributed-lock.rabbitmq.create-streams=true",
@@ -160,7 +160,7 @@ final class StreamLog implements ReplicatedLog {
 			if (ex.getCode() != Constants.RESPONSE_CODE_PRECONDITION_FAILED) {
 				throw ex;
 			}
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The stream '" + stream + "' exists with settings other than " + SETTINGS
 							+ ". Delete it while no instance is running, or set "
 							+ "distributed-lock.rabbitmq.create-streams=false if it never deletes records by age",
@@ -200,7 +200,7 @@ final class StreamLog implements ReplicatedLog {
 			Mark unexpected = current.unexpected();
 			this.last = (unexpected != null) ? null : current.last();
 			if (unexpected == null && !begun) {
-				throw new LockBackendException("The connection to RabbitMQ was lost", null,
+				throw new LockStoreException("The connection to RabbitMQ was lost", null,
 						/* retryable= */ true);
 			}
 			if (unexpected != null && !resumed) {
@@ -227,14 +227,14 @@ final class StreamLog implements ReplicatedLog {
 				return;
 			}
 		}
-		throw new LockBackendException(
+		throw new LockStoreException(
 				"The stream '" + this.options.stream()
 						+ "' returns no records, not even those just written. The log of the client may show why",
 				null, /* retryable= */ true);
 	}
 
-	private LockBackendException missing(Mark next) {
-		return new LockBackendException("Records before offset " + next.position() + " of the stream '"
+	private LockStoreException missing(Mark next) {
+		return new LockStoreException("Records before offset " + next.position() + " of the stream '"
 				+ this.options.stream() + "' were deleted, and no snapshot covers them. Stop all instances, delete the "
 				+ "streams '" + this.options.stream() + "' and '" + this.options.snapshotStream()
 				+ "', and let the store create them", null, /* retryable= */ false);

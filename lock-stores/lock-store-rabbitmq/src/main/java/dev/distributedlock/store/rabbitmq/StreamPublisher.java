@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.Producer;
 import com.rabbitmq.stream.Resource.State;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.RecordSender;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 
@@ -78,7 +78,7 @@ final class StreamPublisher implements RecordSender.Client<Outgoing> {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			sent.completeExceptionally(
-					new LockBackendException("The store was closed", ex, /* retryable= */ true));
+					new LockStoreException("The store was closed", ex, /* retryable= */ true));
 		}
 		// Also an undeclared checked one, as from an AddressResolver in Kotlin.
 		catch (Exception ex) {
@@ -153,7 +153,7 @@ final class StreamPublisher implements RecordSender.Client<Outgoing> {
 				if (this.waits.incrementAndGet() >= MOST_WAITS) {
 					this.useless = true;
 				}
-				throw new LockBackendException("No leader of the stream was found", null,
+				throw new LockStoreException("No leader of the stream was found", null,
 						/* retryable= */ true);
 			}
 		}

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import com.rabbitmq.stream.Consumer;
 import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.OffsetSpecification;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.RecordSender;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 import org.jspecify.annotations.Nullable;
@@ -104,7 +104,7 @@ final class StreamSnapshots {
 				// been
 				// written.
 				if (read.get() == before || start.equals(OffsetSpecification.next())) {
-					throw new LockBackendException("The end of the stream '" + this.stream + "' was not reached", null,
+					throw new LockStoreException("The end of the stream '" + this.stream + "' was not reached", null,
 							/* retryable= */ true);
 				}
 			}

@@ -10,7 +10,7 @@ import com.rabbitmq.stream.StreamException;
 import com.rabbitmq.stream.impl.Client;
 import com.rabbitmq.stream.impl.Client.ClientParameters;
 import com.rabbitmq.stream.impl.Client.StreamMetadata;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ClusterChaosContract;
 import dev.distributedlock.testsupport.RabbitServer;
 import dev.distributedlock.testsupport.TcpProxy;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("proof")
 class ChaosRabbitTests extends ClusterChaosContract {
 
-	private static final RabbitLockBackendOptions OPTIONS = RabbitLockBackendOptions.defaults().withStream("chaos");
+	private static final RabbitLockStoreOptions OPTIONS = RabbitLockStoreOptions.defaults().withStream("chaos");
 
 	private final List<Integer> ports = new ArrayList<>();
 
@@ -63,8 +63,8 @@ class ChaosRabbitTests extends ClusterChaosContract {
 	}
 
 	@Override
-	protected LockBackend open() {
-		return new RabbitLockBackend(Environment.builder().uris(this.cluster.urls()), OPTIONS);
+	protected LockStore open() {
+		return new RabbitLockStore(Environment.builder().uris(this.cluster.urls()), OPTIONS);
 	}
 
 	@Override

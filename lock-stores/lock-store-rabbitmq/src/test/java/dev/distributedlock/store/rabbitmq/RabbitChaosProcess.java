@@ -24,12 +24,12 @@ final class RabbitChaosProcess {
 			.skip(3)
 			.map((node) -> node.split("="))
 			.collect(Collectors.toMap((ports) -> Integer.valueOf(ports[0]), (ports) -> Integer.valueOf(ports[1])));
-		ChaosWorker.run(new RabbitLockBackend(
+		ChaosWorker.run(new RabbitLockStore(
 				Environment.builder()
 					.uris(proxies.values().stream().map((port) -> "rabbitmq-stream://127.0.0.1:" + port).toList())
 					.addressResolver((address) -> new Address("127.0.0.1",
 							proxies.getOrDefault(address.port(), address.port()))),
-				RabbitLockBackendOptions.defaults().withStream(arguments[2])), arguments);
+				RabbitLockStoreOptions.defaults().withStream(arguments[2])), arguments);
 	}
 
 }

@@ -30,7 +30,7 @@ class RabbitFaultsIntegrationTests {
 
 	static final Duration LEASE = Duration.ofSeconds(4);
 
-	private final RabbitLockBackendOptions options = RabbitLockBackendOptions.defaults()
+	private final RabbitLockStoreOptions options = RabbitLockStoreOptions.defaults()
 		.withStream("faults-" + UUID.randomUUID());
 
 	@BeforeAll
@@ -43,7 +43,7 @@ class RabbitFaultsIntegrationTests {
 	void silentHolderIsReplacedWhenItsLeaseHasEnded(String signal) throws Exception {
 		String url = RabbitServer.SHARED.url();
 		try (PausedHolder holder = PausedHolder.start(RabbitHolderProcess.class, url, this.options.stream());
-				RabbitLockBackend store = open(url);
+				RabbitLockStore store = open(url);
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build()) {
 			holder.assertReplaced(signal, LEASE, registry);
 		}
@@ -53,11 +53,11 @@ class RabbitFaultsIntegrationTests {
 	void connectionsThatAreCutLoseNoLock() throws Exception {
 		String url = RabbitServer.SHARED.url();
 		try (TcpProxy proxy = new TcpProxy(URI.create(url).getPort());
-				RabbitLockBackend cut = open(Environment.builder()
+				RabbitLockStore cut = open(Environment.builder()
 					.host("127.0.0.1")
 					.port(proxy.port())
 					.addressResolver((address) -> new Address("127.0.0.1", proxy.port())));
-				RabbitLockBackend other = open(url)) {
+				RabbitLockStore other = open(url)) {
 			KeptLock kept = new KeptLock(cut);
 			ContendedRun seen = ContendedRun.of(cut, other, () -> {
 				for (int i = 0; i < 5; i++) {
@@ -75,8 +75,8 @@ class RabbitFaultsIntegrationTests {
 	@Test
 	void nodeThatIsKilledAndStartedAgainLosesNoLock() throws Exception {
 		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(1);
-				RabbitLockBackend one = open(cluster.urls().get(0));
-				RabbitLockBackend two = open(cluster.urls().get(0))) {
+				RabbitLockStore one = open(cluster.urls().get(0));
+				RabbitLockStore two = open(cluster.urls().get(0))) {
 			KeptLock kept = new KeptLock(one);
 			ContendedRun seen = ContendedRun.of(one, two, () -> {
 				// Killed right after its first stream was created, it forgets that it had
@@ -95,8 +95,8 @@ class RabbitFaultsIntegrationTests {
 	@Test
 	void eachNodeOfAClusterIsKilledUnderLoad() throws Exception {
 		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(3);
-				RabbitLockBackend one = open(Environment.builder().uris(cluster.urls()));
-				RabbitLockBackend two = open(Environment.builder().uris(cluster.urls()))) {
+				RabbitLockStore one = open(Environment.builder().uris(cluster.urls()));
+				RabbitLockStore two = open(Environment.builder().uris(cluster.urls()))) {
 			KeptLock kept = new KeptLock(one);
 			ContendedRun seen = ContendedRun.of(one, two, () -> {
 				for (int node : List.of(0, 1, 2)) {
@@ -116,8 +116,8 @@ class RabbitFaultsIntegrationTests {
 	@Test
 	void minorityGrantsNothingAndForgetsNothing() {
 		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(3);
-				RabbitLockBackend one = open(Environment.builder().uris(cluster.urls()));
-				RabbitLockBackend two = open(Environment.builder().uris(cluster.urls()))) {
+				RabbitLockStore one = open(Environment.builder().uris(cluster.urls()));
+				RabbitLockStore two = open(Environment.builder().uris(cluster.urls()))) {
 			KeptLock kept = new KeptLock(one);
 			// As above: nodes that are killed right after the first stream was created
 			// forget
@@ -132,12 +132,12 @@ class RabbitFaultsIntegrationTests {
 		}
 	}
 
-	private RabbitLockBackend open(String url) {
+	private RabbitLockStore open(String url) {
 		return open(Environment.builder().uri(url));
 	}
 
-	private RabbitLockBackend open(EnvironmentBuilder client) {
-		return new RabbitLockBackend(client, this.options);
+	private RabbitLockStore open(EnvironmentBuilder client) {
+		return new RabbitLockStore(client, this.options);
 	}
 
 }

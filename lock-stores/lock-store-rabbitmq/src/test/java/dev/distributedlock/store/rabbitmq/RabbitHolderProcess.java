@@ -13,8 +13,8 @@ final class RabbitHolderProcess {
 
 	public static void main(String[] arguments) throws InterruptedException {
 		PausedHolder.hold(
-				new RabbitLockBackend(Environment.builder().uri(arguments[0]),
-						RabbitLockBackendOptions.defaults().withStream(arguments[1])),
+				new RabbitLockStore(Environment.builder().uri(arguments[0]),
+						RabbitLockStoreOptions.defaults().withStream(arguments[1])),
 				PausedHolder.request(RabbitFaultsIntegrationTests.LEASE));
 	}
 

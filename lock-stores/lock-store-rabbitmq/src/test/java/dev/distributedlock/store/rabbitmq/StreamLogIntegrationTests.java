@@ -15,12 +15,12 @@ import java.util.concurrent.TimeoutException;
 
 import com.rabbitmq.stream.ByteCapacity;
 import com.rabbitmq.stream.Environment;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.RecordSender;
@@ -53,11 +53,11 @@ class StreamLogIntegrationTests {
 
 	private final String stream = "log-" + UUID.randomUUID();
 
-	private final RabbitLockBackendOptions options = RabbitLockBackendOptions.defaults()
+	private final RabbitLockStoreOptions options = RabbitLockStoreOptions.defaults()
 		.withStream(this.stream)
 		.withAnswerTimeout(Duration.ofSeconds(20));
 
-	private final List<RabbitLockBackend> opened = new ArrayList<>();
+	private final List<RabbitLockStore> opened = new ArrayList<>();
 
 	@BeforeAll
 	static void start() {
@@ -74,16 +74,15 @@ class StreamLogIntegrationTests {
 		return ENVIRONMENTS.get(0);
 	}
 
-	private RabbitLockBackend open(RabbitLockBackendOptions options) {
-		RabbitLockBackend backend = new RabbitLockBackend(Environment.builder().uri(RabbitServer.SHARED.url()),
-				options);
-		this.opened.add(backend);
-		return backend;
+	private RabbitLockStore open(RabbitLockStoreOptions options) {
+		RabbitLockStore store = new RabbitLockStore(Environment.builder().uri(RabbitServer.SHARED.url()), options);
+		this.opened.add(store);
+		return store;
 	}
 
 	@AfterEach
 	void close() {
-		this.opened.forEach(RabbitLockBackend::close);
+		this.opened.forEach(RabbitLockStore::close);
 	}
 
 	@Test
@@ -97,10 +96,10 @@ class StreamLogIntegrationTests {
 		assertRefused(this.options, this.stream, "max-length-bytes=");
 	}
 
-	private void assertRefused(RabbitLockBackendOptions options, String... texts) {
+	private void assertRefused(RabbitLockStoreOptions options, String... texts) {
 		// A gap in the log is a reason only when it was found twice.
-		RabbitLockBackend refused = open(options.withAnswerTimeout(PATIENCE));
-		assertThatThrownBy(() -> await(refused.probe())).isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
+		RabbitLockStore refused = open(options.withAnswerTimeout(PATIENCE));
+		assertThatThrownBy(() -> await(refused.probe())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
 			assertThat(ex.getMessage()).contains(texts);
 		});
@@ -108,10 +107,10 @@ class StreamLogIntegrationTests {
 
 	@Test
 	void instanceThatComesLaterKnowsWhoHoldsTheLock() {
-		RabbitLockBackend first = open(this.options);
+		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		long token = acquired(first, key, "one");
-		RabbitLockBackend later = open(this.options.withExistingStreams());
+		RabbitLockStore later = open(this.options.withExistingStreams());
 		assertThat(await(later.acquire(command(key, "two")))).isInstanceOf(Denied.class);
 		first.close();
 		assertThat(await(later.release(key, "one"))).isTrue();
@@ -120,7 +119,7 @@ class StreamLogIntegrationTests {
 
 	@Test
 	void newestSnapshotIsReadBack() throws Exception {
-		RabbitLockBackend first = open(this.options);
+		RabbitLockStore first = open(this.options);
 		await(first.probe());
 		// Its own snapshot could come later than those of this test.
 		first.close();
@@ -152,7 +151,7 @@ class StreamLogIntegrationTests {
 
 	@Test
 	void streamThatIsCreatedAgainLosesAllLocksAndGoesOn() {
-		RabbitLockBackend first = open(this.options);
+		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		List<String> lost = new CopyOnWriteArrayList<>();
 		first.subscribe(new StoreListener() {
@@ -173,21 +172,21 @@ class StreamLogIntegrationTests {
 		Awaitility.await("the loss").atMost(PATIENCE.multipliedBy(3)).until(() -> lost.contains("one"));
 		Awaitility.await("a new grant")
 			.atMost(PATIENCE)
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.untilAsserted(() -> assertThat(acquired(first, key, "two")).isGreaterThan(token));
 		assertThat(await(open(this.options).acquire(command(key, "three")))).isInstanceOf(Denied.class);
 	}
 
 	@Test
 	void snapshotOfAnotherLogIsNotTakenForOneOfThis() {
-		RabbitLockBackend first = open(this.options);
+		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		acquired(first, key, "one");
 		first.close();
 		// The first record of a log is followed by a snapshot.
 		environment().deleteStream(this.stream);
 		// It reads the log twice before it answers.
-		RabbitLockBackend second = open(this.options.withAnswerTimeout(PATIENCE));
+		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
 		assertThat(await(second.holder(key))).isEmpty();
 		acquired(second, key, "two");
 	}
@@ -195,7 +194,7 @@ class StreamLogIntegrationTests {
 	/** To look for each of them in the log would take longer than the answer may. */
 	@Test
 	void manySnapshotsOfAnotherLogAreRecognizedTogether(CapturedOutput output) throws Exception {
-		RabbitLockBackend first = open(this.options);
+		RabbitLockStore first = open(this.options);
 		acquired(first, LockKey.of("a"), "one");
 		first.close();
 		StreamPublisher publisher = new StreamPublisher(environment(), PATIENCE);
@@ -210,7 +209,7 @@ class StreamLogIntegrationTests {
 			await(sender.send(new StreamPublisher.Outgoing(this.options.snapshotStream(), new byte[0])));
 		}
 		environment().deleteStream(this.stream);
-		RabbitLockBackend second = open(this.options.withAnswerTimeout(PATIENCE));
+		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
 		assertThat(await(second.holder(LockKey.of("a")))).isEmpty();
 		assertThat(output).contains("locks are lost");
 	}
@@ -223,7 +222,7 @@ class StreamLogIntegrationTests {
 			.maxSegmentSizeBytes(ByteCapacity.kB(10))
 			.create();
 		environment().streamCreator().stream(this.options.snapshotStream()).create();
-		RabbitLockBackend first = open(this.options.withExistingStreams());
+		RabbitLockStore first = open(this.options.withExistingStreams());
 		await(first.probe());
 		// Records may be deleted before a slow reader comes to them.
 		first.close();
@@ -238,8 +237,8 @@ class StreamLogIntegrationTests {
 		return new AcquireCommand(key, owner, "instance", Duration.ofSeconds(60), false);
 	}
 
-	private static long acquired(LockBackend backend, LockKey key, String owner) {
-		return ((Acquired) await(backend.acquire(command(key, owner)))).token();
+	private static long acquired(LockStore store, LockKey key, String owner) {
+		return ((Acquired) await(store.acquire(command(key, owner)))).token();
 	}
 
 	private static <T> T await(CompletionStage<T> stage) {

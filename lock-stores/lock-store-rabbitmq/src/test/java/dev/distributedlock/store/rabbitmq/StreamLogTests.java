@@ -26,7 +26,7 @@ class StreamLogTests {
 	@Test
 	@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
 	void silentNodesDoNotDelayTheEnd() {
-		RabbitLockBackendOptions options = new RabbitLockBackendOptions("locks",
+		RabbitLockStoreOptions options = new RabbitLockStoreOptions("locks",
 				/* createStreams= */ false, Duration.ofSeconds(5));
 		new StreamLog(builder(), options).close();
 	}

@@ -56,7 +56,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	 * @param snapshotRecords the number of records after which a snapshot is taken
 	 * @param replica applies the records
 	 */
-	EmbeddedPeer(RaftLockBackendOptions options, long snapshotRecords, LockReplica replica) throws IOException {
+	EmbeddedPeer(RaftLockStoreOptions options, long snapshotRecords, LockReplica replica) throws IOException {
 		this.replica = replica;
 		this.probe = options.storage().resolve("probe").toFile();
 		this.electionTimeout = options.electionTimeout();
@@ -77,7 +77,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/** Warns of connections without TLS, which are only for this machine by default. */
-	private static void checkAccess(RaftLockBackendOptions options) {
+	private static void checkAccess(RaftLockStoreOptions options) {
 		if (options.tls() != null) {
 			return;
 		}

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -35,7 +35,7 @@ final class LeaderClient implements AutoCloseable {
 	/** The maximum number of records under way; a client with more blocks its caller. */
 	private static final int MOST = 4_000;
 
-	private final RaftLockBackendOptions options;
+	private final RaftLockStoreOptions options;
 
 	private final RatisSettings settings;
 
@@ -51,7 +51,7 @@ final class LeaderClient implements AutoCloseable {
 	@GuardedBy("guard")
 	private boolean closed;
 
-	LeaderClient(RaftLockBackendOptions options) {
+	LeaderClient(RaftLockStoreOptions options) {
 		this.options = options;
 		this.settings = new RatisSettings(options);
 		this.peers = options.group();
@@ -72,7 +72,7 @@ final class LeaderClient implements AutoCloseable {
 		CompletableFuture<Object> taken = new CompletableFuture<>();
 		if (this.outstanding.incrementAndGet() > MOST) {
 			this.outstanding.decrementAndGet();
-			taken.completeExceptionally(new LockBackendException(MOST + " records are waiting for the other instances",
+			taken.completeExceptionally(new LockStoreException(MOST + " records are waiting for the other instances",
 					null, /* retryable= */ true));
 			return taken;
 		}

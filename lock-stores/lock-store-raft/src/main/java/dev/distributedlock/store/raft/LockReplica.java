@@ -8,7 +8,7 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -142,7 +142,7 @@ final class LockReplica extends BaseStateMachine {
 		try {
 			state = this.follower.snapshot();
 		}
-		catch (LockBackendException ex) {
+		catch (LockStoreException ex) {
 			// The records stay, for a version that understands them.
 			return RaftLog.INVALID_LOG_INDEX;
 		}
@@ -182,7 +182,7 @@ final class LockReplica extends BaseStateMachine {
 	 */
 	void stop(String reason) {
 		this.follower
-			.stop(new LockBackendException("The peer of this instance has ended: " + reason + ". Restart the instance",
+			.stop(new LockStoreException("The peer of this instance has ended: " + reason + ". Restart the instance",
 					null, /* retryable= */ false));
 	}
 

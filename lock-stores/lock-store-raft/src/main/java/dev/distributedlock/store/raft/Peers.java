@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -68,13 +68,13 @@ record Peers(List<Peer> all, int voters) {
 	 * Checks that an id was not copied from another machine. Two instances with one id
 	 * could both be elected with the same votes. If no peer has an address of this
 	 * machine, as behind an address translation, any id is accepted.
-	 * @throws LockBackendException if this machine has the address of another peer
+	 * @throws LockStoreException if this machine has the address of another peer
 	 */
 	void requireOwn(String id) {
 		Peer own = get(id);
 		if (own.isElsewhere()) {
 			this.all.stream().filter(Peer::isHere).findFirst().ifPresent((here) -> {
-				throw new LockBackendException("This instance is configured as " + own + ", but that is the address of "
+				throw new LockStoreException("This instance is configured as " + own + ", but that is the address of "
 						+ "another machine, and this one has the address of " + here + ". Set the id of this instance: "
 						+ "if two have the same one, a lock can be granted twice", null,
 						/* retryable= */ false);
@@ -84,11 +84,11 @@ record Peers(List<Peer> all, int voters) {
 
 	/**
 	 * Checks that all peers can connect to a port of the loopback interface.
-	 * @throws LockBackendException if one of them is on another machine
+	 * @throws LockStoreException if one of them is on another machine
 	 */
 	void requireLoopback() {
 		this.all.stream().filter((peer) -> !peer.isLoopback()).findFirst().ifPresent((other) -> {
-			throw new LockBackendException("The peer " + other + " is not on the loopback interface, on which this "
+			throw new LockStoreException("The peer " + other + " is not on the loopback interface, on which this "
 					+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If nobody but the "
 					+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses", null,
 					/* retryable= */ false);

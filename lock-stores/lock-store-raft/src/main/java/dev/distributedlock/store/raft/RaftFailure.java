@@ -1,6 +1,6 @@
 package dev.distributedlock.store.raft;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.jspecify.annotations.Nullable;
 
@@ -13,24 +13,23 @@ final class RaftFailure {
 	}
 
 	/** Returns the exception for a record that was not confirmed. */
-	static LockBackendException of(RaftLockBackendOptions options, Throwable thrown) {
+	static LockStoreException of(RaftLockStoreOptions options, Throwable thrown) {
 		if (find(thrown, GroupMismatchException.class) != null) {
-			return new LockBackendException(
+			return new LockStoreException(
 					"This instance is configured for the peers " + options.group()
 							+ ", but another one has a different list. Configure the same list everywhere",
 					thrown, /* retryable= */ false);
 		}
-		return new LockBackendException(
-				"No majority of the instances accepted a record in time (" + reason(thrown) + ')', thrown,
-				/* retryable= */ true);
+		return new LockStoreException("No majority of the instances accepted a record in time (" + reason(thrown) + ')',
+				thrown, /* retryable= */ true);
 	}
 
 	/** Returns the exception for a peer that did not start. */
-	static LockBackendException ofStart(RaftLockBackendOptions options, Throwable thrown) {
-		if (thrown instanceof LockBackendException known) {
+	static LockStoreException ofStart(RaftLockStoreOptions options, Throwable thrown) {
+		if (thrown instanceof LockStoreException known) {
 			return known;
 		}
-		return new LockBackendException(
+		return new LockStoreException(
 				"The peer " + options.group().get(options.id()) + " did not start with its storage in "
 						+ options.storage() + ": " + reason(thrown),
 				thrown, /* retryable= */ false);

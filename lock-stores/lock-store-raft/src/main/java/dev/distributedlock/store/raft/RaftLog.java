@@ -29,7 +29,7 @@ final class RaftLog implements ReplicatedLog {
 
 	private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-	private final RaftLockBackendOptions options;
+	private final RaftLockStoreOptions options;
 
 	private final InstantSource clock;
 
@@ -51,11 +51,11 @@ final class RaftLog implements ReplicatedLog {
 
 	private final AtomicLong lookedAt = new AtomicLong(this.ticker.nanos());
 
-	RaftLog(RaftLockBackendOptions options) {
+	RaftLog(RaftLockStoreOptions options) {
 		this(options, steadyClock(InstantSource.system(), Ticker.system()), RatisSettings.SNAPSHOT_RECORDS);
 	}
 
-	RaftLog(RaftLockBackendOptions options, InstantSource clock, long snapshotRecords) {
+	RaftLog(RaftLockStoreOptions options, InstantSource clock, long snapshotRecords) {
 		this.options = options;
 		this.clock = clock;
 		this.snapshotRecords = snapshotRecords;

@@ -36,9 +36,9 @@ final class RatisSettings {
 
 	private static final Duration RETRY = Duration.ofMillis(50);
 
-	private final RaftLockBackendOptions options;
+	private final RaftLockStoreOptions options;
 
-	RatisSettings(RaftLockBackendOptions options) {
+	RatisSettings(RaftLockStoreOptions options) {
 		this.options = options;
 	}
 
@@ -110,7 +110,7 @@ final class RatisSettings {
 		Parameters parameters = new Parameters();
 		GrpcConfigKeys.Server.setServicesCustomizer(parameters,
 				(server, types) -> server.intercept(new PeersOnly(this.options.group())));
-		RaftLockBackendOptions.Tls tls = this.options.tls();
+		RaftLockStoreOptions.Tls tls = this.options.tls();
 		if (tls != null) {
 			GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keys(), tls.trusted(), true));
 		}

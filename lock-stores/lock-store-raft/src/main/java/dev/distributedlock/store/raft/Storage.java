@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.ratis.util.AtomicFileOutputStream;
 
 /**
@@ -24,9 +24,9 @@ final class Storage {
 
 	/**
 	 * Prepares the directory.
-	 * @throws LockBackendException if locks would not be safe in it
+	 * @throws LockStoreException if locks would not be safe in it
 	 */
-	static void open(RaftLockBackendOptions options) throws IOException {
+	static void open(RaftLockStoreOptions options) throws IOException {
 		Path folder = options.storage().toAbsolutePath();
 		Files.createDirectories(folder);
 		if (!options.volatileStorage()) {
@@ -68,8 +68,8 @@ final class Storage {
 		}
 	}
 
-	private static LockBackendException refusal(String message) {
-		return new LockBackendException(message, null, /* retryable= */ false);
+	private static LockStoreException refusal(String message) {
+		return new LockStoreException(message, null, /* retryable= */ false);
 	}
 
 	private static String oneLine(String text) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ClusterChaosContract;
 import org.junit.jupiter.api.Tag;
 
@@ -16,7 +16,7 @@ class ChaosRaftTests extends ClusterChaosContract {
 
 	private final RaftPeers peers = RaftPeers.create(SIZE + 1);
 
-	private final RaftLockBackend listener = RaftChaosProcess.open(this.peers, SIZE);
+	private final RaftLockStore listener = RaftChaosProcess.open(this.peers, SIZE);
 
 	@Override
 	protected Class<?> worker() {
@@ -30,7 +30,7 @@ class ChaosRaftTests extends ClusterChaosContract {
 	}
 
 	@Override
-	protected LockBackend open() {
+	protected LockStore open() {
 		return this.listener;
 	}
 

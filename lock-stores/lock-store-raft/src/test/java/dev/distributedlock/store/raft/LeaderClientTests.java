@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -20,13 +20,13 @@ class LeaderClientTests {
 	@Test
 	@Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
 	void recordsFailWhileOthersAreSent() {
-		RaftLockBackendOptions options = RaftPeers.create(1).options(0).answerTimeout(Duration.ofMillis(50)).build();
+		RaftLockStoreOptions options = RaftPeers.create(1).options(0).answerTimeout(Duration.ofMillis(50)).build();
 		AtomicInteger failures = new AtomicInteger();
 		try (LeaderClient client = new LeaderClient(options)) {
 			while (failures.get() < 20_000) {
 				CompletionStage<?> ignored = client.send(new byte[10]).whenComplete((taken, failure) -> {
 					// Without a cause there were too many, and no client was asked.
-					if (failure instanceof LockBackendException known && known.getCause() != null) {
+					if (failure instanceof LockStoreException known && known.getCause() != null) {
 						failures.incrementAndGet();
 					}
 				});

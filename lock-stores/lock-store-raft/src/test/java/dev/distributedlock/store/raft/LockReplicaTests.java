@@ -3,7 +3,7 @@ package dev.distributedlock.store.raft;
 import java.io.IOException;
 import java.time.InstantSource;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +39,7 @@ class LockReplicaTests {
 
 	private static final class FullHeap implements Follower {
 
-		private @Nullable LockBackendException failure;
+		private @Nullable LockStoreException failure;
 
 		@Override
 		public void restore(byte @Nullable [] snapshot) {
@@ -55,7 +55,7 @@ class LockReplicaTests {
 		}
 
 		@Override
-		public void stop(LockBackendException failure) {
+		public void stop(LockStoreException failure) {
 			this.failure = failure;
 		}
 

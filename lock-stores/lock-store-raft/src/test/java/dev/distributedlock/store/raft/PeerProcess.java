@@ -115,7 +115,7 @@ final class PeerProcess implements AutoCloseable {
 	/** The process. */
 	public static void main(String[] args) throws IOException {
 		RaftPeers peers = new RaftPeers(List.of(args[1].split(",")), Path.of(args[2]));
-		RaftLockBackend store = new RaftLockBackend(
+		RaftLockStore store = new RaftLockStore(
 				peers.options(Integer.parseInt(args[0])).answerTimeout(Duration.ofSeconds(5)).build());
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).instance("n" + args[0]).build();
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> {

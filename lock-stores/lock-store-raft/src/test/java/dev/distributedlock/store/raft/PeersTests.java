@@ -2,7 +2,7 @@ package dev.distributedlock.store.raft;
 
 import java.util.List;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -70,12 +70,11 @@ class PeersTests {
 	@Test
 	void idOfAnotherMachineIsRefused() {
 		Peers peers = Peers.parse(List.of("a=198.51.100.1:9870", "b=127.0.0.1:9870"), 3);
-		assertThatThrownBy(() -> peers.requireOwn("a")).isInstanceOfSatisfying(LockBackendException.class,
-				(refusal) -> {
-					assertThat(refusal.isRetryable()).isFalse();
-					assertThat(refusal).hasMessageContaining("configured as a=198.51.100.1:9870")
-						.hasMessageContaining("address of b=127.0.0.1:9870");
-				});
+		assertThatThrownBy(() -> peers.requireOwn("a")).isInstanceOfSatisfying(LockStoreException.class, (refusal) -> {
+			assertThat(refusal.isRetryable()).isFalse();
+			assertThat(refusal).hasMessageContaining("configured as a=198.51.100.1:9870")
+				.hasMessageContaining("address of b=127.0.0.1:9870");
+		});
 		assertThatNoException().isThrownBy(() -> peers.requireOwn("b"));
 	}
 
@@ -84,7 +83,7 @@ class PeersTests {
 		List<String> here = List.of("a=localhost:1", "b=127.0.0.1:2", "c=[::1]:3");
 		assertThatNoException().isThrownBy(() -> Peers.parse(here, 3).requireLoopback());
 		Peers peers = Peers.parse(List.of("a=127.0.0.1:1", "b=198.51.100.2:2"), 3);
-		assertThatThrownBy(peers::requireLoopback).isInstanceOfSatisfying(LockBackendException.class, (refusal) -> {
+		assertThatThrownBy(peers::requireLoopback).isInstanceOfSatisfying(LockStoreException.class, (refusal) -> {
 			assertThat(refusal.isRetryable()).isFalse();
 			assertThat(refusal).hasMessageContaining("b=198.51.100.2:2")
 				.hasMessageContaining("'ssl-bundle'")

@@ -20,8 +20,8 @@ final class RaftChaosProcess {
 		ChaosWorker.run(open(peers, Integer.parseInt(arguments[2])), arguments);
 	}
 
-	static RaftLockBackend open(RaftPeers peers, int number) {
-		return new RaftLockBackend(peers.options(number).answerTimeout(Duration.ofSeconds(5)).build());
+	static RaftLockStore open(RaftPeers peers, int number) {
+		return new RaftLockStore(peers.options(number).answerTimeout(Duration.ofSeconds(5)).build());
 	}
 
 }

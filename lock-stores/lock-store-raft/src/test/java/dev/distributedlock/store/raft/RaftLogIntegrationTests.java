@@ -16,13 +16,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -40,16 +40,16 @@ class RaftLogIntegrationTests {
 
 	private static final LockKey KEY = LockKey.of("a");
 
-	private final List<RaftLockBackend> opened = new ArrayList<>();
+	private final List<RaftLockStore> opened = new ArrayList<>();
 
 	@AfterEach
 	void close() {
-		this.opened.forEach(RaftLockBackend::close);
+		this.opened.forEach(RaftLockStore::close);
 	}
 
-	private RaftLockBackend opened(RaftLockBackend backend) {
-		this.opened.add(backend);
-		return backend;
+	private RaftLockStore opened(RaftLockStore store) {
+		this.opened.add(store);
+		return store;
 	}
 
 	@Test
@@ -57,7 +57,7 @@ class RaftLogIntegrationTests {
 		RaftPeers peers = RaftPeers.create(3);
 		long token = acquired(opened(peers.open(0)), opened(peers.open(1)), opened(peers.open(2)));
 		close();
-		RaftLockBackend again = opened(peers.open(0));
+		RaftLockStore again = opened(peers.open(0));
 		opened(peers.open(1));
 		assertThat(await(again.acquire(command("two")))).isInstanceOf(Denied.class);
 		assertThat(await(again.release(KEY, "one"))).isTrue();
@@ -90,7 +90,7 @@ class RaftLogIntegrationTests {
 		byte[] content = Files.readAllBytes(segment);
 		content[13]++;
 		Files.write(segment, content);
-		assertThatThrownBy(() -> await(opened(peers.open(0)).probe())).isInstanceOf(LockBackendException.class)
+		assertThatThrownBy(() -> await(opened(peers.open(0)).probe())).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("did not start");
 		assertThat(Files.readAllBytes(segment)).isEqualTo(content);
 	}
@@ -108,9 +108,9 @@ class RaftLogIntegrationTests {
 	@Tag("proof")
 	void instanceThatWasAwayForLongCatchesUpBySnapshot() {
 		RaftPeers peers = RaftPeers.create(3);
-		RaftLockBackend first = opened(peers.open(0, InstantSource.system(), 100));
+		RaftLockStore first = opened(peers.open(0, InstantSource.system(), 100));
 		opened(peers.open(1, InstantSource.system(), 100));
-		RaftLockBackend late = peers.open(2, InstantSource.system(), 100);
+		RaftLockStore late = peers.open(2, InstantSource.system(), 100);
 		await(late.probe());
 		late.close();
 		acquired(first);
@@ -125,7 +125,7 @@ class RaftLogIntegrationTests {
 			return files(log).stream().noneMatch((name) -> name.startsWith("log_0-"))
 					&& files(log).stream().anyMatch((name) -> name.matches("log_[1-9]\\d*-\\d+"));
 		});
-		RaftLockBackend back = opened(peers.open(2, InstantSource.system(), 100));
+		RaftLockStore back = opened(peers.open(2, InstantSource.system(), 100));
 		assertThat(ask(() -> back.acquire(command("two")))).isInstanceOf(Denied.class);
 		assertThat(ask(() -> back.holder(KEY))).isPresent();
 		assertThat(ask(() -> back.release(KEY, "one"))).isTrue();
@@ -151,22 +151,22 @@ class RaftLogIntegrationTests {
 		InstantSource ahead = InstantSource.offset(InstantSource.system(), Duration.ofHours(1));
 		// A leader that was paused for twice this time resigns, and the others would not
 		// elect it again.
-		RaftLockBackend first = opened(
-				new RaftLockBackend(peers.options(0).electionTimeout(Duration.ofSeconds(2)).build()));
+		RaftLockStore first = opened(
+				new RaftLockStore(peers.options(0).electionTimeout(Duration.ofSeconds(2)).build()));
 		awaitLeader(first, "n0", peers, ahead);
 		long token = acquired(first);
 		first.close();
-		RaftLockBackend second = this.opened.get(1);
+		RaftLockStore second = this.opened.get(1);
 		assertThat(await(second.acquire(command("two")))).isInstanceOf(Denied.class);
 		assertThat(await(second.probe())).satisfies((details) -> assertThat(details.get("leader")).isNotEqualTo("n0"));
 		assertThat(await(second.renew(KEY, "one", token, PATIENCE))).isTrue();
 	}
 
 	/** Peers that are patient for longer than any answer do not elect by themselves. */
-	private void awaitLeader(RaftLockBackend first, String leader, RaftPeers peers, InstantSource clock) {
+	private void awaitLeader(RaftLockStore first, String leader, RaftPeers peers, InstantSource clock) {
 		for (int i = 1; i < 3; i++) {
-			RaftLockBackendOptions patient = peers.options(i).electionTimeout(Duration.ofSeconds(120)).build();
-			opened(new RaftLockBackend(new RaftLog(patient, clock, RatisSettings.SNAPSHOT_RECORDS),
+			RaftLockStoreOptions patient = peers.options(i).electionTimeout(Duration.ofSeconds(120)).build();
+			opened(new RaftLockStore(new RaftLog(patient, clock, RatisSettings.SNAPSHOT_RECORDS),
 					patient.answerTimeout()));
 		}
 		assertThat(await(first.probe())).containsEntry("leader", leader).containsEntry("role", "leader");
@@ -176,10 +176,10 @@ class RaftLogIntegrationTests {
 	@Tag("proof")
 	void instancesBeyondTheVotersServeLocksAndDoNotVote() {
 		RaftPeers peers = RaftPeers.create(4);
-		RaftLockBackend first = opened(peers.open(0));
-		RaftLockBackend second = opened(peers.open(1));
-		RaftLockBackend listener = opened(
-				new RaftLockBackend(peers.options(3).answerTimeout(Duration.ofSeconds(15)).build()));
+		RaftLockStore first = opened(peers.open(0));
+		RaftLockStore second = opened(peers.open(1));
+		RaftLockStore listener = opened(
+				new RaftLockStore(peers.options(3).answerTimeout(Duration.ofSeconds(15)).build()));
 		Awaitility.await("an answer")
 			.atMost(PATIENCE)
 			.ignoreExceptions()
@@ -190,7 +190,7 @@ class RaftLogIntegrationTests {
 		second.close();
 		assertThatThrownBy(() -> await(opened(listener).acquire(command("three"))))
 			.as("one voter and a listener are no majority")
-			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
 	}
 
 	@Test
@@ -198,21 +198,21 @@ class RaftLogIntegrationTests {
 		RaftPeers peers = RaftPeers.create(4);
 		RaftPeers before = new RaftPeers(peers.addresses().subList(0, 3), peers.folder());
 		await(opened(before.open(0)).probe(), opened(before.open(1)));
-		assertThatThrownBy(() -> await(opened(peers.open(3)).probe()))
-			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
-				assertThat(ex.isRetryable()).isFalse();
-				assertThat(ex).hasMessageContaining(peers.addresses().get(3))
-					.hasMessageContaining("same list everywhere");
-			});
+		assertThatThrownBy(() -> await(opened(peers.open(3)).probe())).isInstanceOfSatisfying(LockStoreException.class,
+				(ex) -> {
+					assertThat(ex.isRetryable()).isFalse();
+					assertThat(ex).hasMessageContaining(peers.addresses().get(3))
+						.hasMessageContaining("same list everywhere");
+				});
 	}
 
 	@Test
 	void interruptOfACallerCostsNoRecord() {
-		RaftLockBackend backend = opened(RaftPeers.create(1).open(0));
-		await(backend.probe());
-		CompletionStage<?> other = backend.probe();
+		RaftLockStore store = opened(RaftPeers.create(1).open(0));
+		await(store.probe());
+		CompletionStage<?> other = store.probe();
 		Thread.currentThread().interrupt();
-		CompletionStage<AcquireResult> answer = backend.acquire(command("one"));
+		CompletionStage<AcquireResult> answer = store.acquire(command("one"));
 		assertThat(Thread.interrupted()).isTrue();
 		assertThat(await(answer)).isInstanceOf(Acquired.class);
 		await(other);
@@ -223,7 +223,7 @@ class RaftLogIntegrationTests {
 		RaftPeers peers = RaftPeers.create(1);
 		await(opened(peers.open(0)).probe());
 		RaftPeers other = new RaftPeers(peers.addresses(), peers.folder().resolve("other"));
-		assertThatThrownBy(() -> await(opened(other.open(0)).probe())).isInstanceOf(LockBackendException.class)
+		assertThatThrownBy(() -> await(opened(other.open(0)).probe())).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("peer " + peers.addresses().get(0) + " did not start")
 			.hasMessageContaining("in use");
 	}
@@ -232,14 +232,14 @@ class RaftLogIntegrationTests {
 	void directoryThatIsInUseIsRefused() {
 		RaftPeers peers = RaftPeers.create(1);
 		await(opened(peers.open(0)).probe());
-		assertThatThrownBy(() -> await(opened(peers.open(0)).probe()))
-			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> {
-				assertThat(ex.isRetryable()).isFalse();
-				assertThat(ex).hasMessageContaining("already locked");
-			});
+		assertThatThrownBy(() -> await(opened(peers.open(0)).probe())).isInstanceOfSatisfying(LockStoreException.class,
+				(ex) -> {
+					assertThat(ex.isRetryable()).isFalse();
+					assertThat(ex).hasMessageContaining("already locked");
+				});
 	}
 
-	private static void await(CompletionStage<?> stage, LockBackend other) {
+	private static void await(CompletionStage<?> stage, LockStore other) {
 		await(stage);
 		await(other.probe());
 	}
@@ -249,9 +249,9 @@ class RaftLogIntegrationTests {
 	}
 
 	/** Lets the first of some instances acquire the lock. */
-	private static long acquired(RaftLockBackend backend, RaftLockBackend... others) {
+	private static long acquired(RaftLockStore store, RaftLockStore... others) {
 		Stream.of(others).forEach((other) -> await(other.probe()));
-		return ((Acquired) ask(() -> backend.acquire(command("one")))).token();
+		return ((Acquired) ask(() -> store.acquire(command("one")))).token();
 	}
 
 	/** Asks again, as registries do, if a change of the leader has lost the question. */
@@ -260,7 +260,7 @@ class RaftLogIntegrationTests {
 			try {
 				return await(question.get());
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				assertThat(ex.isRetryable()).isTrue();
 			}
 		}

@@ -26,9 +26,8 @@ class RaftLogTests {
 	void errorAtTheStartOfThePeerIsReported() {
 		Path storage = mock(Path.class);
 		given(storage.resolve(anyString())).willThrow(new NoClassDefFoundError("planned by test"));
-		RaftLockBackendOptions options = RaftLockBackendOptions.builder("n1", List.of("n1=localhost:1"), storage)
-			.build();
-		try (RaftLockBackend store = new RaftLockBackend(options)) {
+		RaftLockStoreOptions options = RaftLockStoreOptions.builder("n1", List.of("n1=localhost:1"), storage).build();
+		try (RaftLockStore store = new RaftLockStore(options)) {
 			assertThat(store.probe().toCompletableFuture()).failsWithin(PATIENCE)
 				.withThrowableThat()
 				.havingRootCause()

@@ -39,15 +39,15 @@ record RaftPeers(List<String> addresses, Path folder) {
 		}
 	}
 
-	RaftLockBackendOptions.Builder options(int number) {
-		return RaftLockBackendOptions.builder("n" + number, this.addresses, this.folder.resolve("n" + number))
+	RaftLockStoreOptions.Builder options(int number) {
+		return RaftLockStoreOptions.builder("n" + number, this.addresses, this.folder.resolve("n" + number))
 			.bindAddress("127.0.0.1")
 			.volatileStorage(true)
 			.answerTimeout(Duration.ofSeconds(30));
 	}
 
 	/** Returns the certificate of a client, and those that it trusts. */
-	static RaftLockBackendOptions.Tls tls(TlsMaterial own, TlsMaterial... trusted) throws IOException {
+	static RaftLockStoreOptions.Tls tls(TlsMaterial own, TlsMaterial... trusted) throws IOException {
 		StringBuilder certificates = new StringBuilder();
 		for (TlsMaterial each : trusted) {
 			certificates.append(Files.readString(each.certificate()));
@@ -58,17 +58,17 @@ record RaftPeers(List<String> addresses, Path folder) {
 						.withPrivateKey(Files.readString(own.key())),
 					PemSslStoreDetails.forCertificate(certificates.toString())))
 			.getManagers();
-		return new RaftLockBackendOptions.Tls(managers.getKeyManagers()[0], managers.getTrustManagers()[0]);
+		return new RaftLockStoreOptions.Tls(managers.getKeyManagers()[0], managers.getTrustManagers()[0]);
 	}
 
 	/** Opens an instance with another clock, and with snapshots after fewer records. */
-	RaftLockBackend open(int number, InstantSource clock, long snapshotRecords) {
-		RaftLockBackendOptions options = options(number).build();
-		return new RaftLockBackend(new RaftLog(options, clock, snapshotRecords), options.answerTimeout());
+	RaftLockStore open(int number, InstantSource clock, long snapshotRecords) {
+		RaftLockStoreOptions options = options(number).build();
+		return new RaftLockStore(new RaftLog(options, clock, snapshotRecords), options.answerTimeout());
 	}
 
-	RaftLockBackend open(int number) {
-		return new RaftLockBackend(options(number).build());
+	RaftLockStore open(int number) {
+		return new RaftLockStore(options(number).build());
 	}
 
 }

@@ -20,14 +20,14 @@ class RatisSettingsTests {
 
 	@Test
 	void onlyThisMachineCanConnectByDefault() throws Exception {
-		RaftLockBackendOptions.Builder options = RaftPeers.create(1).options(0);
+		RaftLockStoreOptions.Builder options = RaftPeers.create(1).options(0);
 		assertThat(host(options.bindAddress(" "))).isEqualTo("127.0.0.1");
 		assertThat(host(options.bindAddress("0.0.0.0"))).isEqualTo("0.0.0.0");
-		RaftLockBackendOptions.Tls tls = RaftPeers.tls(TlsMaterial.shared(), TlsMaterial.shared());
+		RaftLockStoreOptions.Tls tls = RaftPeers.tls(TlsMaterial.shared(), TlsMaterial.shared());
 		assertThat(host(options.bindAddress(null).tls(tls))).as("all addresses").isNull();
 	}
 
-	private static @Nullable String host(RaftLockBackendOptions.Builder options) {
+	private static @Nullable String host(RaftLockStoreOptions.Builder options) {
 		return GrpcConfigKeys.Server.host(new RatisSettings(options.build()).server(1_000));
 	}
 

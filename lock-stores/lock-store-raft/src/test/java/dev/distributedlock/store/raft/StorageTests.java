@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +47,7 @@ class StorageTests {
 	}
 
 	private void assertRefused(String id, List<String> peers, int voters) {
-		assertThatThrownBy(() -> open(id, peers, voters)).isInstanceOfSatisfying(LockBackendException.class,
+		assertThatThrownBy(() -> open(id, peers, voters)).isInstanceOfSatisfying(LockStoreException.class,
 				(refusal) -> {
 					assertThat(refusal.isRetryable()).isFalse();
 					assertThat(refusal).hasMessageContaining("belongs to id=a")
@@ -57,7 +57,7 @@ class StorageTests {
 	}
 
 	private void open(String id, List<String> peers, int voters) throws IOException {
-		Storage.open(RaftLockBackendOptions.builder(id, peers, this.folder.resolve("locks"))
+		Storage.open(RaftLockStoreOptions.builder(id, peers, this.folder.resolve("locks"))
 			.voters(voters)
 			.volatileStorage(true)
 			.build());
@@ -74,7 +74,7 @@ class StorageTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "overlay", "fuse.fuse-overlayfs" })
 	void containerWithoutVolumeIsRefused(String type) {
-		assertThatThrownBy(() -> Storage.requirePersistent(this.folder, type)).isInstanceOf(LockBackendException.class)
+		assertThatThrownBy(() -> Storage.requirePersistent(this.folder, type)).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("persistent disk or volume")
 			.hasMessageContaining("distributed-lock.raft.volatile-storage=true");
 	}
@@ -92,8 +92,8 @@ class StorageTests {
 		assumeThat(Files.getFileStore(memory).type()).isEqualTo("tmpfs");
 		Path storage = Files.createTempDirectory(memory, "locks-");
 		try {
-			RaftLockBackendOptions.Builder options = RaftLockBackendOptions.builder("a", PEERS, storage);
-			assertThatThrownBy(() -> Storage.open(options.build())).isInstanceOf(LockBackendException.class)
+			RaftLockStoreOptions.Builder options = RaftLockStoreOptions.builder("a", PEERS, storage);
+			assertThatThrownBy(() -> Storage.open(options.build())).isInstanceOf(LockStoreException.class)
 				.hasMessageContaining(storage + " is lost")
 				.hasMessageContaining("(tmpfs)");
 			Storage.open(options.volatileStorage(true).build());

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.raft.RaftLockBackendOptions.Tls;
+import dev.distributedlock.store.raft.RaftLockStoreOptions.Tls;
 import dev.distributedlock.testsupport.TlsMaterial;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.conf.RaftProperties;
@@ -31,7 +31,7 @@ class StrangersIntegrationTests {
 
 	@Test
 	void strangerWhoKnowsOneAddressLearnsNothingOfTheOthers() throws Exception {
-		try (RaftLockBackend first = this.peers.open(0); RaftLockBackend second = this.peers.open(1)) {
+		try (RaftLockStore first = this.peers.open(0); RaftLockStore second = this.peers.open(1)) {
 			serve(first, second);
 			RaftPeer known = this.peers.options(0).build().group().group().getPeers().iterator().next();
 			RaftGroup guessed = RaftGroup.valueOf(RaftGroupId.randomId(), known);
@@ -51,8 +51,8 @@ class StrangersIntegrationTests {
 		TlsMaterial shop = TlsMaterial.shared();
 		TlsMaterial newsletter = TlsMaterial.create(folder, "dns:newsletter");
 		Tls own = RaftPeers.tls(shop, shop, newsletter);
-		try (RaftLockBackend first = new RaftLockBackend(this.peers.options(0).tls(own).build());
-				RaftLockBackend second = new RaftLockBackend(this.peers.options(1).tls(own).build())) {
+		try (RaftLockStore first = new RaftLockStore(this.peers.options(0).tls(own).build());
+				RaftLockStore second = new RaftLockStore(this.peers.options(1).tls(own).build())) {
 			serve(first, second);
 			assertThatThrownBy(() -> append(RaftPeers.tls(newsletter, shop)))
 				.hasStackTraceContaining("names the host of no peer");
@@ -63,13 +63,13 @@ class StrangersIntegrationTests {
 
 	/** Appends a record as somebody who knows all peers. */
 	private RaftClientReply append(Tls tls) throws Exception {
-		RaftLockBackendOptions options = this.peers.options(0).tls(tls).build();
+		RaftLockStoreOptions options = this.peers.options(0).tls(tls).build();
 		try (RaftClient client = client(options, options.group().group())) {
 			return client.io().send(Message.valueOf("hello"));
 		}
 	}
 
-	private static RaftClient client(RaftLockBackendOptions options, RaftGroup group) {
+	private static RaftClient client(RaftLockStoreOptions options, RaftGroup group) {
 		return RaftClient.newBuilder()
 			.setRaftGroup(group)
 			.setProperties(new RaftProperties())
@@ -79,8 +79,8 @@ class StrangersIntegrationTests {
 			.build();
 	}
 
-	private static void serve(RaftLockBackend... instances) throws Exception {
-		for (RaftLockBackend each : List.of(instances)) {
+	private static void serve(RaftLockStore... instances) throws Exception {
+		for (RaftLockStore each : List.of(instances)) {
 			assertThat(each.probe().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(30));
 		}
 	}

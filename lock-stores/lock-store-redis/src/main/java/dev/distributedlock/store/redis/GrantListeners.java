@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.StoreListeners;
@@ -79,7 +79,7 @@ final class GrantListeners {
 	 * Reports that a channel could not be subscribed to. Logged once until all channels
 	 * are subscribed again.
 	 */
-	void failed(String channel, LockBackendException failure) {
+	void failed(String channel, LockStoreException failure) {
 		String message = failure.getMessage();
 		boolean first = this.failing.isEmpty();
 		this.failing.add(channel);

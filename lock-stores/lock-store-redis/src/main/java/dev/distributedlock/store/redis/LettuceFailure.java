@@ -3,13 +3,13 @@ package dev.distributedlock.store.redis;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts Lettuce exceptions to {@link LockBackendException}. The server's
+ * Converts Lettuce exceptions to {@link LockStoreException}. The server's
  * {@linkplain RedisErrors error codes} decide; everything else is a connection failure.
  */
 final class LettuceFailure {
@@ -23,9 +23,9 @@ final class LettuceFailure {
 	 * @param failure the failure, possibly wrapped
 	 * @return the exception; the same if it is one already
 	 */
-	static LockBackendException of(String action, Throwable failure) {
+	static LockStoreException of(String action, Throwable failure) {
 		Throwable cause = RedisErrors.unwrapped(failure);
-		if (cause instanceof LockBackendException known) {
+		if (cause instanceof LockStoreException known) {
 			return known;
 		}
 		String what = "Redis could not " + action + ": ";
@@ -37,12 +37,12 @@ final class LettuceFailure {
 			return RedisErrors.exception(what, RedisErrors.code(text), text, new RedisCommandExecutionException(text));
 		}
 		if (isTimeout(cause)) {
-			return new LockBackendException(what + "no answer in time, the outcome is unknown", cause, true);
+			return new LockStoreException(what + "no answer in time, the outcome is unknown", cause, true);
 		}
 		if (cause instanceof RejectedExecutionException || cause instanceof IllegalStateException) {
-			return new LockBackendException(what + "the Lettuce client has been shut down", cause, false);
+			return new LockStoreException(what + "the Lettuce client has been shut down", cause, false);
 		}
-		return new LockBackendException(what + "no connection (" + root(cause) + ")", cause, true);
+		return new LockStoreException(what + "no connection (" + root(cause) + ")", cause, true);
 	}
 
 	/** Returns whether a server refused to write because it is a replica. */

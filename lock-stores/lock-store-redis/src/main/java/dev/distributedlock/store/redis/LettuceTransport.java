@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScanArgs;
@@ -198,7 +198,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		ScanArgs step = new ScanArgs().match(pattern).limit(SEARCH_STEP);
 		if (this.searches.incrementAndGet() > MOST_SEARCHES) {
 			this.searches.decrementAndGet();
-			return CompletableFuture.failedStage(new LockBackendException(
+			return CompletableFuture.failedStage(new LockStoreException(
 					MOST_SEARCHES + " other searches for locks in Redis are under way: try again later", null,
 					/* retryable= */ true));
 		}

@@ -13,14 +13,14 @@ import dev.distributedlock.Internal;
 @Internal
 public final class ManagedStore {
 
-	private final RedisLockBackend backend;
+	private final RedisLockStore store;
 
 	private final RestartableTransport<?> transport;
 
 	private final RedisKeys keys;
 
-	ManagedStore(RedisLockBackend backend, RestartableTransport<?> transport, RedisKeys keys) {
-		this.backend = backend;
+	ManagedStore(RedisLockStore store, RestartableTransport<?> transport, RedisKeys keys) {
+		this.store = store;
 		this.transport = transport;
 		this.keys = keys;
 	}
@@ -29,8 +29,8 @@ public final class ManagedStore {
 	 * Returns the store.
 	 * @return the store
 	 */
-	public RedisLockBackend backend() {
-		return this.backend;
+	public RedisLockStore store() {
+		return this.store;
 	}
 
 	/**

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.DaemonThreads;
 import org.redisson.api.RedissonClient;
 
@@ -57,7 +57,7 @@ final class NameMapping {
 
 	private <T> T checked(Supplier<T> action) {
 		if (!isNeutralThread()) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The NameMapper " + this.mapper.name() + " no longer maps '" + this.sample + "' to '"
 							+ this.expected + "'. Next step: give the store a RedissonClient with a constant mapping",
 					null, /* retryable= */ false);

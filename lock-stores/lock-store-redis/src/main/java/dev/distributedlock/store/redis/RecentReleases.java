@@ -11,10 +11,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 
@@ -91,7 +91,7 @@ final class RecentReleases implements StoreListener {
 	/**
 	 * Records a release that Redis has answered.
 	 * @param key the lock
-	 * @param token the first token of the grant, or {@link LockBackend#ANY_GRANT}
+	 * @param token the first token of the grant, or {@link LockStore#ANY_GRANT}
 	 * @param sentIn the {@link #epoch()} before the release was sent
 	 * @param repetition sends it again
 	 */
@@ -190,7 +190,7 @@ final class RecentReleases implements StoreListener {
 		return CompletableFuture.completedFuture(release.repetition)
 			.thenCompose((repetition) -> repetition.get().thenApply((reply) -> true))
 			.exceptionally((ex) -> {
-				if (RedisErrors.unwrapped(ex) instanceof LockBackendException failure && failure.isRetryable()) {
+				if (RedisErrors.unwrapped(ex) instanceof LockStoreException failure && failure.isRetryable()) {
 					failed(release, sentIn);
 				}
 				return false;
@@ -228,7 +228,7 @@ final class RecentReleases implements StoreListener {
 		private final long activeNanos;
 
 		/** The token of the last denying grant for which it was repeated. */
-		private long triedFor = LockBackend.ANY_GRANT;
+		private long triedFor = LockStore.ANY_GRANT;
 
 		Release(LockKey key, long token, Supplier<CompletionStage<?>> repetition, long answeredAt, long activeNanos) {
 			this.key = key;
@@ -243,7 +243,7 @@ final class RecentReleases implements StoreListener {
 		 * once for each grant that is older than it.
 		 */
 		boolean mayEnd(LockKey lock, long granted, long grantedAt) {
-			return (this.token == granted || (this.token == LockBackend.ANY_GRANT && this.triedFor != granted
+			return (this.token == granted || (this.token == LockStore.ANY_GRANT && this.triedFor != granted
 					&& this.answeredAt - grantedAt > 0)) && this.key.equals(lock);
 		}
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,15 +114,15 @@ final class RedisErrors {
 	 * @param text the text of the error, without keys
 	 * @param cause the cause, without keys
 	 */
-	static LockBackendException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
+	static LockStoreException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
 		String passing = (code != null) ? PASSING.get(code) : null;
 		if (passing != null) {
-			return new LockBackendException(what + code + ", " + passing + "; it is worth trying again", cause, true);
+			return new LockStoreException(what + code + ", " + passing + "; it is worth trying again", cause, true);
 		}
 		// Redisson removes some codes from the text.
 		String reason = (code == null || text.contains(code)) ? text : code + ' ' + text;
 		String step = (code != null) ? NEXT_STEP.get(code) : null;
-		return new LockBackendException(
+		return new LockStoreException(
 				what + END.matcher(reason).replaceFirst("") + ((step != null) ? ". Next step: " + step : ""), cause,
 				false);
 	}

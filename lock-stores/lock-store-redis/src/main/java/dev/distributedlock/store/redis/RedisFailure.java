@@ -6,7 +6,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 import org.redisson.RedissonShutdownException;
 import org.redisson.client.RedisAuthRequiredException;
@@ -19,7 +19,7 @@ import org.redisson.client.RedisTimeoutException;
 import org.redisson.client.RedisWrongPasswordException;
 
 /**
- * Converts Redisson exceptions to {@link LockBackendException}.
+ * Converts Redisson exceptions to {@link LockStoreException}.
  * <p>
  * The server's {@linkplain RedisErrors error codes} decide. Redisson has exception types
  * for most of them, but looks at the first word only. The command and its arguments,
@@ -45,26 +45,26 @@ final class RedisFailure {
 	 * @param failure the failure, possibly wrapped
 	 * @return the exception; the same if it is one already
 	 */
-	static LockBackendException of(String action, Throwable failure) {
+	static LockStoreException of(String action, Throwable failure) {
 		Throwable cause = RedisErrors.unwrapped(failure);
-		if (cause instanceof LockBackendException known) {
+		if (cause instanceof LockStoreException known) {
 			return known;
 		}
 		String mismatch = RedissonVersion.mismatch(cause);
 		if (mismatch != null) {
-			return new LockBackendException(mismatch + ". Next step: " + RedissonVersion.ADVICE, cause, false);
+			return new LockStoreException(mismatch + ". Next step: " + RedissonVersion.ADVICE, cause, false);
 		}
 		String what = "Redis could not " + action + ": ";
 		return of(what, cause, withoutCommand(cause));
 	}
 
-	private static LockBackendException of(String what, Throwable cause, Throwable shown) {
+	private static LockStoreException of(String what, Throwable cause, Throwable shown) {
 		if (cause instanceof RedissonShutdownException && CLIENT_CLOSED.equals(cause.getMessage())) {
-			return new LockBackendException(what + "the Redisson client has been shut down", shown, false);
+			return new LockStoreException(what + "the Redisson client has been shut down", shown, false);
 		}
 		String code = code(cause);
 		if (code == null && isTransport(cause)) {
-			return new LockBackendException(what + transport(cause), shown, true);
+			return new LockStoreException(what + transport(cause), shown, true);
 		}
 		return RedisErrors.exception(what, code, text(cause), shown);
 	}

@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.redis.ScriptCall.Answer;
 
 /**
  * What the store needs from a Redis client: running scripts on the master of their keys,
  * finding keys, and receiving messages. A command is sent once; the engine decides when
- * to repeat it. Stages fail with {@link LockBackendException}, without keys in the
+ * to repeat it. Stages fail with {@link LockStoreException}, without keys in the
  * messages.
  */
 interface RedisTransport {

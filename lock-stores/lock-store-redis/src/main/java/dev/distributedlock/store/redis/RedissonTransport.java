@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.store.BlockingCalls;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import org.redisson.api.RKeys;
 import org.redisson.api.RScript;

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.redis.Colocation.Scope;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ final class Renewals {
 		for (int i = 0; i < renewals.size(); i++) {
 			RenewCommand command = renewals.get(i).command;
 			locks.add(this.keys.lock(command.key()));
-			arguments[2 * i] = RedisLockBackend.grant(command.owner(), command.token());
+			arguments[2 * i] = RedisLockStore.grant(command.owner(), command.token());
 			arguments[2 * i + 1] = Long.toString(Math.max(1, command.lease().toMillis()));
 		}
 		this.transport.list(LockScript.RENEW, locks, arguments)
@@ -135,7 +135,7 @@ final class Renewals {
 		private void fail(@Nullable Throwable failure) {
 			Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
 			this.outcome
-				.completeExceptionally((cause != null) ? cause : new LockBackendException("Redis returned no result",
+				.completeExceptionally((cause != null) ? cause : new LockStoreException("Redis returned no result",
 						null, /* retryable= */ true));
 		}
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.redisson.api.BatchOptions;
 import org.redisson.api.BatchResult;
 import org.redisson.api.RBatch;
@@ -77,7 +77,7 @@ final class ReplicatedScripts {
 		return written.thenCompose((result) -> {
 			int synced = result.getSyncedSlaves();
 			return (synced >= this.replicas) ? reply
-					: CompletableFuture.failedStage(new LockBackendException(
+					: CompletableFuture.failedStage(new LockStoreException(
 							"Redis could not " + call.script().action() + ": only " + synced + " of " + this.replicas
 									+ " replicas confirmed it in time",
 							null, /* retryable= */ true));

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +157,7 @@ final class RestartableTransport<C> implements RedisTransport {
 		}
 		catch (RuntimeException | Error ex) {
 			counted.answer()
-				.fail(new LockBackendException("Redis could not " + call.script().action() + ": no client", ex,
+				.fail(new LockStoreException("Redis could not " + call.script().action() + ": no client", ex,
 						/* retryable= */ true));
 			return;
 		}

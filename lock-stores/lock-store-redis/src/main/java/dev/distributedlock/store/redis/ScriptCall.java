@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +35,9 @@ record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answ
 		 * empty if it has failed
 		 * @param failure why it has failed, without keys in the message
 		 */
-		void accept(List<Object> reply, @Nullable LockBackendException failure);
+		void accept(List<Object> reply, @Nullable LockStoreException failure);
 
-		default void fail(LockBackendException failure) {
+		default void fail(LockStoreException failure) {
 			accept(List.of(), failure);
 		}
 

@@ -12,12 +12,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
@@ -44,21 +44,21 @@ class CommandsIntegrationTests {
 
 	private RedissonClient client = Clients.connect(this.server);
 
-	private RedissonLockBackend backend = new RedissonLockBackend(this.client, "lock");
+	private RedissonLockStore store = new RedissonLockStore(this.client, "lock");
 
 	@AfterEach
 	void disconnect() {
-		this.backend.close();
+		this.store.close();
 		this.client.shutdown(0, 2, TimeUnit.SECONDS);
 		this.server.close();
 	}
 
 	/** Goes on with a client that soon gives up. */
 	private void connectHasty() {
-		this.backend.close();
+		this.store.close();
 		this.client.shutdown(0, 2, TimeUnit.SECONDS);
 		this.client = Clients.connectHasty(this.server);
-		this.backend = new RedissonLockBackend(this.client, "lock");
+		this.store = new RedissonLockStore(this.client, "lock");
 	}
 
 	@Test
@@ -67,8 +67,7 @@ class CommandsIntegrationTests {
 		// own.
 		RedissonClient large = Clients.connect(this.server,
 				(config) -> config.useSingleServer().setConnectionPoolSize(24));
-		try (RedissonLockBackend own = new RedissonLockBackend(large, "lock");
-				RespClient monitor = this.server.client()) {
+		try (RedissonLockStore own = new RedissonLockStore(large, "lock"); RespClient monitor = this.server.client()) {
 			await(List.of(own.probe().toCompletableFuture()));
 			await(List.of(own.acquire(new AcquireCommand(key(1000), "owner", "instance", LEASE, false))
 				.toCompletableFuture()));
@@ -100,8 +99,8 @@ class CommandsIntegrationTests {
 		for (int i = 0; i < 1000; i++) {
 			assertThat(answers.get(i).isCompletedExceptionally()).as("lock " + i).isEqualTo(i == 500);
 		}
-		List<CompletionStage<Boolean>> renewals = this.backend.renewAll(IntStream.range(0, 1000)
-			.mapToObj((i) -> new RenewCommand(key(i), "owner", LockBackend.ANY_GRANT, LEASE))
+		List<CompletionStage<Boolean>> renewals = this.store.renewAll(IntStream.range(0, 1000)
+			.mapToObj((i) -> new RenewCommand(key(i), "owner", LockStore.ANY_GRANT, LEASE))
 			.toList());
 		settle(renewals.stream().map(CompletionStage::toCompletableFuture).toList());
 		for (int i = 0; i < 1000; i++) {
@@ -109,7 +108,7 @@ class CommandsIntegrationTests {
 			assertThat(renewal.isCompletedExceptionally()).as("renewal " + i).isEqualTo(i == 500);
 		}
 		assertThatThrownBy(() -> renewals.get(500).toCompletableFuture().join()).cause()
-			.isInstanceOf(LockBackendException.class)
+			.isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("choose another key prefix");
 	}
 
@@ -129,10 +128,10 @@ class CommandsIntegrationTests {
 				"--loading-process-events-interval-bytes", "1024", "--rdbcompression", "no")) {
 			// The server responds after each of these values.
 			loading.send("EVAL", "for i = 1, 5000 do redis.call('SET', i, string.rep('x', 1024)) end", "0");
-			this.backend.close();
+			this.store.close();
 			this.client.shutdown(0, 2, TimeUnit.SECONDS);
 			this.client = Clients.connect(loading);
-			this.backend = new RedissonLockBackend(this.client, "lock");
+			this.store = new RedissonLockStore(this.client, "lock");
 			await(List.of(acquire(0)));
 			// Loading lasts until the test ends it, so that no attempt can miss it.
 			loading.send("CONFIG", "SET", "key-load-delay", "20000");
@@ -145,7 +144,7 @@ class CommandsIntegrationTests {
 			assertThat(answers).allSatisfy((answer) -> assertThat(answer).failsWithin(Duration.ZERO)
 				.withThrowableThat()
 				.havingCause()
-				.isInstanceOf(LockBackendException.class)
+				.isInstanceOf(LockStoreException.class)
 				.withMessageContaining("LOADING"));
 			assertThat(reload).succeedsWithin(Duration.ofSeconds(30));
 			assertThat(await(attempts(100))).allMatch((result) -> result instanceof Acquired);
@@ -171,7 +170,7 @@ class CommandsIntegrationTests {
 	@Test
 	void tenThousandLocksTakeTenCommandsToRenew() {
 		List<RenewCommand> commands = IntStream.range(0, 10_000)
-			.mapToObj((i) -> new RenewCommand(key(i), "owner", LockBackend.ANY_GRANT, LEASE))
+			.mapToObj((i) -> new RenewCommand(key(i), "owner", LockStore.ANY_GRANT, LEASE))
 			.toList();
 		await(IntStream.range(0, 10_000).mapToObj(this::acquire).toList());
 		renewAll(commands);
@@ -191,9 +190,9 @@ class CommandsIntegrationTests {
 				.until(() -> String.valueOf(strict.send("CLUSTER", "INFO")).contains("cluster_state:ok"));
 			// a client that does not know of slots, as behind a proxy
 			RedissonClient unaware = Clients.connect(strict);
-			try (RedissonLockBackend own = new RedissonLockBackend(unaware, "lock")) {
+			try (RedissonLockStore own = new RedissonLockStore(unaware, "lock")) {
 				List<RenewCommand> commands = IntStream.range(0, 200)
-					.mapToObj((i) -> new RenewCommand(key(i), "owner", LockBackend.ANY_GRANT, LEASE))
+					.mapToObj((i) -> new RenewCommand(key(i), "owner", LockStore.ANY_GRANT, LEASE))
 					.toList();
 				await(commands.stream()
 					.map((command) -> own.acquire(new AcquireCommand(command.key(), "owner", "instance", LEASE, false))
@@ -217,9 +216,9 @@ class CommandsIntegrationTests {
 		RedissonClient wrapped = (RedissonClient) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { RedissonClient.class },
 				(proxy, method, arguments) -> method.invoke(this.client, arguments));
-		try (RedissonLockBackend own = new RedissonLockBackend(wrapped, "lock")) {
+		try (RedissonLockStore own = new RedissonLockStore(wrapped, "lock")) {
 			List<RenewCommand> commands = IntStream.range(0, 100)
-				.mapToObj((i) -> new RenewCommand(key(i), "owner", LockBackend.ANY_GRANT, LEASE))
+				.mapToObj((i) -> new RenewCommand(key(i), "owner", LockStore.ANY_GRANT, LEASE))
 				.toList();
 			await(commands.stream()
 				.map((command) -> own.acquire(new AcquireCommand(command.key(), "owner", "instance", LEASE, false))
@@ -234,13 +233,13 @@ class CommandsIntegrationTests {
 	@Test
 	void connectionsToADemotedMasterAreConnectedAnew() {
 		await(List.of(acquire(1)));
-		await(List.of(this.backend.renew(key(1), "owner", LockBackend.ANY_GRANT, LEASE).toCompletableFuture()));
+		await(List.of(this.store.renew(key(1), "owner", LockStore.ANY_GRANT, LEASE).toCompletableFuture()));
 		List<String> before = carriers();
 		assertThat(before).isNotEmpty();
 		// a replica keeps the connections that it had as a master
 		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
-		settle(List.of(acquire(2), this.backend.renew(key(1), "owner", LockBackend.ANY_GRANT, LEASE.multipliedBy(2))
-			.toCompletableFuture()));
+		settle(List.of(acquire(2),
+				this.store.renew(key(1), "owner", LockStore.ANY_GRANT, LEASE.multipliedBy(2)).toCompletableFuture()));
 		Awaitility.await("both have been left")
 			.atMost(Duration.ofSeconds(20))
 			.untilAsserted(() -> assertThat(carriers()).doesNotContainAnyElementsOf(before));
@@ -251,7 +250,7 @@ class CommandsIntegrationTests {
 	@Test
 	void commandsUnderWayEndWhenTheClientIsShutDown() {
 		connectHasty();
-		await(List.of(this.backend.probe().toCompletableFuture()));
+		await(List.of(this.store.probe().toCompletableFuture()));
 		await(List.of(acquire(0)));
 		this.server.pause();
 		List<CompletableFuture<AcquireResult>> answers = IntStream.range(1, 1001).mapToObj(this::acquire).toList();
@@ -285,12 +284,12 @@ class CommandsIntegrationTests {
 	}
 
 	private CompletableFuture<AcquireResult> acquire(int number) {
-		return this.backend.acquire(new AcquireCommand(key(number), "owner", "instance", LEASE, false))
+		return this.store.acquire(new AcquireCommand(key(number), "owner", "instance", LEASE, false))
 			.toCompletableFuture();
 	}
 
 	private List<Boolean> renewAll(List<RenewCommand> commands) {
-		return await(this.backend.renewAll(commands).stream().map(CompletionStage::toCompletableFuture).toList());
+		return await(this.store.renewAll(commands).stream().map(CompletionStage::toCompletableFuture).toList());
 	}
 
 	private static LockKey key(int number) {

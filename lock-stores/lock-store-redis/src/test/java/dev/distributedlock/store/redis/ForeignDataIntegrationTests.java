@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -39,9 +39,9 @@ class ForeignDataIntegrationTests {
 
 	private final RedisKeys keys = new RedisKeys("foreign");
 
-	private final RedissonLockBackend backend = new RedissonLockBackend(client, "foreign");
+	private final RedissonLockStore store = new RedissonLockStore(client, "foreign");
 
-	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.backend).build();
+	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).build();
 
 	@BeforeAll
 	static void start() {
@@ -60,7 +60,7 @@ class ForeignDataIntegrationTests {
 	@AfterEach
 	void close() {
 		this.registry.close();
-		this.backend.close();
+		this.store.close();
 		server.send("FLUSHALL");
 	}
 
@@ -71,8 +71,8 @@ class ForeignDataIntegrationTests {
 		server.send(command, key, "mine");
 		Object type = server.send("TYPE", key);
 		for (LockRequest request : new LockRequest[] { REQUEST, REQUEST.shared(), REQUEST.fairly() }) {
-			assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.registry.acquire(request))
-				.returns(false, LockBackendException::isRetryable)
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(request))
+				.returns(false, LockStoreException::isRetryable)
 				.withMessageContaining("choose another key prefix");
 		}
 		assertThat(server.send("TYPE", key)).isEqualTo(type);
@@ -91,15 +91,15 @@ class ForeignDataIntegrationTests {
 		server.send("SET", this.keys.token(REQUEST.key()), number);
 		assertThat(attempt("c", 1)).isInstanceOf(Denied.class);
 		long raised = token + TimeUnit.DAYS.toMicros(1);
-		assertThat(join(this.backend.raiseTokens(REQUEST.key(), "reader", raised))).isTrue();
-		assertThat(join(this.backend.release(REQUEST.key(), "reader"))).isTrue();
+		assertThat(join(this.store.raiseTokens(REQUEST.key(), "reader", raised))).isTrue();
+		assertThat(join(this.store.release(REQUEST.key(), "reader"))).isTrue();
 		assertThat(token("d", 1)).isGreaterThan(raised);
 	}
 
 	@Test
 	void foreignQueueIsReported() {
 		server.send("LPUSH", this.keys.queue(REQUEST.key()), "mine");
-		assertThatExceptionOfType(LockBackendException.class).isThrownBy(() -> this.registry.acquire(REQUEST))
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(REQUEST))
 			.withMessageContaining("choose another key prefix");
 	}
 
@@ -116,13 +116,13 @@ class ForeignDataIntegrationTests {
 	private long token(String owner, int maxHolders) {
 		long token = ((Acquired) attempt(owner, maxHolders)).token();
 		if (maxHolders == 1) {
-			assertThat(join(this.backend.release(REQUEST.key(), owner, token))).isTrue();
+			assertThat(join(this.store.release(REQUEST.key(), owner, token))).isTrue();
 		}
 		return token;
 	}
 
 	private AcquireResult attempt(String owner, int maxHolders) {
-		return join(this.backend.acquire(new AcquireCommand(REQUEST.key(), owner, "instance", Duration.ofMinutes(1),
+		return join(this.store.acquire(new AcquireCommand(REQUEST.key(), owner, "instance", Duration.ofMinutes(1),
 				/* waiting= */ false, 1, maxHolders, 0)));
 	}
 

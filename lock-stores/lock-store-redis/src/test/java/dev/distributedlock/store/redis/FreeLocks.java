@@ -38,7 +38,7 @@ public final class FreeLocks {
 		boolean cpu = List.of(arguments).contains("cpu");
 		// Under a debugger, a lock can take longer than the command timeout.
 		Ticker ticker = cpu ? Ticker.system() : () -> 42;
-		LockRegistry registry = DefaultLockRegistry.builder(new RedissonLockBackend(client(), "lock"))
+		LockRegistry registry = DefaultLockRegistry.builder(new RedissonLockStore(client(), "lock"))
 			.instance("shop-1")
 			.ticker(ticker)
 			.build();

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import org.junit.jupiter.api.Test;
 

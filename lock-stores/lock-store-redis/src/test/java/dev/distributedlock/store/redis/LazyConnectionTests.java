@@ -28,7 +28,7 @@ class LazyConnectionTests {
 
 	@Test
 	void lostConnectionIsClosedAndReplaced() {
-		CompletableFuture<?> first = lose(LettuceLockBackend.options(TIMEOUT));
+		CompletableFuture<?> first = lose(LettuceLockStore.options(TIMEOUT));
 		assertThat(this.connection.get()).isNotSameAs(first);
 		then(this.opened).should().closeAsync();
 	}
@@ -36,7 +36,7 @@ class LazyConnectionTests {
 	// Otherwise each lost channel would leave a connection behind that comes back.
 	@Test
 	void connectionThatReconnectsByItselfIsKept() {
-		CompletableFuture<?> first = lose(LettuceLockBackend.clusterOptions(TIMEOUT));
+		CompletableFuture<?> first = lose(LettuceLockStore.clusterOptions(TIMEOUT));
 		assertThat(this.connection.get()).isSameAs(first);
 		then(this.opened).should(never()).closeAsync();
 	}

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
  * The contract on a real Redis cluster through Lettuce. Grants come by a plain channel.
  */
 @Tag("proof")
-class LettuceClusterIntegrationTests extends RedissonLockBackendContract {
+class LettuceClusterIntegrationTests extends RedissonLockStoreContract {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -29,8 +29,8 @@ class LettuceClusterIntegrationTests extends RedissonLockBackendContract {
 	private static RedisClusterClient lost;
 
 	LettuceClusterIntegrationTests() {
-		super(stand, (prefix) -> new LettuceLockBackend(first, prefix),
-				(prefix) -> new LettuceLockBackend(second, prefix), (prefix) -> new LettuceLockBackend(lost, prefix));
+		super(stand, (prefix) -> new LettuceLockStore(first, prefix), (prefix) -> new LettuceLockStore(second, prefix),
+				(prefix) -> new LettuceLockStore(lost, prefix));
 	}
 
 	@BeforeAll
@@ -47,7 +47,7 @@ class LettuceClusterIntegrationTests extends RedissonLockBackendContract {
 
 	private static RedisClusterClient client(RedisServer server) {
 		RedisClusterClient client = RedisClusterClient.create(RedisURI.create(server.url()));
-		client.setOptions(LettuceLockBackend.clusterOptions(TIMEOUT));
+		client.setOptions(LettuceLockStore.clusterOptions(TIMEOUT));
 		return client;
 	}
 

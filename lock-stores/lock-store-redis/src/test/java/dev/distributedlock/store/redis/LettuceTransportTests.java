@@ -3,7 +3,7 @@ package dev.distributedlock.store.redis;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class LettuceTransportTests {
 		assertThat(this.transport.keys("*", 1)).failsWithin(10, TimeUnit.SECONDS)
 			.withThrowableThat()
 			.havingCause()
-			.isInstanceOf(LockBackendException.class)
+			.isInstanceOf(LockStoreException.class)
 			.withMessageContaining("try again later");
 		this.connection.completeExceptionally(new IllegalStateException("There is no server"));
 		assertThat(this.transport.keys("*", 1)).failsWithin(10, TimeUnit.SECONDS)

@@ -41,7 +41,7 @@ class ManyWaitersIntegrationTests {
 
 	private final RedissonClient client = Clients.connect(this.server);
 
-	private final RedissonLockBackend store = new RedissonLockBackend(this.client, "lock");
+	private final RedissonLockStore store = new RedissonLockStore(this.client, "lock");
 
 	private final DefaultLockRegistry here = DefaultLockRegistry.builder(this.store).build();
 

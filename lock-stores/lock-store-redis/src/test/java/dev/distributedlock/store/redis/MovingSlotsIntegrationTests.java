@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisServer;
@@ -51,8 +51,8 @@ class MovingSlotsIntegrationTests {
 	@Test
 	void nobodyGetsInTwiceThroughRedisson() throws Exception {
 		RedissonClient client = Clients.connect(this.cluster);
-		try (RedissonLockBackend one = new RedissonLockBackend(client, PREFIX);
-				RedissonLockBackend two = new RedissonLockBackend(client, PREFIX)) {
+		try (RedissonLockStore one = new RedissonLockStore(client, PREFIX);
+				RedissonLockStore two = new RedissonLockStore(client, PREFIX)) {
 			moveUnderLoad(one, two);
 		}
 		finally {
@@ -63,9 +63,9 @@ class MovingSlotsIntegrationTests {
 	@Test
 	void nobodyGetsInTwiceThroughLettuce() throws Exception {
 		RedisClusterClient client = RedisClusterClient.create(RedisURI.create(this.cluster.first().url()));
-		client.setOptions(LettuceLockBackend.clusterOptions(TIMEOUT));
-		try (LettuceLockBackend one = new LettuceLockBackend(client, PREFIX);
-				LettuceLockBackend two = new LettuceLockBackend(client, PREFIX)) {
+		client.setOptions(LettuceLockStore.clusterOptions(TIMEOUT));
+		try (LettuceLockStore one = new LettuceLockStore(client, PREFIX);
+				LettuceLockStore two = new LettuceLockStore(client, PREFIX)) {
 			moveUnderLoad(one, two);
 		}
 		finally {
@@ -73,7 +73,7 @@ class MovingSlotsIntegrationTests {
 		}
 	}
 
-	private void moveUnderLoad(LockBackend one, LockBackend two) throws Exception {
+	private void moveUnderLoad(LockStore one, LockStore two) throws Exception {
 		RedisKeys keys = new RedisKeys(PREFIX);
 		List<Integer> slots = Stream
 			.of(LockKey.of("run", 0), LockKey.of("run", 1), LockKey.of("run", 2), LockKey.of("kept"))

@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.testsupport.RedisServer;
@@ -38,14 +38,14 @@ class NameMappingIntegrationTests {
 		try (RedisServer server = RedisServer.start()) {
 			RedissonClient client = TenantMapper.as("startup",
 					() -> Clients.connect(server, (config) -> TenantMapper.set(config, false)));
-			try (LockBackend store = TenantMapper.as("startup", () -> new RedissonLockBackend(client, this.prefix))) {
+			try (LockStore store = TenantMapper.as("startup", () -> new RedissonLockStore(client, this.prefix))) {
 				store.subscribe(new StoreListener() {
 				}, Ticker.system());
 				assertThat(TenantMapper.as("a", () -> store.acquire(command("a")))).succeedsWithin(PATIENCE)
 					.isInstanceOf(AcquireResult.Acquired.class);
 				assertThat(TenantMapper.as("b", () -> store.acquire(command("b")))).succeedsWithin(PATIENCE)
 					.isInstanceOf(AcquireResult.Denied.class);
-				assertThat(store.renew(KEY, "a", LockBackend.ANY_GRANT, PATIENCE)).succeedsWithin(PATIENCE)
+				assertThat(store.renew(KEY, "a", LockStore.ANY_GRANT, PATIENCE)).succeedsWithin(PATIENCE)
 					.isEqualTo(true);
 				assertThat(server.send("KEYS", "*:lock:*"))
 					.isEqualTo(List.of("staging:" + new RedisKeys(this.prefix).lock(KEY)));
@@ -69,7 +69,7 @@ class NameMappingIntegrationTests {
 				(config) -> TenantMapper.set(config, true).setLazyInitialization(true));
 		try {
 			assertThatIllegalStateException()
-				.isThrownBy(() -> TenantMapper.as("startup", () -> new RedissonLockBackend(client, this.prefix)))
+				.isThrownBy(() -> TenantMapper.as("startup", () -> new RedissonLockStore(client, this.prefix)))
 				.withMessageContainingAll("TenantMapper", "without thread-local values");
 		}
 		finally {

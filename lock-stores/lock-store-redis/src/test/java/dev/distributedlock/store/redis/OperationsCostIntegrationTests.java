@@ -30,7 +30,7 @@ class OperationsCostIntegrationTests {
 
 	private final RedissonClient client = Clients.connect(this.server);
 
-	private final RedissonLockBackend store = new RedissonLockBackend(this.client, "lock");
+	private final RedissonLockStore store = new RedissonLockStore(this.client, "lock");
 
 	private final DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).build();
 

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,7 +56,7 @@ class RecentReleasesTests {
 
 	@Test
 	void releaseWithoutATokenIsRepeatedOnceForAGrantThatIsOlder() {
-		release(7, LockBackend.ANY_GRANT, this.releases.epoch());
+		release(7, LockStore.ANY_GRANT, this.releases.epoch());
 		pass(Duration.ofSeconds(5));
 		deny(7, 70, Duration.ofSeconds(2));
 		assertThat(this.repeated).isEmpty();
@@ -89,7 +89,7 @@ class RecentReleasesTests {
 	void repetitionThatFailsIsSentAgainAfterAPauseIfItMaySucceed(boolean retryable) {
 		this.releases.resumed();
 		release(1);
-		this.response = CompletableFuture.failedFuture(new LockBackendException("failed", null, retryable));
+		this.response = CompletableFuture.failedFuture(new LockStoreException("failed", null, retryable));
 		this.releases.resumed();
 		this.response = CompletableFuture.completedFuture(true);
 		release(2);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.Ticker;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class RenewalsTests {
 			return CompletableFuture.completedStage(true);
 		}
 		return (((List<?>) arguments[1]).size() == 1) ? CompletableFuture.completedStage(List.of(1L))
-				: CompletableFuture.failedStage(new LockBackendException(
+				: CompletableFuture.failedStage(new LockStoreException(
 						"Redis could not renew a lock: TRYAGAIN, slots of the cluster are being moved", null,
 						/* retryable= */ true));
 	}

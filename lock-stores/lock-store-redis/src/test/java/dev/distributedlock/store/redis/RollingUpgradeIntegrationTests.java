@@ -4,9 +4,9 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.Objects;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * which run in production, but only the two that adapt their arguments.
  */
 @Tag("proof")
-class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {
+class RollingUpgradeIntegrationTests extends RedissonLockStoreContract {
 
 	private static RedisStand stand;
 
@@ -30,8 +30,8 @@ class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {
 
 	RollingUpgradeIntegrationTests() {
 		super(stand, (prefix) -> firstRelease.store(stand.firstClient(), prefix),
-				(prefix) -> new RedissonLockBackend(stand.secondClient(), prefix),
-				(prefix) -> new RedissonLockBackend(stand.orphan(), prefix));
+				(prefix) -> new RedissonLockStore(stand.secondClient(), prefix),
+				(prefix) -> new RedissonLockStore(stand.orphan(), prefix));
 	}
 
 	@BeforeAll
@@ -53,9 +53,9 @@ class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {
 		LockKey key = LockKey.of("upgrade", 1);
 		String name = new RedisKeys("later").lock(key);
 		server.send("SET", name, "owner\n1\n2\n3\n\ninstance\nmore\n2", "PX", "10000");
-		try (LockBackend store = new RedissonLockBackend(stand.secondClient(), "later")) {
+		try (LockStore store = new RedissonLockStore(stand.secondClient(), "later")) {
 			assertThatThrownBy(() -> store.holder(key).toCompletableFuture().join())
-				.hasCauseInstanceOf(LockBackendException.class)
+				.hasCauseInstanceOf(LockStoreException.class)
 				.hasMessageContaining("LOCKFORMAT 2")
 				.hasMessageContaining("upgrade this instance");
 		}
@@ -67,17 +67,17 @@ class RollingUpgradeIntegrationTests extends RedissonLockBackendContract {
 	/** Loads the store's classes once more, over other scripts. */
 	private static final class FirstRelease extends URLClassLoader {
 
-		private static final String STORE = RedissonLockBackend.class.getPackageName() + '.';
+		private static final String STORE = RedissonLockStore.class.getPackageName() + '.';
 
 		private FirstRelease() {
 			super(new URL[] { Objects.requireNonNull(FirstRelease.class.getResource("/format-1/")),
-					RedissonLockBackend.class.getProtectionDomain().getCodeSource().getLocation() },
+					RedissonLockStore.class.getProtectionDomain().getCodeSource().getLocation() },
 					FirstRelease.class.getClassLoader());
 		}
 
-		private LockBackend store(RedissonClient client, String prefix) {
+		private LockStore store(RedissonClient client, String prefix) {
 			try {
-				return (LockBackend) loadClass(RedissonLockBackend.class.getName())
+				return (LockStore) loadClass(RedissonLockStore.class.getName())
 					.getConstructor(RedissonClient.class, String.class)
 					.newInstance(client, prefix);
 			}

@@ -13,11 +13,11 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import org.awaitility.Awaitility;
@@ -52,13 +52,13 @@ class SameAsInMemoryIntegrationTests {
 
 	private final RedissonClient client;
 
-	private final RedissonLockBackend redis;
+	private final RedissonLockStore redis;
 
 	SameAsInMemoryIntegrationTests(RedisVersion version) {
 		version.assumePresent();
 		this.server = RedisServer.start(version);
 		this.client = Clients.connect(this.server);
-		this.redis = new RedissonLockBackend(this.client, "lock");
+		this.redis = new RedissonLockStore(this.client, "lock");
 	}
 
 	@AfterEach
@@ -78,7 +78,7 @@ class SameAsInMemoryIntegrationTests {
 		int denied = 0;
 		for (long seed = first; seed < first + runs; seed++) {
 			List<String> script = run(this.redis, new Random(seed), seed);
-			assertThat(script).as("seed " + seed).isEqualTo(run(new InMemoryLockBackend(), new Random(seed), seed));
+			assertThat(script).as("seed " + seed).isEqualTo(run(new InMemoryLockStore(), new Random(seed), seed));
 			granted += (int) script.stream().filter((line) -> line.contains("-> granted")).count();
 			denied += (int) script.stream().filter((line) -> line.contains("-> denied")).count();
 		}
@@ -110,7 +110,7 @@ class SameAsInMemoryIntegrationTests {
 		});
 	}
 
-	private static List<String> run(LockBackend store, Random random, long seed) throws Exception {
+	private static List<String> run(LockStore store, Random random, long seed) throws Exception {
 		LockKey key = LockKey.of("same", seed);
 		// An owner has one command of its own that it repeats, and a new id once it
 		// ended.
@@ -143,14 +143,14 @@ class SameAsInMemoryIntegrationTests {
 					// One that is not known to be held may be so nevertheless.
 					get(store.release(key, owner));
 					lives[one]++;
-					tokens[one] = LockBackend.ANY_GRANT;
+					tokens[one] = LockStore.ANY_GRANT;
 					limits[one] = LIMITS[random.nextInt(LIMITS.length)];
 					waits[one] = random.nextInt(4) > 0;
 				}
 			}
 		}
 		for (int i = 0; i < OWNERS; i++) {
-			log.add("holds " + i + " -> " + get(store.renew(key, i + "-" + lives[i], LockBackend.ANY_GRANT, LEASE)));
+			log.add("holds " + i + " -> " + get(store.renew(key, i + "-" + lives[i], LockStore.ANY_GRANT, LEASE)));
 		}
 		for (int i = 0; i < OWNERS; i++) {
 			get(store.release(key, i + "-" + lives[i]));

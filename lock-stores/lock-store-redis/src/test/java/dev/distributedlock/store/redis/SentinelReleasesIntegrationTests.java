@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
@@ -56,7 +56,7 @@ class SentinelReleasesIntegrationTests {
 			.setMasterConnectionMinimumIdleSize(1)
 			.setTimeout((int) PATIENCE.toMillis());
 		RedissonClient client = Redisson.create(config);
-		try (LockBackend store = new RedissonLockBackend(client, "lock")) {
+		try (LockStore store = new RedissonLockStore(client, "lock")) {
 			assertReleaseIsRepeated(store);
 		}
 		finally {
@@ -71,8 +71,8 @@ class SentinelReleasesIntegrationTests {
 			.withTimeout(PATIENCE)
 			.build();
 		RedisClient client = RedisClient.create();
-		client.setOptions(LettuceLockBackend.options(PATIENCE));
-		try (LockBackend store = new LettuceLockBackend(client, uri, "lock")) {
+		client.setOptions(LettuceLockStore.options(PATIENCE));
+		try (LockStore store = new LettuceLockStore(client, uri, "lock")) {
 			assertReleaseIsRepeated(store);
 		}
 		finally {
@@ -80,7 +80,7 @@ class SentinelReleasesIntegrationTests {
 		}
 	}
 
-	private void assertReleaseIsRepeated(LockBackend store) {
+	private void assertReleaseIsRepeated(LockStore store) {
 		RedisServer master = this.group.getMaster();
 		RedisServer replica = this.group.getReplica();
 		String name = new RedisKeys("lock").lock(KEY);

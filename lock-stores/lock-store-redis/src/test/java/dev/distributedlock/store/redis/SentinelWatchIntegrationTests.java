@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.testsupport.RedisServer;
@@ -44,7 +44,7 @@ class SentinelWatchIntegrationTests {
 		RedisServer outdated = this.group.startIsolatedSentinel();
 		RedisServer sentinel = this.group.startSentinel();
 		silent.pause();
-		try (LockBackend store = store(SentinelGroup.NAME, silent, outdated, sentinel)) {
+		try (LockStore store = store(SentinelGroup.NAME, silent, outdated, sentinel)) {
 			AtomicInteger resumed = new AtomicInteger();
 			store.subscribe(new StoreListener() {
 
@@ -61,8 +61,7 @@ class SentinelWatchIntegrationTests {
 			this.group.failOver(sentinel);
 			Awaitility.await("waiters are woken").atMost(PATIENCE).until(() -> resumed.get() > before);
 			Awaitility.await("the release is repeated").atMost(PATIENCE).until(() -> !isOnReplica("released"));
-			assertThat(store.renew(LockKey.of("held"), "owner", LockBackend.ANY_GRANT, PATIENCE))
-				.succeedsWithin(PATIENCE)
+			assertThat(store.renew(LockKey.of("held"), "owner", LockStore.ANY_GRANT, PATIENCE)).succeedsWithin(PATIENCE)
 				.isEqualTo(true);
 			Awaitility.await("no connection to the old master")
 				.atMost(PATIENCE)
@@ -84,7 +83,7 @@ class SentinelWatchIntegrationTests {
 	}
 
 	/** Leaves the replica with a grant whose release it has missed. */
-	private void releaseWithoutReplication(LockBackend store) {
+	private void releaseWithoutReplication(LockStore store) {
 		RedisServer replica = this.group.getReplica();
 		String name = new RedisKeys("watch").lock(LockKey.of(acquire(store, "released")));
 		String record = String.valueOf(this.group.getMaster().send("GET", name));
@@ -97,23 +96,23 @@ class SentinelWatchIntegrationTests {
 
 	@Test
 	void unknownMasterIsNamed() {
-		try (LockBackend store = store("misspelled", this.group.startIsolatedSentinel())) {
+		try (LockStore store = store("misspelled", this.group.startIsolatedSentinel())) {
 			assertThat(store.probe()).failsWithin(PATIENCE)
 				.withThrowableThat()
 				.withMessageContaining("does not monitor a master 'misspelled'");
 		}
 	}
 
-	private LockBackend store(String master, RedisServer... sentinels) {
+	private LockStore store(String master, RedisServer... sentinels) {
 		// Longer than any wait here, so that a silent sentinel is never timed out.
 		Duration timeout = PATIENCE.multipliedBy(4);
 		RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId(master).withTimeout(timeout);
 		List.of(sentinels).forEach((sentinel) -> uri.withSentinel("127.0.0.1", sentinel.port()));
-		this.client.setOptions(LettuceLockBackend.options(timeout));
-		return new LettuceLockBackend(this.client, uri.withPassword(SentinelGroup.PASSWORD).build(), "watch");
+		this.client.setOptions(LettuceLockStore.options(timeout));
+		return new LettuceLockStore(this.client, uri.withPassword(SentinelGroup.PASSWORD).build(), "watch");
 	}
 
-	private static String acquire(LockBackend store, String name) {
+	private static String acquire(LockStore store, String name) {
 		assertThat(store.acquire(new AcquireCommand(LockKey.of(name), "owner", "i", Duration.ofMinutes(5), false)))
 			.succeedsWithin(PATIENCE)
 			.isInstanceOf(AcquireResult.Acquired.class);

@@ -12,9 +12,9 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.redis.autoconfigure.RedisLockBackendAutoConfiguration;
+import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
 import dev.distributedlock.testsupport.Twemproxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,8 +48,8 @@ class ShardingProxyIntegrationTests {
 			config.setUseScriptCache(false);
 			config.useSingleServer().setAddress(proxy.url()).setConnectionMinimumIdleSize(1).setTimeout(15_000);
 			RedissonClient client = Redisson.create(config);
-			try (LockBackend one = new RedissonLockBackend(client, "lock");
-					LockBackend other = new RedissonLockBackend(client, "lock")) {
+			try (LockStore one = new RedissonLockStore(client, "lock");
+					LockStore other = new RedissonLockStore(client, "lock")) {
 				if (probed) {
 					await(one.probe());
 				}
@@ -58,7 +58,7 @@ class ShardingProxyIntegrationTests {
 				assertThat(IntStream.range(0, LOCKS).mapToObj((i) -> await(other.acquire(attempt(i, "other-")))))
 					.allMatch(AcquireResult.Denied.class::isInstance);
 				List<CompletionStage<Boolean>> renewed = one.renewAll(IntStream.range(0, LOCKS)
-					.mapToObj((i) -> new RenewCommand(key(i), "one-" + i, LockBackend.ANY_GRANT, LEASE))
+					.mapToObj((i) -> new RenewCommand(key(i), "one-" + i, LockStore.ANY_GRANT, LEASE))
 					.toList());
 				assertThat(together(renewed::get)).containsOnly(true);
 				assertThat(together((i) -> one.release(key(i), "one-" + i))).containsOnly(true);
@@ -73,7 +73,7 @@ class ShardingProxyIntegrationTests {
 	void applicationStartsWithTheDefaultsOfTheStarter() {
 		try (Twemproxy proxy = new Twemproxy(true)) {
 			new ApplicationContextRunner()
-				.withConfiguration(AutoConfigurations.of(RedisLockBackendAutoConfiguration.class,
+				.withConfiguration(AutoConfigurations.of(RedisLockStoreAutoConfiguration.class,
 						DistributedLockAutoConfiguration.class))
 				.withPropertyValues("spring.data.redis.url=" + proxy.url(), "distributed-lock.command-timeout=15s")
 				.run((context) -> context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", 1)).close());

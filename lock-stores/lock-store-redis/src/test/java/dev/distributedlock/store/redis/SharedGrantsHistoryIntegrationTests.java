@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.RespClient;
@@ -202,7 +202,7 @@ class SharedGrantsHistoryIntegrationTests {
 
 	/** Ask for a grant that the owner does not have: the one that it has stays. */
 	private void askForAnother(Grant grant, String trusted) throws IOException {
-		String other = RedissonLockBackend.grant(grant.owner.id, grant.token + 1);
+		String other = RedissonLockStore.grant(grant.owner.id, grant.token + 1);
 		List<?> renewed = (List<?>) call(LockScript.RENEW, List.of(this.keys.lock(KEY)), other, Long.toString(LONG));
 		long sent = System.nanoTime();
 		Object released = call(LockScript.RELEASE, keys(), other, trusted + "\n" + KEY + "\n");
@@ -218,7 +218,7 @@ class SharedGrantsHistoryIntegrationTests {
 		Grant known = this.grants.get(owner);
 		long sent = System.nanoTime();
 		Object reply = call(LockScript.RELEASE, keys(),
-				(known != null) ? known.id() : RedissonLockBackend.grant(owner, LockBackend.ANY_GRANT),
+				(known != null) ? known.id() : RedissonLockStore.grant(owner, LockStore.ANY_GRANT),
 				trusted + "\n" + KEY + "\n");
 		long received = System.nanoTime();
 		note("release " + owner + " -> " + reply);
@@ -369,7 +369,7 @@ class SharedGrantsHistoryIntegrationTests {
 		}
 
 		String id() {
-			return RedissonLockBackend.grant(this.owner.id, this.token);
+			return RedissonLockStore.grant(this.owner.id, this.token);
 		}
 
 		void last(long lease, long sent, long received) {

@@ -7,13 +7,13 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.RespClient;
@@ -44,23 +44,23 @@ class SharedGrantsIntegrationTests {
 
 	private final RedisServer server;
 
-	private final RedisStoreView store;
+	private final RedisStoreView view;
 
 	private final RedissonClient client;
 
-	private final RedissonLockBackend backend;
+	private final RedissonLockStore store;
 
 	SharedGrantsIntegrationTests(RedisVersion version) {
 		version.assumePresent();
 		this.server = RedisServer.start(version);
-		this.store = new RedisStoreView(this.server, "lock");
+		this.view = new RedisStoreView(this.server, "lock");
 		this.client = Clients.connect(this.server);
-		this.backend = new RedissonLockBackend(this.client, "lock");
+		this.store = new RedissonLockStore(this.client, "lock");
 	}
 
 	@AfterEach
 	void disconnect() {
-		this.backend.close();
+		this.store.close();
 		this.client.shutdown(0, 2, TimeUnit.SECONDS);
 		this.server.close();
 	}
@@ -71,15 +71,15 @@ class SharedGrantsIntegrationTests {
 		granted(reader("b", false));
 		this.server.send("CONFIG", "SET", "maxmemory-policy", "noeviction");
 		this.server.send("CONFIG", "SET", "maxmemory", "1");
-		assertThatThrownBy(() -> get(this.backend.acquire(reader("c", false)))).cause()
-			.isInstanceOf(LockBackendException.class)
+		assertThatThrownBy(() -> get(this.store.acquire(reader("c", false)))).cause()
+			.isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("maxmemory");
-		assertThat(get(this.backend.renew(KEY, "a", LockBackend.ANY_GRANT, LEASE.multipliedBy(2)))).isTrue();
-		assertThat(this.store.remaining(KEY).orElseThrow()).isGreaterThan(LEASE);
-		assertThat(get(this.backend.acquire(reader("a", false)))).isInstanceOf(Acquired.class);
-		assertThat(get(this.backend.release(KEY, "b"))).isTrue();
-		assertThat(get(this.backend.release(KEY, "a"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE.multipliedBy(2)))).isTrue();
+		assertThat(this.view.remaining(KEY).orElseThrow()).isGreaterThan(LEASE);
+		assertThat(get(this.store.acquire(reader("a", false)))).isInstanceOf(Acquired.class);
+		assertThat(get(this.store.release(KEY, "b"))).isTrue();
+		assertThat(get(this.store.release(KEY, "a"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
@@ -87,21 +87,21 @@ class SharedGrantsIntegrationTests {
 		granted(reader("a", false));
 		long before = granted(reader("b", false)).token();
 		this.server.send("FLUSHALL");
-		assertThat(get(this.backend.renew(KEY, "a", LockBackend.ANY_GRANT, LEASE))).isFalse();
+		assertThat(get(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE))).isFalse();
 		assertThat(granted(alone("writer", false)).token()).isGreaterThan(before);
-		assertThat(get(this.backend.release(KEY, "b"))).isFalse();
-		assertThat(get(this.backend.release(KEY, "writer"))).isTrue();
+		assertThat(get(this.store.release(KEY, "b"))).isFalse();
+		assertThat(get(this.store.release(KEY, "writer"))).isTrue();
 	}
 
 	@Test
 	void lossOfTheCounterAloneDoesNotKeepAnybodyFromAsking() throws Exception {
 		long before = granted(reader("a", false)).token();
 		this.server.send("DEL", new RedisKeys("lock").token(KEY));
-		Denied denied = (Denied) get(this.backend.acquire(alone("writer", false)));
+		Denied denied = (Denied) get(this.store.acquire(alone("writer", false)));
 		assertThat(denied.lastToken()).isGreaterThan(before);
-		assertThat(get(this.backend.release(KEY, "a"))).isTrue();
+		assertThat(get(this.store.release(KEY, "a"))).isTrue();
 		assertThat(granted(alone("writer", false)).token()).isGreaterThan(denied.lastToken());
-		assertThat(get(this.backend.release(KEY, "writer"))).isTrue();
+		assertThat(get(this.store.release(KEY, "writer"))).isTrue();
 	}
 
 	@Test
@@ -109,36 +109,36 @@ class SharedGrantsIntegrationTests {
 		granted(reader("holder", false));
 		this.server.send("ZADD", new RedisKeys("lock").queue(KEY), "1", "of a later version\nthat has other lines");
 		granted(reader("next", false));
-		assertThat(get(this.backend.acquire(alone("writer", false)))).isInstanceOf(Denied.class);
-		assertThat(get(this.backend.release(KEY, "holder"))).isTrue();
-		assertThat(get(this.backend.release(KEY, "next"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.acquire(alone("writer", false)))).isInstanceOf(Denied.class);
+		assertThat(get(this.store.release(KEY, "holder"))).isTrue();
+		assertThat(get(this.store.release(KEY, "next"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 		this.server.send("ZADD", new RedisKeys("lock").queue(KEY), "1", "of a later version\nthat has other lines");
 		granted(alone("writer", false));
-		assertThat(get(this.backend.release(KEY, "writer"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.release(KEY, "writer"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
 	void waiterWhoseInstanceIsGoneDoesNotKeepReadersOutAtAll() throws Exception {
 		granted(reader("holder", false));
 		// Nobody subscribes to its channel.
-		assertThat(get(this.backend.acquire(alone("dead", true)))).isInstanceOf(Denied.class);
+		assertThat(get(this.store.acquire(alone("dead", true)))).isInstanceOf(Denied.class);
 		granted(reader("next", false));
-		assertThat(get(this.backend.release(KEY, "holder"))).isTrue();
-		assertThat(get(this.backend.release(KEY, "next"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.release(KEY, "holder"))).isTrue();
+		assertThat(get(this.store.release(KEY, "next"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
 	void keyOfAnotherApplicationIsRefusedAndNotTouched() {
 		String name = new RedisKeys("lock").lock(KEY);
 		this.server.send("HSET", name, "field", "mine");
-		for (CompletionStage<?> answer : List.of(this.backend.acquire(reader("a", false)),
-				this.backend.acquire(alone("a", false)), this.backend.renew(KEY, "a", LockBackend.ANY_GRANT, LEASE),
-				this.backend.release(KEY, "a"), this.backend.holder(KEY))) {
+		for (CompletionStage<?> answer : List.of(this.store.acquire(reader("a", false)),
+				this.store.acquire(alone("a", false)), this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE),
+				this.store.release(KEY, "a"), this.store.holder(KEY))) {
 			assertThatThrownBy(() -> get(answer)).cause()
-				.isInstanceOf(LockBackendException.class)
+				.isInstanceOf(LockStoreException.class)
 				.hasMessageContaining("choose another key prefix");
 		}
 		assertThat(this.server.send("HGET", name, "field")).isEqualTo("mine");
@@ -153,9 +153,9 @@ class SharedGrantsIntegrationTests {
 		granted(oneOfTwo("b", LEASE));
 		this.server.send("HDEL", new RedisKeys("lock").lock(KEY), "a");
 		Awaitility.await().untilAsserted(() -> granted(oneOfTwo("c", LEASE)));
-		assertThat(get(this.backend.release(KEY, "b"))).isTrue();
-		assertThat(get(this.backend.release(KEY, "c"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.release(KEY, "b"))).isTrue();
+		assertThat(get(this.store.release(KEY, "c"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
@@ -166,34 +166,34 @@ class SharedGrantsIntegrationTests {
 		}
 		this.server.send("CONFIG", "RESETSTAT");
 		for (int i = 0; i < 2000; i++) {
-			assertThat(get(this.backend.renew(KEY, "reader-" + i, LockBackend.ANY_GRANT, LEASE))).isTrue();
+			assertThat(get(this.store.renew(KEY, "reader-" + i, LockStore.ANY_GRANT, LEASE))).isTrue();
 		}
-		assertThat(get(this.backend.acquire(alone("writer", false)))).isInstanceOf(Denied.class);
+		assertThat(get(this.store.acquire(alone("writer", false)))).isInstanceOf(Denied.class);
 		for (int i = 0; i < 2000; i++) {
-			assertThat(get(this.backend.release(KEY, "reader-" + i))).isTrue();
+			assertThat(get(this.store.release(KEY, "reader-" + i))).isTrue();
 		}
 		String stats = (String) this.server.send("INFO", "commandstats");
 		assertThat(stats).as("no look at all of them").doesNotContain("cmdstat_hgetall");
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
 	void thousandsThatGiveUpTogetherDoNotHaveTheServerLookAtAllOfThem() throws Exception {
 		granted(alone("holder", false));
 		for (int i = 0; i < 2000; i++) {
-			assertThat(get(this.backend.acquire(alone("waiter-" + i, true)))).isInstanceOf(Denied.class);
+			assertThat(get(this.store.acquire(alone("waiter-" + i, true)))).isInstanceOf(Denied.class);
 		}
 		String queue = new RedisKeys("lock").queue(KEY);
 		assertThat(this.server.send("ZCARD", queue)).isEqualTo(2000L);
 		this.server.send("CONFIG", "RESETSTAT");
 		for (int i = 1999; i >= 0; i--) {
-			assertThat(get(this.backend.release(KEY, "waiter-" + i))).isFalse();
-			assertThat(get(this.backend.release(KEY, "waiter-" + i))).as("a second look").isFalse();
+			assertThat(get(this.store.release(KEY, "waiter-" + i))).isFalse();
+			assertThat(get(this.store.release(KEY, "waiter-" + i))).as("a second look").isFalse();
 		}
 		assertThat((String) this.server.send("INFO", "commandstats")).doesNotContain("cmdstat_zrange:");
 		assertThat(this.server.send("EXISTS", queue)).isEqualTo(0L);
-		assertThat(get(this.backend.release(KEY, "holder"))).isTrue();
-		assertThat(this.store.entries()).isEmpty();
+		assertThat(get(this.store.release(KEY, "holder"))).isTrue();
+		assertThat(this.view.entries()).isEmpty();
 	}
 
 	@Test
@@ -225,7 +225,7 @@ class SharedGrantsIntegrationTests {
 	}
 
 	private Acquired granted(AcquireCommand command) throws Exception {
-		Object result = get(this.backend.acquire(command));
+		Object result = get(this.store.acquire(command));
 		assertThat(result).isInstanceOf(Acquired.class);
 		return (Acquired) result;
 	}

@@ -32,13 +32,13 @@ class TakenLocksIntegrationTests {
 
 	private final RedissonClient client = Clients.connect(this.server);
 
-	private final RedissonLockBackend backend = new RedissonLockBackend(this.client, "lock");
+	private final RedissonLockStore store = new RedissonLockStore(this.client, "lock");
 
 	private final RedisKeys keys = new RedisKeys("lock");
 
 	@AfterEach
 	void disconnect() {
-		this.backend.close();
+		this.store.close();
 		this.client.shutdown(0, 2, TimeUnit.SECONDS);
 		this.server.close();
 	}
@@ -77,7 +77,7 @@ class TakenLocksIntegrationTests {
 			Acquired grant = (Acquired) acquire(2).join();
 			long now = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
 			assertThat(grant.token()).as(foreign).isBetween(now - TimeUnit.MINUTES.toMicros(1), now + 1000);
-			assertThat(this.backend.release(key(2), "owner", grant.token()).toCompletableFuture().join()).isTrue();
+			assertThat(this.store.release(key(2), "owner", grant.token()).toCompletableFuture().join()).isTrue();
 		}
 	}
 
@@ -85,7 +85,7 @@ class TakenLocksIntegrationTests {
 	void ownerThatAsksAgainKeepsItsGrantAndAnotherIsDenied() {
 		Acquired grant = (Acquired) acquire(3).join();
 		assertThat(((Acquired) acquire(3).join()).token()).isEqualTo(grant.token());
-		AcquireResult other = this.backend
+		AcquireResult other = this.store
 			.acquire(new AcquireCommand(key(3), "other", "instance", Duration.ofSeconds(60), false))
 			.toCompletableFuture()
 			.join();
@@ -93,7 +93,7 @@ class TakenLocksIntegrationTests {
 	}
 
 	private CompletableFuture<AcquireResult> acquire(int number) {
-		return this.backend
+		return this.store
 			.acquire(new AcquireCommand(key(number), "owner", "instance", Duration.ofSeconds(60), false, TOKENS, 1))
 			.toCompletableFuture();
 	}

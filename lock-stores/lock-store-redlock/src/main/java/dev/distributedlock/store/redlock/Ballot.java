@@ -7,7 +7,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +107,7 @@ final class Ballot {
 
 	/** Returns whether a token names this grant, ended or not. */
 	synchronized boolean isNamedBy(long token) {
-		return token == LockBackend.ANY_GRANT || (this.grant != null && this.grant.token() == token);
+		return token == LockStore.ANY_GRANT || (this.grant != null && this.grant.token() == token);
 	}
 
 	/** Returns whether the leases of all votes have ended. */
@@ -117,7 +117,7 @@ final class Ballot {
 
 	/** Returns the token of a store, or {@code ANY_GRANT} if its vote is not known. */
 	synchronized long token(int store) {
-		return (this.tokens[store] != 0) ? this.tokens[store] : LockBackend.ANY_GRANT;
+		return (this.tokens[store] != 0) ? this.tokens[store] : LockStore.ANY_GRANT;
 	}
 
 }

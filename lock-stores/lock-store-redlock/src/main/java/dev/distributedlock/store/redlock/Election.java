@@ -21,7 +21,7 @@ import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.redlock.Poll.Answers;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
-import dev.distributedlock.LockBackendException;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.redlock.Poll.Answers;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		return stores > size() - majority();
 	}
 
-	LockBackend store(int index) {
+	LockStore store(int index) {
 		return this.members.get(index).store();
 	}
 
@@ -84,7 +84,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		String message = (cause != null && cause.getMessage() != null) ? reason + " (" + cause.getMessage() + ')'
 				: reason;
 		return CompletableFuture
-			.failedStage(new LockBackendException(message, cause, /* retryable= */ true));
+			.failedStage(new LockStoreException(message, cause, /* retryable= */ true));
 	}
 
 }

@@ -13,7 +13,7 @@
  * Not guaranteed: a store that loses its grants (in a restart without its latest writes,
  * or a failover to a replica that lacks them) may vote twice within one lease. Such a
  * store must not vote until the longest lease has passed; see
- * {@link dev.distributedlock.store.redlock.RedlockLockBackend.Member#mayVote()}. A store
+ * {@link dev.distributedlock.store.redlock.RedlockLockStore.Member#mayVote()}. A store
  * that is itself replicated asynchronously must not be a member. Clocks of the stores may
  * be wrong, but must not run at rates that differ by more than the drift margin. Permits
  * are not supported, because with five permits on each of five stores, six owners could

@@ -14,13 +14,13 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +40,7 @@ class ElectionTests {
 
 	private final List<Store> stores = Stream.generate(() -> new Store(this.time)).limit(3).toList();
 
-	private final RedlockLockBackend quorum = new RedlockLockBackend(
+	private final RedlockLockStore quorum = new RedlockLockStore(
 			new Quorum(this.stores.stream().map(Member::new).toList(), STORE_TIMEOUT, this.time),
 			InstantSource.system(), () -> {
 			});
@@ -170,7 +170,7 @@ class ElectionTests {
 	 * attempts themselves do, and their answers are lost. While disconnected, it gets
 	 * none.
 	 */
-	private static final class Store extends DelegatingLockBackend {
+	private static final class Store extends DelegatingLockStore {
 
 		private final List<Runnable> answers = new ArrayList<>();
 
@@ -181,7 +181,7 @@ class ElectionTests {
 		private boolean disconnected;
 
 		private Store(Ticker ticker) {
-			super(new InMemoryLockBackend(ticker));
+			super(new InMemoryLockStore(ticker));
 		}
 
 		@Override

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -49,8 +49,8 @@ final class FiveServers implements AutoCloseable {
 	}
 
 	/** Returns the store of each client, over keys with a prefix. */
-	static List<RedissonLockBackend> stores(List<RedissonClient> clients, String prefix) {
-		return clients.stream().map((client) -> new RedissonLockBackend(client, prefix)).toList();
+	static List<RedissonLockStore> stores(List<RedissonClient> clients, String prefix) {
+		return clients.stream().map((client) -> new RedissonLockStore(client, prefix)).toList();
 	}
 
 	@Override

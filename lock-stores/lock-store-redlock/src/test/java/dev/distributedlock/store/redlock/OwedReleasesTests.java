@@ -10,11 +10,11 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.DelegatingLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class OwedReleasesTests {
 
 	private final List<Store> stores = Stream.generate(Store::new).limit(3).toList();
 
-	private final RedlockLockBackend quorum = new RedlockLockBackend(this.stores.stream().map(Member::new).toList(),
+	private final RedlockLockStore quorum = new RedlockLockStore(this.stores.stream().map(Member::new).toList(),
 			Duration.ofSeconds(10));
 
 	@AfterEach
@@ -112,7 +112,7 @@ class OwedReleasesTests {
 	 * While disconnected, it loses the answers to attempts, and gets no releases. While
 	 * failing, it has no memory for a release.
 	 */
-	private static final class Store extends DelegatingLockBackend {
+	private static final class Store extends DelegatingLockStore {
 
 		private volatile boolean disconnected;
 
@@ -121,7 +121,7 @@ class OwedReleasesTests {
 		private volatile boolean failed;
 
 		private Store() {
-			super(new InMemoryLockBackend());
+			super(new InMemoryLockStore());
 		}
 
 		@Override
@@ -150,7 +150,7 @@ class OwedReleasesTests {
 		}
 
 		private void restart() {
-			((InMemoryLockBackend) delegate()).clear();
+			((InMemoryLockStore) delegate()).clear();
 		}
 
 		private boolean isHeld() {

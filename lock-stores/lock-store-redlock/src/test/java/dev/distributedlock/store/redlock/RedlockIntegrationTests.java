@@ -11,15 +11,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.redis.RedissonLockBackend;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.redis.RedissonLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.AfterEach;
@@ -101,7 +101,7 @@ class RedlockIntegrationTests {
 			// A majority is enough for a release, and for a grant.
 			one.stores.forEach((store) -> awaitHolder(store, key, Optional::isEmpty));
 			try (LockLease lease = ((i % 4 < 2) ? one : two).registry.acquire(LockRequest.of("orders", i % 2))) {
-				for (RedissonLockBackend store : one.stores) {
+				for (RedissonLockStore store : one.stores) {
 					assertThat(awaitHolder(store, key, Optional::isPresent).orElseThrow().token())
 						.isEqualTo(lease.token());
 				}
@@ -109,7 +109,7 @@ class RedlockIntegrationTests {
 		}
 	}
 
-	private static Optional<LockHolder> awaitHolder(RedissonLockBackend store, LockKey key,
+	private static Optional<LockHolder> awaitHolder(RedissonLockStore store, LockKey key,
 			Predicate<Optional<LockHolder>> condition) {
 		return await().atMost(Duration.ofSeconds(60))
 			.pollDelay(Duration.ZERO)
@@ -128,7 +128,7 @@ class RedlockIntegrationTests {
 			.isThrownBy(() -> one.store.acquire(new AcquireCommand(key, "owner", "one", Duration.ofSeconds(5), false))
 				.toCompletableFuture()
 				.get(60, TimeUnit.SECONDS))
-			.withCauseInstanceOf(LockBackendException.class)
+			.withCauseInstanceOf(LockStoreException.class)
 			.withMessageContaining("2 of 5");
 		assertThatExceptionOfType(ExecutionException.class)
 			.isThrownBy(() -> one.store.probe().toCompletableFuture().get(60, TimeUnit.SECONDS))
@@ -158,7 +158,7 @@ class RedlockIntegrationTests {
 			int index = i;
 			members.add(new Member(one.stores.get(i), () -> index < 2));
 		}
-		try (RedlockLockBackend store = new RedlockLockBackend(members, PATIENCE)) {
+		try (RedlockLockStore store = new RedlockLockStore(members, PATIENCE)) {
 			assertThatExceptionOfType(ExecutionException.class)
 				.isThrownBy(() -> store
 					.acquire(new AcquireCommand(LockKey.of("a"), "owner", "one", Duration.ofSeconds(5), false))
@@ -185,15 +185,15 @@ class RedlockIntegrationTests {
 	/** An instance of an application, with clients of its own. */
 	private final class Instance implements AutoCloseable {
 
-		private final List<RedissonLockBackend> stores = FiveServers
+		private final List<RedissonLockStore> stores = FiveServers
 			.stores(RedlockIntegrationTests.this.servers.connect(), RedlockIntegrationTests.this.prefix);
 
-		private final RedlockLockBackend store;
+		private final RedlockLockStore store;
 
 		private final DefaultLockRegistry registry;
 
 		private Instance(String name, Duration storeTimeout) {
-			this.store = new RedlockLockBackend(this.stores.stream().map(Member::new).toList(), storeTimeout);
+			this.store = new RedlockLockStore(this.stores.stream().map(Member::new).toList(), storeTimeout);
 			this.registry = DefaultLockRegistry.builder(this.store).instance(name).build();
 		}
 
@@ -201,7 +201,7 @@ class RedlockIntegrationTests {
 		public void close() {
 			this.registry.close();
 			this.store.close();
-			this.stores.forEach(RedissonLockBackend::close);
+			this.stores.forEach(RedissonLockStore::close);
 		}
 
 	}

@@ -10,8 +10,8 @@ import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a store that lists the locks of all instances and revokes grants.
  */
-public interface AdministrationContract extends BackendSubject {
+public interface AdministrationContract extends StoreSubject {
 
 	@Test
 	default void locksAreListedWithTheirHoldersToEveryInstance() {
@@ -41,37 +41,37 @@ public interface AdministrationContract extends BackendSubject {
 				assertThat(holder.others()).isZero();
 			});
 		}).extracting(StoredLock::key).containsExactlyInAnyOrder(first, second);
-		assertThat(await(backend().list(first, 10))).extracting(StoredLock::key).containsExactly(first);
-		assertThat(await(backend().list(name, 1))).hasSize(1);
-		assertThat(await(backend().list(null, 1_000))).extracting(StoredLock::key).contains(first, second, similar);
+		assertThat(await(store().list(first, 10))).extracting(StoredLock::key).containsExactly(first);
+		assertThat(await(store().list(name, 1))).hasSize(1);
+		assertThat(await(store().list(null, 1_000))).extracting(StoredLock::key).contains(first, second, similar);
 		for (LockKey key : List.of(first, second, similar)) {
-			assertThat(await(backend().release(key, owner))).isTrue();
+			assertThat(await(store().release(key, owner))).isTrue();
 		}
 		assertThat(await(otherInstance().list(name, 10))).as("released").isEmpty();
 	}
 
 	@Test
 	default void holdersOfASharedLockAreListedTogether() {
-		if (!backend().traits().has(StoreFeature.SHARED)) {
+		if (!store().traits().has(StoreFeature.SHARED)) {
 			return;
 		}
 		LockKey key = newKey();
 		List<String> owners = List.of(newOwner(), newOwner());
 		List<Long> tokens = new ArrayList<>();
 		for (String owner : owners) {
-			tokens.add(((Acquired) await(backend().acquire(
+			tokens.add(((Acquired) await(store().acquire(
 					new AcquireCommand(key, owner, "instance-1", LONG, /* waiting= */ false, 1, LockRequest.SHARED))))
 				.token());
 		}
 		StoredLock lock = await(otherInstance().list(key, 10)).get(0);
 		assertThat(lock.holders()).extracting(LockHolder::token).containsExactlyInAnyOrderElementsOf(tokens);
 		assertThat(lock.holders()).extracting(LockHolder::mode).containsOnly("shared");
-		owners.forEach((owner) -> await(backend().release(key, owner)));
+		owners.forEach((owner) -> await(store().release(key, owner)));
 	}
 
 	@Test
 	default void waitersAreListedInTheOrderOfTheQueue() {
-		if (!backend().traits().has(StoreFeature.QUEUE)) {
+		if (!store().traits().has(StoreFeature.QUEUE)) {
 			return;
 		}
 		LockKey key = newKey();
@@ -81,13 +81,13 @@ public interface AdministrationContract extends BackendSubject {
 				/* waiting= */ true);
 		AcquireCommand third = new AcquireCommand(key, newOwner(), "instance-3", LONG,
 				/* waiting= */ true);
-		await(backend().acquire(second));
+		await(store().acquire(second));
 		await(otherInstance().acquire(third));
-		assertThat(await(backend().list(key, 10))).singleElement()
+		assertThat(await(store().list(key, 10))).singleElement()
 			.satisfies((lock) -> assertThat(lock.waiters()).containsExactly("instance-2", "instance-3"));
 		await(otherInstance().release(key, third.owner()));
-		await(backend().release(key, second.owner()));
-		await(backend().release(key, holder));
+		await(store().release(key, second.owner()));
+		await(store().release(key, holder));
 	}
 
 	@Test
@@ -96,40 +96,39 @@ public interface AdministrationContract extends BackendSubject {
 		String owner = newOwner();
 		AcquireCommand command = new AcquireCommand(key, owner, "instance-1", LONG,
 				/* waiting= */ false, 3, 1);
-		Acquired grant = (Acquired) await(backend().acquire(command));
+		Acquired grant = (Acquired) await(store().acquire(command));
 		assertThat(await(otherInstance().revoke(key, grant.token() - 1))).as("another grant").isFalse();
 		assertThat(await(otherInstance().revoke(newKey(), grant.token()))).as("another lock").isFalse();
 		assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Denied.class);
 		assertThat(await(otherInstance().revoke(key, grant.lastToken()))).isTrue();
-		eventually("the end of the grant")
-			.until(() -> !await(backend().renew(key, owner, LockBackend.ANY_GRANT, LONG)));
+		eventually("the end of the grant").until(() -> !await(store().renew(key, owner, LockStore.ANY_GRANT, LONG)));
 		String next = newOwner();
 		assertThat(acquire(key, next, LONG)).isGreaterThan(grant.lastToken());
 		assertThat(await(otherInstance().revoke(key, grant.token()))).as("revoked already").isFalse();
-		assertThat(await(backend().release(key, next))).isTrue();
+		assertThat(await(store().release(key, next))).isTrue();
 	}
 
 	@Test
 	default void ownerIsToldOfARevocation() {
-		if (!backend().traits().has(StoreFeature.REVOCATION)) {
+		if (!store().traits().has(StoreFeature.REVOCATION)) {
 			return;
 		}
 		LockKey key = newKey();
 		String owner = newOwner();
 		WaitQueueContract.Recorder recorder = new WaitQueueContract.Recorder();
-		try (Subscription subscription = subscribe(backend(), recorder)) {
-			Acquired grant = (Acquired) await(backend()
+		try (Subscription subscription = subscribe(store(), recorder)) {
+			Acquired grant = (Acquired) await(store()
 				.acquire(new AcquireCommand(key, owner, "instance-1", LONG, /* waiting= */ false, 1, 1)));
 			assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
 			Awaitility.await("the message").atMost(patience()).until(() -> !recorder.ended.isEmpty());
 			assertThat(recorder.ended).containsOnly(key.value() + " of " + owner + " revoked");
-			assertThat(await(backend().release(key, owner))).isFalse();
+			assertThat(await(store().release(key, owner))).isFalse();
 		}
 	}
 
 	@Test
 	default void revocationGrantsToTheQueue() {
-		if (!backend().traits().has(StoreFeature.QUEUE)) {
+		if (!store().traits().has(StoreFeature.QUEUE)) {
 			return;
 		}
 		LockKey key = newKey();
@@ -137,11 +136,11 @@ public interface AdministrationContract extends BackendSubject {
 		long token = acquire(key, holder, LONG);
 		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-2", LONG,
 				/* waiting= */ true);
-		assertThat(await(backend().acquire(next))).isInstanceOf(Denied.class);
+		assertThat(await(store().acquire(next))).isInstanceOf(Denied.class);
 		assertThat(await(otherInstance().revoke(key, token))).isTrue();
 		eventually("the grant")
-			.until(() -> await(backend().acquire(next)) instanceof Acquired acquired && acquired.token() > token);
-		await(backend().release(key, next.owner()));
+			.until(() -> await(store().acquire(next)) instanceof Acquired acquired && acquired.token() > token);
+		await(store().release(key, next.owner()));
 	}
 
 }

@@ -10,7 +10,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of the renewal of many locks together.
  */
-public interface BatchRenewalsContract extends BackendSubject {
+public interface BatchRenewalsContract extends StoreSubject {
 
 	@Test
 	default void everyLockOfALargeBatchIsRenewed() {
@@ -28,9 +28,8 @@ public interface BatchRenewalsContract extends BackendSubject {
 		// A database on a busy machine needs minutes for so many.
 		Duration lease = LONG.multipliedBy(10);
 		for (int i = 0; i < 2345; i++) {
-			RenewCommand command = new RenewCommand(newKey(), newOwner(), LockBackend.ANY_GRANT, lease.multipliedBy(3));
-			grants
-				.add(backend().acquire(new AcquireCommand(command.key(), command.owner(), "instance-1", lease, false)));
+			RenewCommand command = new RenewCommand(newKey(), newOwner(), LockStore.ANY_GRANT, lease.multipliedBy(3));
+			grants.add(store().acquire(new AcquireCommand(command.key(), command.owner(), "instance-1", lease, false)));
 			batch.add(command);
 			if (i % 500 == 0) {
 				// Stores with blocking clients limit the number of waiting commands.
@@ -43,7 +42,7 @@ public interface BatchRenewalsContract extends BackendSubject {
 			isKeptForMoreThan(batch.get(i).key(), lease);
 		}
 		List<CompletionStage<Boolean>> releases = batch.stream()
-			.map((command) -> backend().release(command.key(), command.owner()))
+			.map((command) -> store().release(command.key(), command.owner()))
 			.toList();
 		assertThat(releases).allSatisfy((release) -> assertThat(await(release)).isTrue());
 	}
@@ -64,7 +63,7 @@ public interface BatchRenewalsContract extends BackendSubject {
 		}
 		assertThat(renewed(batch)).isEqualTo(expected);
 		for (int i = 0; i < batch.size(); i++) {
-			Duration remaining = store().remaining(batch.get(i).key()).orElse(Duration.ZERO);
+			Duration remaining = storeView().remaining(batch.get(i).key()).orElse(Duration.ZERO);
 			assertThat(remaining.compareTo(LONG) > 0).as("lock " + i).isEqualTo(expected.get(i));
 		}
 	}
@@ -77,8 +76,8 @@ public interface BatchRenewalsContract extends BackendSubject {
 		String other = newOwner();
 		acquire(longer, one, LONG.multipliedBy(3));
 		acquire(shorter, other, LONG);
-		assertThat(renewed(List.of(new RenewCommand(longer, one, LockBackend.ANY_GRANT, LONG),
-				new RenewCommand(shorter, other, LockBackend.ANY_GRANT, LONG))))
+		assertThat(renewed(List.of(new RenewCommand(longer, one, LockStore.ANY_GRANT, LONG),
+				new RenewCommand(shorter, other, LockStore.ANY_GRANT, LONG))))
 			.containsExactly(true, true);
 		isKeptForMoreThan(longer, LONG.multipliedBy(2));
 	}
@@ -89,7 +88,7 @@ public interface BatchRenewalsContract extends BackendSubject {
 	}
 
 	private List<Boolean> renewed(List<RenewCommand> batch) {
-		return backend().renewAll(batch).stream().map(this::await).toList();
+		return store().renewAll(batch).stream().map(this::await).toList();
 	}
 
 }

@@ -14,7 +14,7 @@ import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,10 +23,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that deadlocks between instances are resolved. The engine keeps its notes in the
- * names of holders, so a store passes if {@link LockBackend#holder} returns the first 250
+ * names of holders, so a store passes if {@link LockStore#holder} returns the first 250
  * characters of such a name unchanged.
  */
-public interface DeadlockContract extends BackendSubject {
+public interface DeadlockContract extends StoreSubject {
 
 	/** Takes about two seconds, because a caller waits for one before it searches. */
 	@Test
@@ -42,7 +42,7 @@ public interface DeadlockContract extends BackendSubject {
 	}
 
 	private void resolveDeadlocks(int batches) {
-		try (DefaultLockRegistry one = registry(backend(), "instance-1");
+		try (DefaultLockRegistry one = registry(store(), "instance-1");
 				DefaultLockRegistry two = registry(otherInstance(), "instance-2")) {
 			for (int batch = 0; batch < batches; batch++) {
 				List<List<CompletableFuture<Boolean>>> cycles = startCycles(List.of(one, two));
@@ -51,7 +51,7 @@ public interface DeadlockContract extends BackendSubject {
 					assertThat(calls.stream().map(this::await)).as("whether each call of a cycle is a victim")
 						.containsOnlyOnce(true);
 				}
-				System.out.printf("%s: 20 deadlocks resolved in %d ms%n", backend().name(),
+				System.out.printf("%s: 20 deadlocks resolved in %d ms%n", store().name(),
 						Duration.ofNanos(System.nanoTime() - start).toMillis());
 			}
 			List<Deadlock> reported = new ArrayList<>(one.deadlocks());
@@ -60,12 +60,12 @@ public interface DeadlockContract extends BackendSubject {
 				.allSatisfy((deadlock) -> assertThat(deadlock.cycle()).allMatch((lock) -> lock.name().equals("cycle"))
 					.extracting(Deadlock.Member::instance)
 					.containsOnly("instance-1", "instance-2"));
-			eventually("no note is left").until(() -> store().entries().isEmpty());
+			eventually("no note is left").until(() -> storeView().entries().isEmpty());
 		}
 	}
 
-	private DefaultLockRegistry registry(LockBackend backend, String instance) {
-		return DefaultLockRegistry.builder(backend)
+	private DefaultLockRegistry registry(LockStore store, String instance) {
+		return DefaultLockRegistry.builder(store)
 			.instance(instance)
 			.commandTimeout(patience())
 			.deadlockDetection(DeadlockDetection.FAIL)
@@ -75,7 +75,7 @@ public interface DeadlockContract extends BackendSubject {
 	/** Starts cycles of two, three and four calls, and of two readers that write. */
 	private List<List<CompletableFuture<Boolean>>> startCycles(List<DefaultLockRegistry> instances) {
 		List<List<CompletionStage<LockLease>>> grants = IntStream.range(0, 20).mapToObj((cycle) -> {
-			boolean readers = cycle % 4 == 3 && backend().traits().has(StoreFeature.SHARED);
+			boolean readers = cycle % 4 == 3 && store().traits().has(StoreFeature.SHARED);
 			return IntStream.range(0, 2 + cycle % 4 % 3).mapToObj((call) -> {
 				LockRequest request = LockRequest.of("cycle", newOwner()).leaseTime(LONG).waitTime(patience());
 				return instances.get(call % 2).acquireAsync(readers ? request.shared() : request);

@@ -18,7 +18,7 @@ public interface HolderLookupContract extends DeadlockContract {
 
 	@Test
 	default void freeLockHasNoHolder() {
-		assertThat(await(backend().holder(newKey()))).isEmpty();
+		assertThat(await(store().holder(newKey()))).isEmpty();
 	}
 
 	@Test
@@ -35,7 +35,7 @@ public interface HolderLookupContract extends DeadlockContract {
 		if (holder.remaining() != null) {
 			assertThat(holder.remaining()).isBetween(Duration.ofMillis(1), LONG);
 		}
-		await(backend().release(key, owner));
+		await(store().release(key, owner));
 		assertThat(await(otherInstance().holder(key))).isEmpty();
 	}
 
@@ -45,10 +45,10 @@ public interface HolderLookupContract extends DeadlockContract {
 		String owner = newOwner();
 		acquire(key, owner, LONG);
 		eventually("held for longer than a moment").until(() -> {
-			Duration heldFor = await(backend().holder(key)).orElseThrow().heldFor();
+			Duration heldFor = await(store().holder(key)).orElseThrow().heldFor();
 			return heldFor == null || heldFor.toMillis() >= 50;
 		});
-		await(backend().release(key, owner));
+		await(store().release(key, owner));
 	}
 
 	@Test
@@ -57,13 +57,13 @@ public interface HolderLookupContract extends DeadlockContract {
 		String owner = newOwner();
 		long token = acquire(key, owner, LONG);
 		AcquireCommand another = new AcquireCommand(newKey(), newOwner(), "instance-2", LONG, false);
-		await(backend().acquire(another));
-		assertThat(await(backend().renew(key, owner, token, LONG.multipliedBy(2)))).isTrue();
-		assertThat(await(backend().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
+		await(store().acquire(another));
+		assertThat(await(store().renew(key, owner, token, LONG.multipliedBy(2)))).isTrue();
+		assertThat(await(store().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
 		acquire(key, owner, LONG.multipliedBy(3));
-		assertThat(await(backend().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
-		await(backend().release(another.key(), another.owner()));
-		await(backend().release(key, owner));
+		assertThat(await(store().holder(key)).orElseThrow().instance()).isEqualTo("instance-1");
+		await(store().release(another.key(), another.owner()));
+		await(store().release(key, owner));
 	}
 
 	@Test
@@ -78,7 +78,7 @@ public interface HolderLookupContract extends DeadlockContract {
 		if (holder.remaining() != null) {
 			assertThat(holder.remaining()).isBetween(Duration.ofMillis(1), LONG);
 		}
-		await(backend().release(key, owner));
+		await(store().release(key, owner));
 	}
 
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import org.awaitility.Awaitility;
@@ -15,10 +15,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a store that reports grants that have ended without a release.
  */
-public interface LossContract extends BackendSubject {
+public interface LossContract extends StoreSubject {
 
 	/**
-	 * Takes a lock away from its holder without using the backend, as an operator would.
+	 * Takes a lock away from its holder without using the store, as an operator would.
 	 * @param key the lock
 	 */
 	void evict(LockKey key);
@@ -36,16 +36,16 @@ public interface LossContract extends BackendSubject {
 			}
 
 		};
-		try (Subscription subscription = backend().subscribe(listener, Ticker.system())) {
+		try (Subscription subscription = store().subscribe(listener, Ticker.system())) {
 			String owner = newOwner();
 			String other = newOwner();
 			acquire(key, owner, LONG);
 			acquire(released, other, LONG);
-			await(backend().release(released, other));
+			await(store().release(released, other));
 			evict(key);
 			Awaitility.await("the message").atMost(patience()).until(() -> !lost.isEmpty());
 			assertThat(lost).as("and none that were released").containsOnly(key.value() + " of " + owner);
-			assertThat(await(backend().release(key, owner))).isFalse();
+			assertThat(await(store().release(key, owner))).isFalse();
 		}
 	}
 

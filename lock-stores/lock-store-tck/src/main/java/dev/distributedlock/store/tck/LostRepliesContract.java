@@ -2,11 +2,11 @@ package dev.distributedlock.store.tck;
 
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,18 +15,18 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that a client does not hide a lost reply. Many drivers repeat a request after a
  * connection reset, and return the result of the repetition.
  */
-public interface LostRepliesContract extends BackendSubject {
+public interface LostRepliesContract extends StoreSubject {
 
 	/**
-	 * Opens another backend on the same store, whose replies can be lost.
+	 * Opens another store on the same store, whose replies can be lost.
 	 * @return the connection
 	 */
-	LossyConnection<LockBackend> openLossyBackend();
+	LossyConnection<LockStore> openLossyStore();
 
 	@Test
 	default void releaseWhoseReplyIsLostIsNotReportedAsALostLock() {
-		LossyConnection<LockBackend> connection = openLossyBackend();
-		try (LockBackend lossy = connection.store()) {
+		LossyConnection<LockStore> connection = openLossyStore();
+		try (LockStore lossy = connection.store()) {
 			// The first release may need further requests, for example to load a script.
 			AcquireCommand first = new AcquireCommand(newKey(), newOwner(), "instance-3", LONG, false);
 			await(lossy.release(first.key(), first.owner(), ((Acquired) await(lossy.acquire(first))).token()));
@@ -37,14 +37,14 @@ public interface LostRepliesContract extends BackendSubject {
 
 			connection.dropReplies().accept(true);
 			CompletableFuture<Boolean> released = lossy.release(key, owner, token).toCompletableFuture();
-			eventually("the release is executed").until(() -> !store().holds(key));
+			eventually("the release is executed").until(() -> !storeView().holds(key));
 			assertThat(released).as("a release whose reply was dropped").isNotCompleted();
 			connection.dropReplies().accept(false);
 
 			try {
 				assertThat(await(released)).as("the result of a release that has ended the grant").isTrue();
 			}
-			catch (LockBackendException ex) {
+			catch (LockStoreException ex) {
 				assertThat(ex.isRetryable()).as("%s is retryable", ex).isTrue();
 			}
 		}

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * so a store passes unless it hides its backlog, for example by failing commands early
  * and executing them nevertheless, or serves renewals last.
  */
-public interface OverloadContract extends BackendSubject {
+public interface OverloadContract extends StoreSubject {
 
 	/**
 	 * Returns the number of calls that arrive at the same time. It should be more than
@@ -38,7 +38,7 @@ public interface OverloadContract extends BackendSubject {
 
 	@Test
 	default void burstCostsNoHeldLockAndEndsWithTheLoad() {
-		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(backend())
+		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(store())
 			.commandTimeout(Duration.ofSeconds(2))
 			.build()) {
 			LockLease held = await(registry.acquireAsync(
@@ -51,14 +51,14 @@ public interface OverloadContract extends BackendSubject {
 			await(CompletableFuture.allOf(calls));
 
 			eventually("ten calls in a row, and a renewal").atMost(recovery())
-				.ignoreExceptionsInstanceOf(LockBackendException.class)
+				.ignoreExceptionsInstanceOf(LockStoreException.class)
 				.untilAsserted(() -> {
 					IntStream.range(0, 10).forEach((i) -> registry.acquire(tryOnce()).close());
 					held.extend(Duration.ofSeconds(20));
 				});
 			assertThat(held.isValid()).as("the lock that was held during the burst").isTrue();
 			held.close();
-			eventually("nothing is left").until(() -> store().entries().isEmpty());
+			eventually("nothing is left").until(() -> storeView().entries().isEmpty());
 		}
 	}
 

@@ -15,17 +15,17 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.record.RecordLockBackend;
+import dev.distributedlock.store.record.RecordLockStore;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -45,16 +45,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * locks on it. Each test needs a place without values, such as a new prefix.
  */
 @SuppressWarnings("NullAway.Init")
-public abstract class RecordStoreContract extends LockBackendContract implements SharedQueueContract,
-		SilentWaitersContract, HolderLookupContract, AdministrationContract, BackendProbeContract, LostRepliesContract {
+public abstract class RecordStoreContract extends LockStoreContract implements SharedQueueContract,
+		SilentWaitersContract, HolderLookupContract, AdministrationContract, StoreProbeContract, LostRepliesContract {
 
 	private RecordStore records;
 
-	private LockBackend first;
+	private LockStore first;
 
-	private LockBackend second;
+	private LockStore second;
 
-	private LockBackend observer;
+	private LockStore observer;
 
 	/**
 	 * Creates a store on the values of the current test.
@@ -80,26 +80,26 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 	}
 
 	@Override
-	public final LossyConnection<LockBackend> openLossyBackend() {
+	public final LossyConnection<LockStore> openLossyStore() {
 		LossyConnection<RecordStore> lossy = openLossy();
-		return new LossyConnection<>(backend(lossy.store(), patience()), lossy.dropReplies(), lossy.cleanup());
+		return new LossyConnection<>(store(lossy.store(), patience()), lossy.dropReplies(), lossy.cleanup());
 	}
 
 	@BeforeEach
 	final void openStores() {
-		this.first = backend(open(0), patience());
-		this.second = backend(open(1), patience());
+		this.first = store(open(0), patience());
+		this.second = store(open(1), patience());
 		this.records = open(1);
-		this.observer = backend(this.records, patience());
+		this.observer = store(this.records, patience());
 	}
 
-	private static LockBackend backend(RecordStore store, Duration timeout) {
-		return new RecordLockBackend("records", store, StoreTraits.builder().commandTimeout(timeout), 0);
+	private static LockStore store(RecordStore store, Duration timeout) {
+		return new RecordLockStore("records", store, StoreTraits.builder().commandTimeout(timeout), 0);
 	}
 
 	@AfterEach
 	final void closeStores() {
-		List.of(this.first, this.second, this.observer).forEach(LockBackend::close);
+		List.of(this.first, this.second, this.observer).forEach(LockStore::close);
 	}
 
 	/**
@@ -111,22 +111,22 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 	}
 
 	@Override
-	public final LockBackend backend() {
+	public final LockStore store() {
 		return this.first;
 	}
 
 	@Override
-	public final LockBackend otherInstance() {
+	public final LockStore otherInstance() {
 		return this.second;
 	}
 
 	@Override
-	public final LockBackend unreachable() {
-		return backend(openUnreachable(), Duration.ofMillis(500));
+	public final LockStore unreachable() {
+		return store(openUnreachable(), Duration.ofMillis(500));
 	}
 
 	@Override
-	public final StoreView store() {
+	public final StoreView storeView() {
 		return new StoreView() {
 
 			@Override
@@ -246,7 +246,7 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 	void thousandReadersFitIntoASmallValue() {
 		LockKey key = newKey();
 		List<String> owners = Stream.generate(this::newOwner).limit(1_000).toList();
-		IntFunction<LockBackend> instance = (i) -> (i % 2 == 0) ? backend() : otherInstance();
+		IntFunction<LockStore> instance = (i) -> (i % 2 == 0) ? store() : otherInstance();
 
 		List<Long> tokens = IntStream.range(0, owners.size())
 			.mapToObj((i) -> instance.apply(i)
@@ -291,9 +291,9 @@ public abstract class RecordStoreContract extends LockBackendContract implements
 		Stored foreign = write(later, Stored.NONE, "lock/2 7");
 		acquire(other, newOwner(), LONG);
 		assertThatThrownBy(() -> attempt(later, newOwner(), LONG))
-			.isInstanceOfSatisfying(LockBackendException.class, (ex) -> assertThat(ex.isRetryable()).isFalse())
+			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isFalse())
 			.hasMessageContaining("later version");
-		assertThat(await(backend().list(null, 10))).extracting(StoredLock::key).containsExactly(other);
+		assertThat(await(store().list(null, 10))).extracting(StoredLock::key).containsExactly(other);
 		assertThat(await(this.records.read(later))).isEqualTo(foreign);
 	}
 

@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Exchange;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * permits. Where the limit does not matter, readers represent the holders if the store
  * cannot count permits.
  */
-public interface SharedGrantsContract extends BackendSubject {
+public interface SharedGrantsContract extends StoreSubject {
 
 	/** The limit of an exclusive owner. */
 	int ALONE = 1;
@@ -38,17 +38,17 @@ public interface SharedGrantsContract extends BackendSubject {
 		AcquireCommand one = tries(key, LockRequest.SHARED);
 		AcquireCommand two = tries(key, LockRequest.SHARED);
 		AcquireCommand writer = tries(key, ALONE);
-		long first = granted(backend(), one).token();
+		long first = granted(store(), one).token();
 		assertThat(granted(otherInstance(), two).token()).isGreaterThan(first);
-		denied(backend(), writer);
-		assertThat(await(backend().release(key, one.owner()))).isTrue();
+		denied(store(), writer);
+		assertThat(await(store().release(key, one.owner()))).isTrue();
 		denied(otherInstance(), writer);
 		assertThat(await(otherInstance().release(key, two.owner()))).isTrue();
-		assertThat(store().entries()).isEmpty();
-		granted(backend(), writer);
+		assertThat(storeView().entries()).isEmpty();
+		granted(store(), writer);
 		denied(otherInstance(), tries(key, LockRequest.SHARED));
-		assertThat(await(backend().release(key, writer.owner()))).isTrue();
-		assertThat(store().entries()).isEmpty();
+		assertThat(await(store().release(key, writer.owner()))).isTrue();
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
@@ -57,14 +57,14 @@ public interface SharedGrantsContract extends BackendSubject {
 		AcquireCommand done = tries(key, LockRequest.SHARED);
 		AcquireCommand reading = tries(key, LockRequest.SHARED);
 		AcquireCommand writer = tries(key, ALONE);
-		granted(backend(), done);
+		granted(store(), done);
 		granted(otherInstance(), reading);
-		assertThat(await(backend().shorten(key, done.owner(), shortLease()))).isTrue();
-		eventually("the end of the lease").until(() -> !await(backend().shorten(key, done.owner(), LONG)));
-		denied(backend(), writer);
+		assertThat(await(store().shorten(key, done.owner(), shortLease()))).isTrue();
+		eventually("the end of the lease").until(() -> !await(store().shorten(key, done.owner(), LONG)));
+		denied(store(), writer);
 		assertThat(await(otherInstance().release(key, reading.owner()))).isTrue();
-		eventually("the writer").until(() -> await(backend().acquire(writer)) instanceof Acquired);
-		await(backend().release(key, writer.owner()));
+		eventually("the writer").until(() -> await(store().acquire(writer)) instanceof Acquired);
+		await(store().release(key, writer.owner()));
 	}
 
 	@Test
@@ -87,7 +87,7 @@ public interface SharedGrantsContract extends BackendSubject {
 		for (int i = 0; i < 3; i++) {
 			assertThat(await(instance(i).release(key, holders.get(i).owner()))).isTrue();
 		}
-		assertThat(store().entries()).isEmpty();
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
@@ -95,17 +95,17 @@ public interface SharedGrantsContract extends BackendSubject {
 		LockKey key = newKey();
 		AcquireCommand reader = tries(key, LockRequest.SHARED);
 		AcquireCommand ofTwo = tries(key, 2);
-		granted(backend(), reader);
-		granted(backend(), ofTwo);
-		denied(backend(), tries(key, LockRequest.SHARED));
-		denied(backend(), tries(key, 2));
-		await(backend().release(key, reader.owner()));
+		granted(store(), reader);
+		granted(store(), ofTwo);
+		denied(store(), tries(key, LockRequest.SHARED));
+		denied(store(), tries(key, 2));
+		await(store().release(key, reader.owner()));
 		AcquireCommand other = tries(key, 5);
-		granted(backend(), other);
-		denied(backend(), tries(key, 5));
-		await(backend().release(key, ofTwo.owner()));
-		await(backend().release(key, other.owner()));
-		assertThat(store().entries()).isEmpty();
+		granted(store(), other);
+		denied(store(), tries(key, 5));
+		await(store().release(key, ofTwo.owner()));
+		await(store().release(key, other.owner()));
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
@@ -113,15 +113,15 @@ public interface SharedGrantsContract extends BackendSubject {
 		LockKey key = newKey();
 		AcquireCommand one = tries(key, among(2));
 		AcquireCommand two = tries(key, among(2));
-		Acquired first = granted(backend(), one);
-		Acquired second = granted(backend(), two);
-		assertThat(granted(backend(), one).token()).isEqualTo(first.token());
-		assertThat(granted(backend(), two).token()).isEqualTo(second.token());
-		denied(backend(), tries(key, beyond(2)));
-		await(backend().release(key, one.owner()));
-		assertThat(await(backend().release(key, one.owner()))).as("released already").isFalse();
-		await(backend().release(key, two.owner()));
-		assertThat(store().entries()).isEmpty();
+		Acquired first = granted(store(), one);
+		Acquired second = granted(store(), two);
+		assertThat(granted(store(), one).token()).isEqualTo(first.token());
+		assertThat(granted(store(), two).token()).isEqualTo(second.token());
+		denied(store(), tries(key, beyond(2)));
+		await(store().release(key, one.owner()));
+		assertThat(await(store().release(key, one.owner()))).as("released already").isFalse();
+		await(store().release(key, two.owner()));
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
@@ -130,15 +130,15 @@ public interface SharedGrantsContract extends BackendSubject {
 		AcquireCommand dies = command(key, LockRequest.SHARED, shortLease(), false);
 		AcquireCommand lives = command(key, LockRequest.SHARED, shortLease(), false);
 		AcquireCommand writer = tries(key, ALONE);
-		granted(backend(), dies);
+		granted(store(), dies);
 		// The answers of several servers may differ at the moment when a lease ends.
 		Awaitility.await("a renewal in time")
 			.atMost(patience())
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(() -> {
 				long askedAt = System.nanoTime();
-				granted(backend(), lives);
-				boolean renewed = await(backend().renew(key, lives.owner(), LockBackend.ANY_GRANT, LONG));
+				granted(store(), lives);
+				boolean renewed = await(store().renew(key, lives.owner(), LockStore.ANY_GRANT, LONG));
 				if (!renewed) {
 					shortLeaseMayHaveEnded(askedAt);
 				}
@@ -146,52 +146,52 @@ public interface SharedGrantsContract extends BackendSubject {
 			});
 		Awaitility.await("the end of the lease")
 			.atMost(patience())
-			.ignoreExceptionsInstanceOf(LockBackendException.class)
-			.until(() -> !await(backend().renew(key, dies.owner(), LockBackend.ANY_GRANT, Duration.ofMillis(1))));
-		assertThat(await(backend().release(key, dies.owner()))).as("over").isFalse();
-		denied(backend(), writer);
-		assertThat(await(backend().renew(key, lives.owner(), LockBackend.ANY_GRANT, LONG))).as("not touched").isTrue();
-		assertThat(await(backend().release(key, lives.owner()))).isTrue();
-		granted(backend(), writer);
-		await(backend().release(key, writer.owner()));
-		assertThat(store().entries()).isEmpty();
+			.ignoreExceptionsInstanceOf(LockStoreException.class)
+			.until(() -> !await(store().renew(key, dies.owner(), LockStore.ANY_GRANT, Duration.ofMillis(1))));
+		assertThat(await(store().release(key, dies.owner()))).as("over").isFalse();
+		denied(store(), writer);
+		assertThat(await(store().renew(key, lives.owner(), LockStore.ANY_GRANT, LONG))).as("not touched").isTrue();
+		assertThat(await(store().release(key, lives.owner()))).isTrue();
+		granted(store(), writer);
+		await(store().release(key, writer.owner()));
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
 	default void permitOfOneThatDiesIsFreeWhenItsLeaseEnds() {
 		LockKey key = newKey();
 		AcquireCommand lives = tries(key, 2);
-		granted(backend(), lives);
+		granted(store(), lives);
 		long askedAt = System.nanoTime();
-		granted(backend(), command(key, 2, shortLease(), false));
+		granted(store(), command(key, 2, shortLease(), false));
 		AcquireCommand next = tries(key, 2);
 		eventually("the end of the lease").until(() -> await(otherInstance().acquire(next)) instanceof Acquired);
 		shortLeaseMayHaveEnded(askedAt);
-		denied(backend(), tries(key, 2));
-		await(backend().release(key, lives.owner()));
+		denied(store(), tries(key, 2));
+		await(store().release(key, lives.owner()));
 		await(otherInstance().release(key, next.owner()));
-		assertThat(store().entries()).isEmpty();
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
 	default void renewalOfAHolderNeverShortensItsLease() {
 		LockKey key = newKey();
 		AcquireCommand holder = tries(key, among(2));
-		granted(backend(), holder);
-		assertThat(await(backend().renew(key, holder.owner(), LockBackend.ANY_GRANT, shortLease()))).isTrue();
+		granted(store(), holder);
+		assertThat(await(store().renew(key, holder.owner(), LockStore.ANY_GRANT, shortLease()))).isTrue();
 		isKeptForMoreThan(key, LONG.dividedBy(2));
-		await(backend().release(key, holder.owner()));
+		await(store().release(key, holder.owner()));
 	}
 
 	@Test
 	default void everyStrangerIsRefused() {
 		LockKey key = newKey();
 		AcquireCommand holder = tries(key, LockRequest.SHARED);
-		granted(backend(), holder);
-		assertThat(await(backend().renew(key, newOwner(), LockBackend.ANY_GRANT, LONG))).isFalse();
-		assertThat(await(backend().release(key, newOwner()))).isFalse();
-		denied(backend(), tries(key, ALONE));
-		assertThat(await(backend().release(key, holder.owner()))).isTrue();
+		granted(store(), holder);
+		assertThat(await(store().renew(key, newOwner(), LockStore.ANY_GRANT, LONG))).isFalse();
+		assertThat(await(store().release(key, newOwner()))).isFalse();
+		denied(store(), tries(key, ALONE));
+		assertThat(await(store().release(key, holder.owner()))).isTrue();
 	}
 
 	@Test
@@ -199,32 +199,32 @@ public interface SharedGrantsContract extends BackendSubject {
 		LockKey key = newKey();
 		AcquireCommand one = command(key, among(2), Duration.ofSeconds(30), false);
 		AcquireCommand two = command(key, among(2), Duration.ofSeconds(30), false);
-		long token = granted(backend(), one).token();
-		long second = granted(backend(), two).token();
+		long token = granted(store(), one).token();
+		long second = granted(store(), two).token();
 		AcquireCommand next = tries(key, beyond(2));
 		for (long other : List.of(token - 1, token / 10, second)) {
-			assertThat(await(backend().renew(key, one.owner(), other, LONG))).isFalse();
-			assertThat(await(backend().release(key, one.owner(), other))).isFalse();
-			Exchange refused = await(backend().exchange(one.owner(), other, next));
+			assertThat(await(store().renew(key, one.owner(), other, LONG))).isFalse();
+			assertThat(await(store().release(key, one.owner(), other))).isFalse();
+			Exchange refused = await(store().exchange(one.owner(), other, next));
 			assertThat(refused.released()).isFalse();
 			assertThat(refused.next()).isInstanceOf(Denied.class);
 		}
 		isKeptForAtMost(key, Duration.ofSeconds(30));
-		assertThat(await(backend().renew(key, one.owner(), token, LONG))).isTrue();
-		assertThat(store().holds(key)).isTrue();
-		assertThat(await(backend().release(key, one.owner(), token))).isTrue();
-		Exchange exchange = await(backend().exchange(two.owner(), second, next));
+		assertThat(await(store().renew(key, one.owner(), token, LONG))).isTrue();
+		assertThat(storeView().holds(key)).isTrue();
+		assertThat(await(store().release(key, one.owner(), token))).isTrue();
+		Exchange exchange = await(store().exchange(two.owner(), second, next));
 		assertThat(exchange.released()).isTrue();
 		assertThat(exchange.next()).isInstanceOf(Acquired.class);
-		await(backend().release(key, next.owner()));
-		assertThat(store().entries()).isEmpty();
+		await(store().release(key, next.owner()));
+		assertThat(storeView().entries()).isEmpty();
 	}
 
 	@Test
 	default void denialAndLookupTellHowManyHold() {
 		LockKey key = newKey();
 		List<AcquireCommand> holders = List.of(tries(key, among(3)), tries(key, among(3)), tries(key, among(3)));
-		List<Long> tokens = holders.stream().map((command) -> granted(backend(), command).token()).toList();
+		List<Long> tokens = holders.stream().map((command) -> granted(store(), command).token()).toList();
 		Denied denied = denied(otherInstance(), tries(key, beyond(3)));
 		LockHolder told = Objects.requireNonNull(denied.holder());
 		assertThat(told.others()).isEqualTo(2);
@@ -234,7 +234,7 @@ public interface SharedGrantsContract extends BackendSubject {
 		LockHolder found = await(otherInstance().holder(key)).orElseThrow();
 		assertThat(found.others()).isEqualTo(2);
 		assertThat(tokens).contains(found.token());
-		holders.forEach((command) -> await(backend().release(key, command.owner())));
+		holders.forEach((command) -> await(store().release(key, command.owner())));
 		assertThat(await(otherInstance().holder(key))).isEmpty();
 	}
 
@@ -243,25 +243,25 @@ public interface SharedGrantsContract extends BackendSubject {
 		LockKey key = newKey();
 		AcquireCommand one = tries(key, among(2));
 		AcquireCommand two = tries(key, among(2));
-		granted(backend(), one);
-		granted(backend(), two);
+		granted(store(), one);
+		granted(store(), two);
 		AcquireCommand next = tries(key, among(2));
-		Exchange exchange = await(backend().exchange(one.owner(), LockBackend.ANY_GRANT, next));
+		Exchange exchange = await(store().exchange(one.owner(), LockStore.ANY_GRANT, next));
 		assertThat(exchange.released()).isTrue();
 		assertThat(exchange.next()).isInstanceOf(Acquired.class);
-		assertThat(await(backend().release(key, one.owner()))).as("released already").isFalse();
+		assertThat(await(store().release(key, one.owner()))).as("released already").isFalse();
 		AcquireCommand writer = tries(key, ALONE);
-		Exchange refused = await(backend().exchange(next.owner(), LockBackend.ANY_GRANT, writer));
+		Exchange refused = await(store().exchange(next.owner(), LockStore.ANY_GRANT, writer));
 		assertThat(refused.released()).isTrue();
 		assertThat(refused.next()).isInstanceOf(Denied.class);
-		Exchange last = await(backend().exchange(two.owner(), LockBackend.ANY_GRANT, writer));
+		Exchange last = await(store().exchange(two.owner(), LockStore.ANY_GRANT, writer));
 		assertThat(last.next()).isInstanceOf(Acquired.class);
-		await(backend().release(key, writer.owner()));
-		assertThat(store().entries()).isEmpty();
+		await(store().release(key, writer.owner()));
+		assertThat(storeView().entries()).isEmpty();
 	}
 
-	private LockBackend instance(int number) {
-		return (number % 2 == 0) ? backend() : otherInstance();
+	private LockStore instance(int number) {
+		return (number % 2 == 0) ? store() : otherInstance();
 	}
 
 	/**
@@ -283,7 +283,7 @@ public interface SharedGrantsContract extends BackendSubject {
 	}
 
 	private boolean countsPermits() {
-		return backend().traits().has(StoreFeature.PERMITS);
+		return store().traits().has(StoreFeature.PERMITS);
 	}
 
 	/**
@@ -312,24 +312,24 @@ public interface SharedGrantsContract extends BackendSubject {
 
 	/**
 	 * Makes an attempt that must succeed.
-	 * @param backend the instance
+	 * @param store the instance
 	 * @param command the attempt
 	 * @return the grant
 	 */
-	default Acquired granted(LockBackend backend, AcquireCommand command) {
-		AcquireResult result = await(backend.acquire(command));
+	default Acquired granted(LockStore store, AcquireCommand command) {
+		AcquireResult result = await(store.acquire(command));
 		assertThat(result).isInstanceOf(Acquired.class);
 		return (Acquired) result;
 	}
 
 	/**
 	 * Makes an attempt that must be denied.
-	 * @param backend the instance
+	 * @param store the instance
 	 * @param command the attempt
 	 * @return the denial
 	 */
-	default Denied denied(LockBackend backend, AcquireCommand command) {
-		AcquireResult result = await(backend.acquire(command));
+	default Denied denied(LockStore store, AcquireCommand command) {
+		AcquireResult result = await(store.acquire(command));
 		assertThat(result).isInstanceOf(Denied.class);
 		return (Denied) result;
 	}

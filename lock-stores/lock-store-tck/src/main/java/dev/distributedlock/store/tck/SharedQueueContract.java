@@ -7,9 +7,9 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Exchange;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Exchange;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.RenewCommand;
 import org.junit.jupiter.api.Test;
 
@@ -26,18 +26,18 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			AcquireCommand reader = tries(key, LockRequest.SHARED);
-			granted(backend(), reader);
+			granted(store(), reader);
 			AcquireCommand writer = waits(key, ALONE);
 			denied(otherInstance(), writer);
 			AcquireCommand late = tries(key, LockRequest.SHARED);
-			denied(backend(), late);
-			await(backend().release(key, reader.owner()));
+			denied(store(), late);
+			await(store().release(key, reader.owner()));
 			assertThat(recorder.awaitGrant(writer.owner(), patience()).acquired().contested()).isFalse();
-			denied(backend(), late);
+			denied(store(), late);
 			await(otherInstance().release(key, writer.owner()));
-			granted(backend(), late);
-			await(backend().release(key, late.owner()));
-			assertThat(store().entries()).isEmpty();
+			granted(store(), late);
+			await(store().release(key, late.owner()));
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -47,7 +47,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			AcquireCommand writer = tries(key, ALONE);
-			granted(backend(), writer);
+			granted(store(), writer);
 			List<AcquireCommand> readers = new ArrayList<>();
 			for (int i = 0; i < 5; i++) {
 				readers.add(waits(key, LockRequest.SHARED));
@@ -57,12 +57,12 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			denied(otherInstance(), next);
 			AcquireCommand behind = waits(key, LockRequest.SHARED);
 			denied(otherInstance(), behind);
-			await(backend().release(key, writer.owner()));
+			await(store().release(key, writer.owner()));
 			readers.forEach((reader) -> recorder.awaitGrant(reader.owner(), patience()));
 			// Together, because all of their grants end after seconds otherwise.
 			otherInstance()
 				.renewAll(readers.stream()
-					.map((reader) -> new RenewCommand(key, reader.owner(), LockBackend.ANY_GRANT, LONG))
+					.map((reader) -> new RenewCommand(key, reader.owner(), LockStore.ANY_GRANT, LONG))
 					.toList())
 				.forEach((renewed) -> assertThat(await(renewed)).isTrue());
 			assertThat(recorder.grants).hasSize(5);
@@ -77,7 +77,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			await(otherInstance().release(key, next.owner()));
 			recorder.awaitGrant(behind.owner(), patience());
 			await(otherInstance().release(key, behind.owner()));
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -87,18 +87,18 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			List<AcquireCommand> holders = List.of(tries(key, 2), tries(key, 2));
-			holders.forEach((holder) -> granted(backend(), holder));
+			holders.forEach((holder) -> granted(store(), holder));
 			List<AcquireCommand> waiters = List.of(waits(key, 2), waits(key, 2), waits(key, 2));
 			waiters.forEach((waiter) -> denied(otherInstance(), waiter));
 			for (int i = 0; i < 3; i++) {
 				assertThat(recorder.grants).hasSize(i);
-				LockBackend instance = (i < 2) ? backend() : otherInstance();
+				LockStore instance = (i < 2) ? store() : otherInstance();
 				String releases = (i < 2) ? holders.get(i).owner() : waiters.get(0).owner();
 				assertThat(await(instance.release(key, releases))).isTrue();
 				recorder.awaitGrant(waiters.get(i).owner(), patience());
 			}
 			waiters.subList(1, 3).forEach((waiter) -> await(otherInstance().release(key, waiter.owner())));
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -108,16 +108,16 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			AcquireCommand reader = tries(key, LockRequest.SHARED);
-			granted(backend(), reader);
+			granted(store(), reader);
 			AcquireCommand writer = waits(key, ALONE);
 			denied(otherInstance(), writer);
 			AcquireCommand late = waits(key, LockRequest.SHARED);
 			denied(otherInstance(), late);
 			assertThat(await(otherInstance().release(key, writer.owner()))).isFalse();
 			recorder.awaitGrant(late.owner(), patience());
-			await(backend().release(key, reader.owner()));
+			await(store().release(key, reader.owner()));
 			await(otherInstance().release(key, late.owner()));
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -127,17 +127,17 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			AcquireCommand writer = tries(key, ALONE);
-			granted(backend(), writer);
+			granted(store(), writer);
 			AcquireCommand behind = waits(key, LockRequest.SHARED);
 			denied(otherInstance(), behind);
 			AcquireCommand next = waits(key, LockRequest.SHARED);
-			Exchange exchange = await(backend().exchange(writer.owner(), LockBackend.ANY_GRANT, next));
+			Exchange exchange = await(store().exchange(writer.owner(), LockStore.ANY_GRANT, next));
 			assertThat(exchange.released()).isTrue();
 			assertThat(exchange.next()).isInstanceOf(Acquired.class);
 			recorder.awaitGrant(behind.owner(), patience());
-			await(backend().release(key, next.owner()));
+			await(store().release(key, next.owner()));
 			await(otherInstance().release(key, behind.owner()));
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a store that reports locks that have become free.
  */
-public interface SignalsContract extends BackendSubject {
+public interface SignalsContract extends StoreSubject {
 
 	@Test
 	default void instanceThatWaitsIsToldOfARelease() {
@@ -37,7 +37,7 @@ public interface SignalsContract extends BackendSubject {
 					/* waiting= */ true);
 			assertThat(await(otherInstance().acquire(waiter))).isInstanceOf(Denied.class);
 			assertThat(free).doesNotContain(key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			eventually("the message").until(() -> free.contains(key));
 			await(otherInstance().release(key, waiter.owner()));
 		}

@@ -9,7 +9,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,15 +29,15 @@ public interface SilentWaitersContract extends WaitQueueContract {
 			List<AcquireCommand> dead = Stream.generate(() -> waiter(key, "dead")).limit(4).toList();
 			dead.forEach((waiter) -> assertThat(await(otherInstance().acquire(waiter))).isInstanceOf(Denied.class));
 			AcquireCommand living = waiter(key, "living");
-			assertThat(await(backend().acquire(living))).isInstanceOf(Denied.class);
-			await(backend().release(key, owner));
+			assertThat(await(store().acquire(living))).isInstanceOf(Denied.class);
+			await(store().release(key, owner));
 			eventually("its turn").pollInterval(Duration.ofMillis(300))
-				.until(() -> await(backend().acquire(living)) instanceof Acquired);
+				.until(() -> await(store().acquire(living)) instanceof Acquired);
 			List<String> granted = new ArrayList<>(dead.stream().map(AcquireCommand::owner).toList());
 			granted.removeIf((waiter) -> !recorder.isGranted(waiter));
 			assertThat(granted).hasSizeLessThan(2);
-			await(backend().release(key, living.owner()));
-			assertThat(store().entries()).isEmpty();
+			await(store().release(key, living.owner()));
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import dev.distributedlock.LockKey;
 
 /**
- * A view of the store itself, which bypasses the backend under test.
+ * A view of the store itself, which bypasses the store under test.
  */
 public interface StoreView {
 
@@ -28,7 +28,7 @@ public interface StoreView {
 	Optional<Duration> remaining(LockKey key);
 
 	/**
-	 * Returns everything that the backend has written to the store, except what it is
+	 * Returns everything that the store has written to the store, except what it is
 	 * documented to keep.
 	 * @return names, empty if nothing is held
 	 */

@@ -10,9 +10,9 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Exchange;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Exchange;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.Ticker;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of a store that has a queue of waiters.
  */
-public interface WaitQueueContract extends BackendSubject {
+public interface WaitQueueContract extends StoreSubject {
 
 	/**
 	 * Counts the messages that the store has sent since a fixed time, such as its start.
@@ -39,7 +39,7 @@ public interface WaitQueueContract extends BackendSubject {
 	@Test
 	default void subscriptionTellsWhenItIsActive() {
 		Recorder recorder = new Recorder();
-		try (Subscription subscription = subscribe(backend(), recorder)) {
+		try (Subscription subscription = subscribe(store(), recorder)) {
 			assertThat(recorder.resumed.get()).isPositive();
 		}
 	}
@@ -53,14 +53,14 @@ public interface WaitQueueContract extends BackendSubject {
 			long token = acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			assertThat(recorder.grants).isEmpty();
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
 			assertThat(grant.key()).isEqualTo(key);
 			assertThat(grant.acquired().token()).isGreaterThan(token);
 			assertThat(grant.acquired().lastToken() - grant.acquired().token()).isBetween(0L, waiter.tokens() - 1L);
 			assertThat(attempt(key, newOwner(), LONG)).as("held by the waiter").isInstanceOf(Denied.class);
 			assertThat(await(otherInstance().release(key, waiter.owner()))).isTrue();
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -72,10 +72,10 @@ public interface WaitQueueContract extends BackendSubject {
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
 			isKeptForAtMost(key, grant.lease());
-			assertThat(await(otherInstance().renew(key, waiter.owner(), LockBackend.ANY_GRANT, LONG))).isTrue();
+			assertThat(await(otherInstance().renew(key, waiter.owner(), LockStore.ANY_GRANT, LONG))).isTrue();
 			isKeptForMoreThan(key, LONG.dividedBy(2));
 			await(otherInstance().release(key, waiter.owner()));
 		}
@@ -89,7 +89,7 @@ public interface WaitQueueContract extends BackendSubject {
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
 			assertThat(grant.lease()).isLessThan(Duration.ofSeconds(10));
 			isKeptForAtMost(key, Duration.ofSeconds(10));
@@ -106,7 +106,7 @@ public interface WaitQueueContract extends BackendSubject {
 			acquire(key, owner, LONG);
 			long before = Ticker.system().nanos();
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
 			if (grant.since() != null) {
 				assertThat(grant.since() - before).isPositive();
@@ -124,7 +124,7 @@ public interface WaitQueueContract extends BackendSubject {
 		try (Subscription subscription = subscribe(otherInstance(), recorder)) {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			// The server of this instance may learn of the release a moment later.
 			Acquired acquired = (Acquired) eventually("the grant").until(() -> await(otherInstance().acquire(waiter)),
 					Acquired.class::isInstance);
@@ -142,7 +142,7 @@ public interface WaitQueueContract extends BackendSubject {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder recorder = new Recorder();
-		try (Subscription one = subscribe(backend(), recorder);
+		try (Subscription one = subscribe(store(), recorder);
 				Subscription other = subscribe(otherInstance(), recorder)) {
 			acquire(key, owner, LONG);
 			List<AcquireCommand> waiters = new ArrayList<>();
@@ -153,14 +153,14 @@ public interface WaitQueueContract extends BackendSubject {
 			for (int i = 5; i >= 0; i--) {
 				assertThat(await(instance(i).acquire(waiters.get(i)))).isInstanceOf(Denied.class);
 			}
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			for (int i = 0; i < 6; i++) {
 				Grant grant = recorder.awaitGrant(waiters.get(i).owner(), patience());
 				assertThat(recorder.grants).hasSize(i + 1);
 				assertThat(grant.acquired().contested()).isEqualTo(i < 5);
 				await(instance(i).release(key, waiters.get(i).owner()));
 			}
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -198,11 +198,11 @@ public interface WaitQueueContract extends BackendSubject {
 			AcquireCommand leaves = enlist(otherInstance(), key);
 			AcquireCommand stays = enlist(otherInstance(), key);
 			assertThat(await(otherInstance().release(key, leaves.owner()))).isFalse();
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			recorder.awaitGrant(stays.owner(), patience());
 			assertThat(recorder.isGranted(leaves.owner())).isFalse();
 			await(otherInstance().release(key, stays.owner()));
-			assertThat(store().entries()).isEmpty();
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -211,19 +211,19 @@ public interface WaitQueueContract extends BackendSubject {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder recorder = new Recorder();
-		try (Subscription one = subscribe(backend(), recorder);
+		try (Subscription one = subscribe(store(), recorder);
 				Subscription other = subscribe(otherInstance(), recorder)) {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			AcquireCommand next = command(key);
-			Exchange exchange = await(backend().exchange(owner, LockBackend.ANY_GRANT, next));
+			Exchange exchange = await(store().exchange(owner, LockStore.ANY_GRANT, next));
 			assertThat(exchange.released()).isTrue();
 			assertThat(exchange.next()).isInstanceOf(Denied.class);
 			recorder.awaitGrant(waiter.owner(), patience());
 			await(otherInstance().release(key, waiter.owner()));
 			recorder.awaitGrant(next.owner(), patience());
-			await(backend().release(key, next.owner()));
-			assertThat(store().entries()).isEmpty();
+			await(store().release(key, next.owner()));
+			assertThat(storeView().entries()).isEmpty();
 		}
 	}
 
@@ -233,12 +233,12 @@ public interface WaitQueueContract extends BackendSubject {
 		String owner = newOwner();
 		long token = acquire(key, owner, Duration.ofSeconds(30));
 		AcquireCommand next = command(key);
-		Exchange exchange = await(backend().exchange(owner, LockBackend.ANY_GRANT, next));
+		Exchange exchange = await(store().exchange(owner, LockStore.ANY_GRANT, next));
 		assertThat(exchange.released()).isTrue();
 		assertThat(((Acquired) exchange.next()).token()).isGreaterThan(token);
 		isKeptForMoreThan(key, Duration.ofSeconds(31));
-		assertThat(await(backend().release(key, owner))).isFalse();
-		assertThat(await(backend().release(key, next.owner()))).isTrue();
+		assertThat(await(store().release(key, owner))).isFalse();
+		assertThat(await(store().release(key, next.owner()))).isTrue();
 	}
 
 	@Test
@@ -247,14 +247,14 @@ public interface WaitQueueContract extends BackendSubject {
 		String holder = newOwner();
 		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-1", LONG, false);
 		acquire(key, holder, LONG);
-		Exchange exchange = await(backend().exchange(newOwner(), LockBackend.ANY_GRANT, next));
+		Exchange exchange = await(store().exchange(newOwner(), LockStore.ANY_GRANT, next));
 		assertThat(exchange.released()).isFalse();
 		assertThat(exchange.next()).isInstanceOf(Denied.class);
-		await(backend().release(key, holder));
-		Exchange free = await(backend().exchange(holder, LockBackend.ANY_GRANT, next));
+		await(store().release(key, holder));
+		Exchange free = await(store().exchange(holder, LockStore.ANY_GRANT, next));
 		assertThat(free.released()).isFalse();
 		assertThat(free.next()).isInstanceOf(Acquired.class);
-		await(backend().release(key, next.owner()));
+		await(store().release(key, next.owner()));
 	}
 
 	@Test
@@ -263,13 +263,13 @@ public interface WaitQueueContract extends BackendSubject {
 		String owner = newOwner();
 		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-1", LONG, false);
 		long token = acquire(key, owner, LONG);
-		Exchange refused = await(backend().exchange(owner, token + 1, next));
+		Exchange refused = await(store().exchange(owner, token + 1, next));
 		assertThat(refused.released()).isFalse();
 		assertThat(refused.next()).isInstanceOf(Denied.class);
-		Exchange exchange = await(backend().exchange(owner, token, next));
+		Exchange exchange = await(store().exchange(owner, token, next));
 		assertThat(exchange.released()).isTrue();
 		assertThat(exchange.next()).isInstanceOf(Acquired.class);
-		await(backend().release(key, next.owner()));
+		await(store().release(key, next.owner()));
 	}
 
 	@Test
@@ -282,7 +282,7 @@ public interface WaitQueueContract extends BackendSubject {
 				Subscription second = subscribe(otherInstance(), two)) {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			one.awaitGrant(waiter.owner(), patience());
 			two.awaitGrant(waiter.owner(), patience());
 			await(otherInstance().release(key, waiter.owner()));
@@ -299,13 +299,13 @@ public interface WaitQueueContract extends BackendSubject {
 			long before = messagesSent();
 			acquire(key, owner, LONG);
 			assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Denied.class);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			assertThat(messagesSent()).isEqualTo(before);
-			assertThat(store().holds(key)).as("not granted to a caller that does not wait").isFalse();
+			assertThat(storeView().holds(key)).as("not granted to a caller that does not wait").isFalse();
 			// checks the counter itself: a message to a waiter must be counted
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			eventually("the message").until(() -> messagesSent() > before);
 			await(otherInstance().release(key, waiter.owner()));
 		}
@@ -321,7 +321,7 @@ public interface WaitQueueContract extends BackendSubject {
 			subscribe(otherInstance(), closed).close();
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
-			await(backend().release(key, owner));
+			await(store().release(key, owner));
 			open.awaitGrant(waiter.owner(), patience());
 			assertThat(closed.grants).isEmpty();
 			await(otherInstance().release(key, waiter.owner()));
@@ -335,13 +335,13 @@ public interface WaitQueueContract extends BackendSubject {
 		}
 	}
 
-	private LockBackend instance(int number) {
-		return (number % 2 == 0) ? backend() : otherInstance();
+	private LockStore instance(int number) {
+		return (number % 2 == 0) ? store() : otherInstance();
 	}
 
-	private AcquireCommand enlist(LockBackend backend, LockKey key) {
+	private AcquireCommand enlist(LockStore store, LockKey key) {
 		AcquireCommand command = command(key);
-		assertThat(await(backend.acquire(command))).isInstanceOf(Denied.class);
+		assertThat(await(store.acquire(command))).isInstanceOf(Denied.class);
 		return command;
 	}
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests of a {@link RecordStore} that has a {@link WaitingRoom}. Implement it in the
  * subclass of {@link RecordStoreContract}.
  */
-public interface WaitingRoomContract extends BackendSubject {
+public interface WaitingRoomContract extends StoreSubject {
 
 	/**
 	 * Returns the store of the current test.

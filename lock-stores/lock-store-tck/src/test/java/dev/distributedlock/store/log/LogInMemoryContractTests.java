@@ -3,9 +3,9 @@ package dev.distributedlock.store.log;
 import java.time.Duration;
 import java.time.InstantSource;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.tck.InMemoryReplicatedLog;
-import dev.distributedlock.store.tck.LogLockBackendContract;
+import dev.distributedlock.store.tck.LogLockStoreContract;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 
@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Tag;
  * The contract on a log in memory of three partitions.
  */
 @Tag("merge")
-class LogInMemoryContractTests extends LogLockBackendContract {
+class LogInMemoryContractTests extends LogLockStoreContract {
 
 	private final InMemoryReplicatedLog log = new InMemoryReplicatedLog(3, InstantSource.system());
 
 	private final InMemoryReplicatedLog silent = new InMemoryReplicatedLog(3, InstantSource.system());
 
-	private final LogLockBackend first = new LogLockBackend("log", this.log.instance(), Duration.ofSeconds(15));
+	private final LogLockStore first = new LogLockStore("log", this.log.instance(), Duration.ofSeconds(15));
 
-	private final LogLockBackend second = new LogLockBackend("log", this.log.instance(), Duration.ofSeconds(15));
+	private final LogLockStore second = new LogLockStore("log", this.log.instance(), Duration.ofSeconds(15));
 
-	private final LogLockBackend third = new LogLockBackend("log", this.log.instance(), Duration.ofSeconds(15));
+	private final LogLockStore third = new LogLockStore("log", this.log.instance(), Duration.ofSeconds(15));
 
 	@AfterEach
 	void close() {
@@ -35,24 +35,24 @@ class LogInMemoryContractTests extends LogLockBackendContract {
 	}
 
 	@Override
-	public LockBackend backend() {
+	public LockStore store() {
 		return this.first;
 	}
 
 	@Override
-	public LockBackend otherInstance() {
+	public LockStore otherInstance() {
 		return this.second;
 	}
 
 	@Override
-	protected LockBackend witness() {
+	protected LockStore witness() {
 		return this.third;
 	}
 
 	@Override
-	public LockBackend unreachable() {
+	public LockStore unreachable() {
 		this.silent.setSilent(true);
-		return new LogLockBackend("log", this.silent.instance(), Duration.ofMillis(500));
+		return new LogLockStore("log", this.silent.instance(), Duration.ofMillis(500));
 	}
 
 }

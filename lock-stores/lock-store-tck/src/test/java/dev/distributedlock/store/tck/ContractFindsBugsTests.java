@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.tck.BuggyBackend.Bug;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.tck.BuggyStore.Bug;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,13 +23,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The contract passes a correct backend and fails each of the planted bugs.
+ * The contract passes a correct store and fails each of the planted bugs.
  */
 @Tag("proof")
 class ContractFindsBugsTests {
 
 	@Test
-	void correctBackendPasses() {
+	void correctStorePasses() {
 		assertThat(tests()).hasSizeGreaterThan(25).allSatisfy((test) -> run(Bug.NONE, test));
 	}
 
@@ -43,34 +43,34 @@ class ContractFindsBugsTests {
 
 	@Test
 	void capabilityWithoutItsContractIsFound() {
-		final class Partial extends LockBackendContract {
+		final class Partial extends LockStoreContract {
 
-			private final BuggyBackend backend = new BuggyBackend(new BuggyBackend.Store(), Bug.NONE);
+			private final BuggyStore store = new BuggyStore(new BuggyStore.Store(), Bug.NONE);
 
 			@Override
-			public LockBackend backend() {
-				return this.backend;
+			public LockStore store() {
+				return this.store;
 			}
 
 			@Override
-			public LockBackend otherInstance() {
-				return this.backend;
+			public LockStore otherInstance() {
+				return this.store;
 			}
 
 			@Override
-			public StoreView store() {
+			public StoreView storeView() {
 				throw new UnsupportedOperationException();
 			}
 
 		}
-		assertThatThrownBy(new Partial()::testsAllCapabilitiesThatTheBackendDeclaresAndNoOther)
+		assertThatThrownBy(new Partial()::testsAllCapabilitiesThatTheStoreDeclaresAndNoOther)
 			.isInstanceOf(AssertionError.class)
 			.hasMessageContaining("is tested");
 	}
 
 	private static List<Method> tests() {
 		List<Method> methods = new ArrayList<>(List.of(Subject.class.getMethods()));
-		methods.addAll(List.of(LockBackendContract.class.getDeclaredMethods()));
+		methods.addAll(List.of(LockStoreContract.class.getDeclaredMethods()));
 		methods.removeIf(
 				(method) -> !method.isAnnotationPresent(Test.class) && !method.isAnnotationPresent(ValueSource.class));
 		return methods.stream().distinct().toList();
@@ -92,39 +92,39 @@ class ContractFindsBugsTests {
 		}
 	}
 
-	/** The contract on a backend with a bug. */
-	static final class Subject extends LockBackendContract
-			implements WaitQueueContract, HolderLookupContract, AdministrationContract, BackendProbeContract {
+	/** The contract on a store with a bug. */
+	static final class Subject extends LockStoreContract
+			implements WaitQueueContract, HolderLookupContract, AdministrationContract, StoreProbeContract {
 
-		private final BuggyBackend.Store memory = new BuggyBackend.Store();
+		private final BuggyStore.Store memory = new BuggyStore.Store();
 
 		private final Bug bug;
 
-		private final BuggyBackend first;
+		private final BuggyStore first;
 
-		private final BuggyBackend second;
+		private final BuggyStore second;
 
 		Subject(Bug bug) {
 			this.bug = bug;
-			this.first = new BuggyBackend(this.memory, bug);
-			this.second = new BuggyBackend(this.memory, bug);
+			this.first = new BuggyStore(this.memory, bug);
+			this.second = new BuggyStore(this.memory, bug);
 		}
 
 		@Override
-		public LockBackend backend() {
+		public LockStore store() {
 			return this.first;
 		}
 
 		@Override
-		public LockBackend otherInstance() {
+		public LockStore otherInstance() {
 			return this.second;
 		}
 
 		@Override
-		public LockBackend unreachable() {
-			BuggyBackend.Store lost = new BuggyBackend.Store();
+		public LockStore unreachable() {
+			BuggyStore.Store lost = new BuggyStore.Store();
 			lost.lose();
-			return new BuggyBackend(lost, this.bug);
+			return new BuggyStore(lost, this.bug);
 		}
 
 		@Override
@@ -139,7 +139,7 @@ class ContractFindsBugsTests {
 		}
 
 		@Override
-		public StoreView store() {
+		public StoreView storeView() {
 			return new StoreView() {
 
 				@Override

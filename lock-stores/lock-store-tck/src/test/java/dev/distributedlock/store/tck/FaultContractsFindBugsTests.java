@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("proof")
 class FaultContractsFindBugsTests {
 
-	private final InMemoryLockBackend memory = new InMemoryLockBackend();
+	private final InMemoryLockStore memory = new InMemoryLockStore();
 
 	private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 
@@ -68,16 +68,16 @@ class FaultContractsFindBugsTests {
 			.withMessageContaining("has ended the grant");
 	}
 
-	private static LockBackendException failure() {
-		return new LockBackendException("No reply", null, true);
+	private static LockStoreException failure() {
+		return new LockStoreException("No reply", null, true);
 	}
 
 	/** Executes 100 commands a second, including those that it has failed. */
-	private final class SlowStore implements LockBackend {
+	private final class SlowStore implements LockStore {
 
 		private final AtomicLong busyUntil = new AtomicLong(System.nanoTime());
 
-		private final LockBackend store = FaultContractsFindBugsTests.this.memory;
+		private final LockStore direct = FaultContractsFindBugsTests.this.memory;
 
 		private final Duration timeout;
 
@@ -102,40 +102,40 @@ class FaultContractsFindBugsTests {
 
 		@Override
 		public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-			return send(() -> this.store.acquire(command));
+			return send(() -> this.direct.acquire(command));
 		}
 
 		@Override
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
-			return send(() -> this.store.renew(key, owner, token, lease));
+			return send(() -> this.direct.renew(key, owner, token, lease));
 		}
 
 		@Override
 		public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-			return send(() -> this.store.release(key, owner, token));
+			return send(() -> this.direct.release(key, owner, token));
 		}
 
 	}
 
 	private static final class Subject implements OverloadContract, LostRepliesContract, StoreView {
 
-		private final InMemoryLockBackend memory;
+		private final InMemoryLockStore memory;
 
-		private final LockBackend backend;
+		private final LockStore store;
 
 		private final boolean repeats;
 
 		private CompletableFuture<Object> reset = CompletableFuture.completedFuture(true);
 
-		Subject(InMemoryLockBackend memory, LockBackend backend, boolean repeats) {
+		Subject(InMemoryLockStore memory, LockStore store, boolean repeats) {
 			this.memory = memory;
-			this.backend = backend;
+			this.store = store;
 			this.repeats = repeats;
 		}
 
 		@Override
-		public LossyConnection<LockBackend> openLossyBackend() {
-			LockBackend driver = new DelegatingLockBackend(this.backend) {
+		public LossyConnection<LockStore> openLossyStore() {
+			LockStore driver = new DelegatingLockStore(this.store) {
 
 				@Override
 				public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
@@ -153,17 +153,17 @@ class FaultContractsFindBugsTests {
 		}
 
 		@Override
-		public LockBackend backend() {
-			return this.backend;
+		public LockStore store() {
+			return this.store;
 		}
 
 		@Override
-		public LockBackend otherInstance() {
-			return this.backend;
+		public LockStore otherInstance() {
+			return this.store;
 		}
 
 		@Override
-		public StoreView store() {
+		public StoreView storeView() {
 			return this;
 		}
 

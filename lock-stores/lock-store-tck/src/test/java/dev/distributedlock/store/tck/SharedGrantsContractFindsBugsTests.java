@@ -21,11 +21,11 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.memory.InMemoryLockBackend;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,7 +127,7 @@ class SharedGrantsContractFindsBugsTests {
 	/** The contract on a store in memory that a bug spoils on the way. */
 	private static final class Stand implements SharedQueueContract {
 
-		private final InMemoryLockBackend memory = new InMemoryLockBackend();
+		private final InMemoryLockStore memory = new InMemoryLockStore();
 
 		private final Spoilt spoilt;
 
@@ -136,12 +136,12 @@ class SharedGrantsContractFindsBugsTests {
 		}
 
 		@Override
-		public LockBackend backend() {
+		public LockStore store() {
 			return this.spoilt;
 		}
 
 		@Override
-		public LockBackend otherInstance() {
+		public LockStore otherInstance() {
 			return this.spoilt;
 		}
 
@@ -163,7 +163,7 @@ class SharedGrantsContractFindsBugsTests {
 		}
 
 		@Override
-		public StoreView store() {
+		public StoreView storeView() {
 			return new StoreView() {
 
 				@Override
@@ -183,10 +183,10 @@ class SharedGrantsContractFindsBugsTests {
 
 	}
 
-	private record Spoilt(InMemoryLockBackend memory, Bug bug, Map<LockKey, Set<String>> owners,
-			Map<LockKey, Acquired> first) implements LockBackend {
+	private record Spoilt(InMemoryLockStore memory, Bug bug, Map<LockKey, Set<String>> owners,
+			Map<LockKey, Acquired> first) implements LockStore {
 
-		Spoilt(InMemoryLockBackend memory, Bug bug) {
+		Spoilt(InMemoryLockStore memory, Bug bug) {
 			this(memory, bug, new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
 		}
 
@@ -242,18 +242,18 @@ class SharedGrantsContractFindsBugsTests {
 		@Override
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 			if (this.bug == Bug.RENEWS_ALL) {
-				this.owners.get(key).forEach((other) -> this.memory.renew(key, other, LockBackend.ANY_GRANT, lease));
+				this.owners.get(key).forEach((other) -> this.memory.renew(key, other, LockStore.ANY_GRANT, lease));
 			}
 			return this.memory.renew(key, owner, token(token, Bug.RENEWS_ANY_GRANT), lease);
 		}
 
 		@Override
 		public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-			boolean holds = this.memory.renew(key, owner, LockBackend.ANY_GRANT, Duration.ofMillis(1))
+			boolean holds = this.memory.renew(key, owner, LockStore.ANY_GRANT, Duration.ofMillis(1))
 				.toCompletableFuture()
 				.join();
 			if (this.bug == Bug.LEAVING_CHANGES_NOTHING && !holds) {
-				return this.memory.renew(key, owner, LockBackend.ANY_GRANT, Duration.ofMillis(1));
+				return this.memory.renew(key, owner, LockStore.ANY_GRANT, Duration.ofMillis(1));
 			}
 			CompletionStage<Boolean> released = this.memory.release(key, owner, token(token, Bug.RELEASES_ANY_GRANT));
 			if (this.bug == Bug.RELEASES_ALL) {

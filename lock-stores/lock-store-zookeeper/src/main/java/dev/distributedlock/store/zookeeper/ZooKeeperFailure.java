@@ -1,6 +1,6 @@
 package dev.distributedlock.store.zookeeper;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
@@ -14,21 +14,21 @@ final class ZooKeeperFailure {
 	}
 
 	/** Returns the exception for a return code. */
-	static LockBackendException of(int returnCode) {
+	static LockStoreException of(int returnCode) {
 		Code code = Code.get(returnCode);
 		// Without the path, which contains the key.
 		KeeperException cause = KeeperException.create((code != null) ? code : Code.SYSTEMERROR);
 		String name = (code != null) ? code.name() : Integer.toString(returnCode);
-		return new LockBackendException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));
+		return new LockStoreException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));
 	}
 
-	static LockBackendException notConnected(Exception cause) {
-		return new LockBackendException("ZooKeeper is not connected (" + cause.getMessage() + ')', cause,
+	static LockStoreException notConnected(Exception cause) {
+		return new LockStoreException("ZooKeeper is not connected (" + cause.getMessage() + ')', cause,
 				/* retryable= */ true);
 	}
 
-	static LockBackendException tooManyToList(int locks) {
-		return new LockBackendException(
+	static LockStoreException tooManyToList(int locks) {
+		return new LockStoreException(
 				"ZooKeeper has " + locks + " nodes of locks, too many to list. "
 						+ "Raise the system property jute.maxbuffer of this application",
 				null, /* retryable= */ false);

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.StoredNames;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;
@@ -122,7 +122,7 @@ final class ZooKeeperHome {
 			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
 				String reason = "A server of " + servers + " runs alone, and would grant locks that another one has "
 						+ "granted. Configure all of them as an ensemble, or connect to one only";
-				throw new LockBackendException(reason, null, /* retryable= */ false);
+				throw new LockStoreException(reason, null, /* retryable= */ false);
 			}
 		});
 	}
@@ -135,7 +135,7 @@ final class ZooKeeperHome {
 			if (read.stream().anyMatch(ZooKeeperHome::isMasked)) {
 				String reason = "The client may not see the ACL of '" + this.parent
 						+ "' and cannot create nodes with it: grant it the permission ADMIN there";
-				throw new LockBackendException(reason, null, /* retryable= */ false);
+				throw new LockStoreException(reason, null, /* retryable= */ false);
 			}
 			this.acl = List.copyOf(read);
 			return read;

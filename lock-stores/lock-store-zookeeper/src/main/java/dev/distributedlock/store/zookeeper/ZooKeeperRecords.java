@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.StoredNames;
 import dev.distributedlock.store.record.WaitingRoom;

@@ -2,8 +2,8 @@
  * Locks in ZooKeeper, over a {@code CuratorFramework} that may be the application's own.
  * It uses only the connection of Curator, without recipes and retries. The node
  * {@code <root>/locks/<key>} has the
- * {@linkplain dev.distributedlock.store.record.RecordLockBackend record} of a lock while
- * it is held or waited for. Its child {@code room} is the
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while it
+ * is held or waited for. Its child {@code room} is the
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}.
  * <ul>
  * <li><b>Exclusion</b>: a transaction writes only if it is still the same node, with the

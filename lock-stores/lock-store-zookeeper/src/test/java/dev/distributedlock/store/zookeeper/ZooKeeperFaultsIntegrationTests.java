@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,13 +41,13 @@ class ZooKeeperFaultsIntegrationTests extends FaultsContract {
 	}
 
 	@Override
-	protected LockBackend open(List<Integer> ports) {
-		return new ZooKeeperLockBackend(closing(client(ports)));
+	protected LockStore open(List<Integer> ports) {
+		return new ZooKeeperLockStore(closing(client(ports)));
 	}
 
 	@Override
 	protected Collection<String> entries() {
-		return ZooKeeperServers.children(this.looker, ZooKeeperLockBackendOptions.DEFAULT_ROOT + "/locks");
+		return ZooKeeperServers.children(this.looker, ZooKeeperLockStoreOptions.DEFAULT_ROOT + "/locks");
 	}
 
 	@Override

@@ -28,7 +28,7 @@ class ZooKeeperHomeIntegrationTests {
 		try (TestingServer one = new TestingServer(true); TestingServer other = new TestingServer(true)) {
 			String servers = one.getConnectString() + ',' + other.getConnectString();
 			try (CuratorFramework client = ZooKeeperServers.client(servers, 10_000);
-					ZooKeeperLockBackend store = new ZooKeeperLockBackend(client)) {
+					ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
 				assertThat(store.probe()).failsWithin(30, TimeUnit.SECONDS)
 					.withThrowableThat()
 					.withMessageContaining("runs alone");
@@ -50,7 +50,7 @@ class ZooKeeperHomeIntegrationTests {
 				ZooKeeperServers.instance(null))) {
 			cluster.start();
 			try (CuratorFramework client = ZooKeeperServers.client(servers, 10_000);
-					ZooKeeperLockBackend store = new ZooKeeperLockBackend(client)) {
+					ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
 				await().atMost(1, TimeUnit.MINUTES)
 					.untilAsserted(() -> assertThat(store.probe()).succeedsWithin(10, TimeUnit.SECONDS));
 			}
@@ -68,13 +68,13 @@ class ZooKeeperHomeIntegrationTests {
 					.retryPolicy(new RetryOneTime(100))
 					.zkClientConfig(small)
 					.build();
-				ZooKeeperLockBackend store = new ZooKeeperLockBackend(client)) {
+				ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
 			client.start();
 			client.blockUntilConnected();
 			for (int i = 0; i < 50; i++) {
 				other.create()
 					.creatingParentsIfNeeded()
-					.forPath(ZooKeeperLockBackendOptions.DEFAULT_ROOT + "/locks/" + "orders".repeat(10) + i);
+					.forPath(ZooKeeperLockStoreOptions.DEFAULT_ROOT + "/locks/" + "orders".repeat(10) + i);
 			}
 			// Otherwise, the client would lose its connection.
 			assertThat(store.list(null, 10)).failsWithin(30, TimeUnit.SECONDS)

@@ -1,6 +1,6 @@
 package dev.distributedlock.architecture.planted.interceptor;
 
-import dev.distributedlock.architecture.planted.store.two.TwoLockBackend;
+import dev.distributedlock.architecture.planted.store.two.TwoLockStore;
 
 import org.springframework.boot.SpringBootVersion;
 
@@ -10,7 +10,7 @@ import org.springframework.boot.SpringBootVersion;
 public final class NosyInterceptor {
 
 	Object use() {
-		return (SpringBootVersion.getVersion() != null) ? new TwoLockBackend() : this;
+		return (SpringBootVersion.getVersion() != null) ? new TwoLockStore() : this;
 	}
 
 }

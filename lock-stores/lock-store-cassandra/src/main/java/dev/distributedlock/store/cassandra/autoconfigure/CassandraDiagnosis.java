@@ -1,7 +1,7 @@
 package dev.distributedlock.store.cassandra.autoconfigure;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.store.cassandra.CassandraLockBackend;
+import dev.distributedlock.store.cassandra.CassandraLockStore;
 
 import org.springframework.core.NestedExceptionUtils;
 
@@ -10,7 +10,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 final class CassandraDiagnosis {
 
-	private static final String OTHER_STORE = " To use another store, set 'distributed-lock.backend'.";
+	private static final String OTHER_STORE = " To use another store, set 'distributed-lock.store'.";
 
 	private static final String WAY_OUT = System.lineSeparator()
 			+ "To start anyway, set 'distributed-lock.cassandra.fail-fast' to false: the store is reported as down, "
@@ -23,18 +23,18 @@ final class CassandraDiagnosis {
 		return new StoreStartupException(
 				"Cannot use Cassandra as the store for distributed locks: " + target + "." + System.lineSeparator()
 						+ "Tried a lightweight transaction: " + failure.getMessage(),
-				check(table, CassandraLockBackend.problem(failure)) + WAY_OUT, failure);
+				check(table, CassandraLockStore.problem(failure)) + WAY_OUT, failure);
 	}
 
-	private static String check(String table, CassandraLockBackend.Problem problem) {
+	private static String check(String table, CassandraLockStore.Problem problem) {
 		return switch (problem) {
 			case NO_KEYSPACE -> "Set 'spring.cassandra.keyspace-name', or 'distributed-lock.cassandra.table' to "
 					+ "<keyspace>.<table>, and create the keyspace with three replicas if it does not exist.";
 			case NO_TABLE ->
 				"Create the table with cqlsh, or set 'distributed-lock.cassandra.create-table' to true for "
-						+ "the first start:" + System.lineSeparator() + CassandraLockBackend.schema(table) + ";";
+						+ "the first start:" + System.lineSeparator() + CassandraLockStore.schema(table) + ";";
 			case OTHER_TABLE -> "Choose another name with 'distributed-lock.cassandra.table', or recreate the table:"
-					+ System.lineSeparator() + CassandraLockBackend.schema(table) + ";";
+					+ System.lineSeparator() + CassandraLockStore.schema(table) + ";";
 			case NO_PERMISSION ->
 				"Check 'spring.cassandra.username' and 'spring.cassandra.password', and grant the user "
 						+ "SELECT and MODIFY on the table '" + table + "'.";
@@ -44,7 +44,7 @@ final class CassandraDiagnosis {
 	}
 
 	static StoreStartupException unreachable(Throwable failure) {
-		boolean login = CassandraLockBackend.problem(failure) == CassandraLockBackend.Problem.NO_PERMISSION;
+		boolean login = CassandraLockStore.problem(failure) == CassandraLockStore.Problem.NO_PERMISSION;
 		return new StoreStartupException(
 				"Cannot connect to Cassandra, the store for distributed locks: the application's CqlSession bean "
 						+ "could not be created." + System.lineSeparator()
@@ -59,7 +59,7 @@ final class CassandraDiagnosis {
 
 	static StoreStartupException unconfigured() {
 		return new StoreStartupException(
-				"The store for distributed locks is Cassandra ('distributed-lock.backend' is 'cassandra'), but the "
+				"The store for distributed locks is Cassandra ('distributed-lock.store' is 'cassandra'), but the "
 						+ "application has no CqlSession bean.",
 				"Add a dependency on 'org.springframework.boot:spring-boot-starter-cassandra' and set "
 						+ "'spring.cassandra.*', or define a CqlSession bean." + OTHER_STORE,

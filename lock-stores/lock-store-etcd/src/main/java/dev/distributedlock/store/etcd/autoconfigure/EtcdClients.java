@@ -35,7 +35,7 @@ final class EtcdClients {
 	private EtcdClients() {
 	}
 
-	static Client make(EtcdLockBackendProperties properties, @Nullable SslBundle bundle) {
+	static Client make(EtcdLockStoreProperties properties, @Nullable SslBundle bundle) {
 		List<String> endpoints = properties.endpoints();
 		if (endpoints.isEmpty()) {
 			throw new InvalidConfigurationPropertyValueException("distributed-lock.etcd.endpoints", endpoints,

@@ -47,7 +47,7 @@ public final class ApplicationDataSource {
 	 * belong to the transaction of the caller
 	 */
 	static DataSource of(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			JdbcLockBackendProperties properties) {
+			JdbcLockStoreProperties properties) {
 		return withoutTransactionProxy(declared(dataSources, beans, properties.dataSource()));
 	}
 
@@ -61,7 +61,7 @@ public final class ApplicationDataSource {
 	 * @return the data source as transaction managers know it
 	 */
 	public static DataSource ofTransactions(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			JdbcLockBackendProperties properties) {
+			JdbcLockStoreProperties properties) {
 		DataSource configured = of(dataSources, beans, properties);
 		DataSource primary = (properties.dataSource() != null) ? dataSources.getIfUnique() : null;
 		if (primary == null || hasTransactionManager(configured, beans)) {

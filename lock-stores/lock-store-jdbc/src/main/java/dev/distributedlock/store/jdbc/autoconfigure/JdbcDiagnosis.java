@@ -6,7 +6,7 @@ import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
@@ -30,7 +30,7 @@ final class JdbcDiagnosis {
 	}
 
 	static StoreStartupException unavailable(LockDataSource connections, Throwable failure) {
-		String nextStep = JdbcLockBackend.nextStep(failure);
+		String nextStep = JdbcLockStore.nextStep(failure);
 		String reason = String.valueOf(failure.getMessage()).replace(" Next step: " + nextStep, "");
 		return new StoreStartupException(
 				"Cannot use the database as the store for distributed locks: " + connections.description() + "."
@@ -99,13 +99,13 @@ final class JdbcDiagnosis {
 
 	static StoreStartupException unconfigured() {
 		return new StoreStartupException(
-				"The store for distributed locks is a relational database ('distributed-lock.backend' is 'jdbc'), "
+				"The store for distributed locks is a relational database ('distributed-lock.store' is 'jdbc'), "
 						+ "but the application has no DataSource bean.",
 				"Set 'distributed-lock.jdbc.url', '.username' and '.password', and add the JDBC driver of the database. "
 						+ "This is the way for applications that use R2DBC, in which Spring Boot ignores "
 						+ "'spring.datasource.*'. Otherwise, add a dependency on "
 						+ "'org.springframework.boot:spring-boot-starter-jdbc' and set 'spring.datasource.*', or define a "
-						+ "DataSource bean, or set 'distributed-lock.backend' to another store.",
+						+ "DataSource bean, or set 'distributed-lock.store' to another store.",
 				null);
 	}
 

@@ -1,6 +1,6 @@
 package dev.distributedlock.store.jdbc.autoconfigure;
 
-import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -16,7 +16,7 @@ final class JdbcStoreLifecycle implements SmartLifecycle {
 
 	private final String storeName;
 
-	private volatile @Nullable JdbcLockBackend suspended;
+	private volatile @Nullable JdbcLockStore suspended;
 
 	private volatile boolean running;
 
@@ -28,7 +28,7 @@ final class JdbcStoreLifecycle implements SmartLifecycle {
 	@Override
 	public void start() {
 		this.running = true;
-		JdbcLockBackend store = this.suspended;
+		JdbcLockStore store = this.suspended;
 		if (store != null) {
 			this.suspended = null;
 			store.resume();
@@ -40,7 +40,7 @@ final class JdbcStoreLifecycle implements SmartLifecycle {
 		this.running = false;
 		// At shutdown, the registry still needs the connections for its releases.
 		if (!this.context.isClosed()
-				&& this.context.getBeanFactory().getSingleton(this.storeName) instanceof JdbcLockBackend store) {
+				&& this.context.getBeanFactory().getSingleton(this.storeName) instanceof JdbcLockStore store) {
 			this.suspended = store;
 			store.suspend();
 		}

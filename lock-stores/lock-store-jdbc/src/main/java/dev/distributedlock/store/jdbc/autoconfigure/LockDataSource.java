@@ -19,7 +19,7 @@ import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
-import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendProperties.Connections;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Connections;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -31,7 +31,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ConditionalOnClass({ DistributedLockProperties.class, TransactionLocks.class, JdbcTemplate.class,
 		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
 @ConditionalOnBean(DataSource.class)
-@EnableConfigurationProperties(JdbcLockBackendProperties.class)
+@EnableConfigurationProperties(JdbcLockStoreProperties.class)
 public final class TransactionLocksAutoConfiguration {
 
 	@Bean("dev.distributedlock.transactionLocking")
@@ -39,7 +39,7 @@ public final class TransactionLocksAutoConfiguration {
 	@DependsOnDatabaseInitialization
 	@ConditionalOnMissingBean(TransactionLocking.class)
 	JdbcTransactionLocking distributedLockTransactionLocking(ObjectProvider<DataSource> dataSources,
-			ListableBeanFactory beans, JdbcLockBackendProperties properties) {
+			ListableBeanFactory beans, JdbcLockStoreProperties properties) {
 		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
 		JdbcTransactionLocking locking = new JdbcTransactionLocking(dataSource,
 				properties.qualified(TransactionLocks.DEFAULT_TABLE));

@@ -11,7 +11,7 @@ import java.util.Properties;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockBackendProperties.Connections;
+import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Connections;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

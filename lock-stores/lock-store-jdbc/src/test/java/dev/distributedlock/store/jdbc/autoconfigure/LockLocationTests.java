@@ -52,8 +52,8 @@ class LockLocationTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(JdbcLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.initialize-schema=always");
+				AutoConfigurations.of(JdbcLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+		.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.initialize-schema=always");
 
 	@Test
 	void urlNeedsNoDataSourceAndTakesPrecedenceOverOne() {
@@ -67,7 +67,7 @@ class LockLocationTests {
 			application.run((context) -> {
 				assertLocksAreIn(context, locks, "distributed_lock");
 				assertThat(context.getBean(StoreAddress.class).describe()).startsWith("jdbc:h2:mem:");
-				assertThat(context.getBean(JdbcLockBackendProperties.class).toString()).doesNotContain("secret");
+				assertThat(context.getBean(JdbcLockStoreProperties.class).toString()).doesNotContain("secret");
 			});
 		}
 	}

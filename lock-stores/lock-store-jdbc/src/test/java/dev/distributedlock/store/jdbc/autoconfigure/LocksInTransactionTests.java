@@ -20,10 +20,10 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.InMemoryLockBackendAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import jakarta.persistence.EntityManagerFactory;
 import org.awaitility.Awaitility;
 import org.h2.jdbc.JdbcConnection;
@@ -228,9 +228,9 @@ class LocksInTransactionTests {
 
 	@Test
 	void applicationNeedsNoStoreForThem() {
-		this.runner.withPropertyValues("distributed-lock.backend=none").withBean(Stock.class).run((context) -> {
+		this.runner.withPropertyValues("distributed-lock.store=none").withBean(Stock.class).run((context) -> {
 			context.getBean(Stock.class).tryOnce("grinder");
-			assertThat(context).doesNotHaveBean(LockBackend.class).doesNotHaveBean(LockOperations.class);
+			assertThat(context).doesNotHaveBean(LockStore.class).doesNotHaveBean(LockOperations.class);
 			assertThat(context.getBean(JdbcTemplate.class)
 				.queryForList("select table_name from information_schema.tables where table_schema = 'PUBLIC'",
 						String.class))
@@ -240,11 +240,11 @@ class LocksInTransactionTests {
 
 	@Test
 	void lockWithALeaseIsRefusedAtTheStartIfThereIsNoStore() {
-		this.runner.withPropertyValues("distributed-lock.backend=none")
+		this.runner.withPropertyValues("distributed-lock.store=none")
 			.withBean(Leased.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidLockDeclarationException.class)
-				.hasMessageContainingAll("'stock'", "distributed-lock.backend", "inTransaction = true"));
+				.hasMessageContainingAll("'stock'", "distributed-lock.store", "inTransaction = true"));
 	}
 
 	@Test
@@ -283,8 +283,8 @@ class LocksInTransactionTests {
 	}
 
 	private static ApplicationContextRunner locks() {
-		return new ApplicationContextRunner().withPropertyValues("distributed-lock.backend=in-memory")
-			.withConfiguration(AutoConfigurations.of(InMemoryLockBackendAutoConfiguration.class,
+		return new ApplicationContextRunner().withPropertyValues("distributed-lock.store=in-memory")
+			.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
 					DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class,
 					LockTransactionAutoConfiguration.class, AopAutoConfiguration.class,
 					TransactionAutoConfiguration.class, TransactionManagerCustomizationAutoConfiguration.class));

@@ -9,7 +9,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.jdbc.JdbcLockBackend;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -34,8 +34,8 @@ class StoreConnectionsTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(JdbcLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.backend=jdbc", "distributed-lock.jdbc.table=" + this.name);
+				AutoConfigurations.of(JdbcLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+		.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.table=" + this.name);
 
 	private ApplicationContextRunner postgres(String options) {
 		DatabaseServer.POSTGRESQL.assumePresent();
@@ -53,7 +53,7 @@ class StoreConnectionsTests {
 	void stoppedContextKeepsNoIdleConnection() {
 		postgres("").withPropertyValues("distributed-lock.jdbc.initialize-schema=always").run((context) -> {
 			LockRegistry locks = context.getBean(LockRegistry.class);
-			JdbcLockBackend store = context.getBean(JdbcLockBackend.class);
+			JdbcLockStore store = context.getBean(JdbcLockStore.class);
 			store.subscribe(mock(StoreListener.class), Ticker.system());
 			awaitNotifications(store);
 			LockLease held = locks.acquire(ONCE);
@@ -67,7 +67,7 @@ class StoreConnectionsTests {
 		});
 	}
 
-	private static void awaitNotifications(JdbcLockBackend store) {
+	private static void awaitNotifications(JdbcLockStore store) {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> "notify".equals(store.probe().toCompletableFuture().join().get("messages")));

@@ -2,7 +2,7 @@ package dev.distributedlock.store.kafka.autoconfigure;
 
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import org.apache.kafka.common.errors.AuthenticationException;
@@ -29,7 +29,7 @@ final class KafkaDiagnosis {
 			return unavailable(target, failure, String.valueOf(failure.getMessage()),
 					"Correct what is reported above.");
 		}
-		if (failure instanceof TimeoutException || failure instanceof LockBackendException) {
+		if (failure instanceof TimeoutException || failure instanceof LockStoreException) {
 			return unavailable(target, failure, "there was no answer in time (" + failure.getMessage() + ").",
 					"Check that the brokers are running, that a majority of replicas is in sync, that "
 							+ "'spring.kafka.bootstrap-servers' is correct, and that the brokers can be reached at "

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import dev.distributedlock.autoconfigure.store.LockClient;
-import dev.distributedlock.store.kafka.autoconfigure.KafkaLockBackendAutoConfiguration.KafkaTargetSource;
+import dev.distributedlock.store.kafka.autoconfigure.KafkaLockStoreAutoConfiguration.KafkaTargetSource;
 import org.apache.kafka.clients.CommonClientConfigs;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -22,7 +22,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link KafkaLockBackendAutoConfiguration} with a broker that asks for a
+ * Tests for {@link KafkaLockStoreAutoConfiguration} with a broker that asks for a
  * password.
  */
 class KafkaCredentialsIntegrationTests {
@@ -30,9 +30,9 @@ class KafkaCredentialsIntegrationTests {
 	private static KafkaClusterTestKit cluster;
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class, KafkaLockBackendAutoConfiguration.class,
+		.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class, KafkaLockStoreAutoConfiguration.class,
 				DistributedLockAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.backend=kafka", "distributed-lock.kafka.create-topics=true",
+		.withPropertyValues("distributed-lock.store=kafka", "distributed-lock.kafka.create-topics=true",
 				"distributed-lock.kafka.replication-factor=1", "distributed-lock.command-timeout=15s",
 				"spring.kafka.bootstrap-servers=" + cluster.bootstrapServers(),
 				"spring.kafka.security.protocol=SASL_PLAINTEXT", "spring.kafka.properties.sasl.mechanism=PLAIN");

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 
 import org.springframework.boot.ssl.SslBundle;
@@ -31,7 +31,7 @@ import org.springframework.util.StringUtils;
  * @param properties the properties
  * @param environment has the variables of the pod
  */
-record ClusterAccess(KubernetesLockBackendProperties properties, Environment environment) {
+record ClusterAccess(KubernetesLockStoreProperties properties, Environment environment) {
 
 	URI url() {
 		try {
@@ -52,7 +52,7 @@ record ClusterAccess(KubernetesLockBackendProperties properties, Environment env
 							+ "KUBERNETES_SERVICE_HOST is not set.",
 					"Outside a cluster, set 'distributed-lock.kubernetes.url' and 'distributed-lock.kubernetes.namespace'. "
 							+ "With 'kubectl proxy', the URL is http://127.0.0.1:8001. For tests and local development, "
-							+ "you can also set 'distributed-lock.backend' to 'in-memory'.",
+							+ "you can also set 'distributed-lock.store' to 'in-memory'.",
 					null);
 		}
 		boolean ipv6 = host.contains(":") && !host.startsWith("[");
@@ -101,7 +101,7 @@ record ClusterAccess(KubernetesLockBackendProperties properties, Environment env
 			return Files.readString(file);
 		}
 		catch (IOException ex) {
-			throw new LockBackendException(
+			throw new LockStoreException(
 					"The token file " + description + " cannot be read (" + ex.getClass().getSimpleName() + ')', null,
 					/* retryable= */ true);
 		}

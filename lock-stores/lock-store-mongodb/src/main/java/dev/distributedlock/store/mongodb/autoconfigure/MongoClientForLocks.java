@@ -8,7 +8,7 @@ import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.connection.ConnectionPoolSettings;
 import dev.distributedlock.autoconfigure.store.LockClient;
-import dev.distributedlock.store.mongodb.MongoLockBackend;
+import dev.distributedlock.store.mongodb.MongoLockStore;
 
 /**
  * Creates a client with the settings of the application's one, so that renewals do not
@@ -41,7 +41,7 @@ final class MongoClientForLocks {
 		long idle = application.getMaxConnectionIdleTime(TimeUnit.MILLISECONDS);
 		return ConnectionPoolSettings.builder(application)
 			.minSize(0)
-			.maxSize(MongoLockBackend.MAX_CONNECTIONS)
+			.maxSize(MongoLockStore.MAX_CONNECTIONS)
 			.maxConnectionIdleTime((idle > 0) ? Math.min(idle, IDLE_MILLIS) : IDLE_MILLIS, TimeUnit.MILLISECONDS)
 			.build();
 	}

@@ -58,7 +58,7 @@ final class MongoDiagnosis {
 				"Cannot determine the MongoDB servers for distributed locks: the " + "application uses several ("
 						+ String.join("; ", locations) + ").",
 				"Mark the template for locks as @Primary, give blocking and reactive clients the same address, or define "
-						+ "a MongoLockBackend bean. '" + DATABASE + "' selects only the database.",
+						+ "a MongoLockStore bean. '" + DATABASE + "' selects only the database.",
 				null);
 	}
 
@@ -75,10 +75,10 @@ final class MongoDiagnosis {
 
 	static StoreStartupException unconfigured() {
 		return new StoreStartupException(
-				"The store for distributed locks is MongoDB ('distributed-lock.backend' is 'mongodb'), but the "
+				"The store for distributed locks is MongoDB ('distributed-lock.store' is 'mongodb'), but the "
 						+ "application has no MongoClient bean.",
 				"Add a dependency on 'org.springframework.boot:spring-boot-starter-mongodb' and set 'spring.mongodb.*', "
-						+ "or define a MongoClient bean, or set 'distributed-lock.backend' to another store.",
+						+ "or define a MongoClient bean, or set 'distributed-lock.store' to another store.",
 				null);
 	}
 

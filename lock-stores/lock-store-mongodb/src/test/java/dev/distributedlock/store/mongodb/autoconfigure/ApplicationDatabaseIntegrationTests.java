@@ -56,7 +56,7 @@ class ApplicationDatabaseIntegrationTests {
 
 	private static final String DATABASE = "distributed-lock.mongodb.database";
 
-	private static final ApplicationContextRunner PLAIN = MongoLockBackendAutoConfigurationTests.contexts()
+	private static final ApplicationContextRunner PLAIN = MongoLockStoreAutoConfigurationTests.contexts()
 		.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class));
 
 	private static final ApplicationContextRunner DATA = PLAIN
@@ -111,7 +111,7 @@ class ApplicationDatabaseIntegrationTests {
 					Arguments.argumentSet("blocking class beside reactive defaults",
 							REACTIVE.withUserConfiguration(Blocking.class), "blocking"),
 					Arguments.argumentSet("reactive client only",
-							MongoLockBackendAutoConfigurationTests.contexts()
+							MongoLockStoreAutoConfigurationTests.contexts()
 								.withConfiguration(AutoConfigurations.of(MongoReactiveAutoConfiguration.class))
 								.withPropertyValues(uri("shop")),
 							"shop"));

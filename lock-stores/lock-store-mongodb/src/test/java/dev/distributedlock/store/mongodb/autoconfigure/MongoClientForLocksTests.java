@@ -3,7 +3,7 @@ package dev.distributedlock.store.mongodb.autoconfigure;
 import java.util.concurrent.TimeUnit;
 
 import com.mongodb.connection.ConnectionPoolSettings;
-import dev.distributedlock.store.mongodb.MongoLockBackend;
+import dev.distributedlock.store.mongodb.MongoLockStore;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -23,7 +23,7 @@ class MongoClientForLocksTests {
 			.maxConnectionIdleTime(idleSeconds, TimeUnit.SECONDS)
 			.build());
 		assertThat(pool.getMinSize()).isZero();
-		assertThat(pool.getMaxSize()).isEqualTo(MongoLockBackend.MAX_CONNECTIONS);
+		assertThat(pool.getMaxSize()).isEqualTo(MongoLockStore.MAX_CONNECTIONS);
 		assertThat(pool.getMaxConnectionIdleTime(TimeUnit.SECONDS)).isEqualTo(expected);
 	}
 

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
-import dev.distributedlock.store.redis.LettuceLockBackend;
+import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Standalone;
@@ -44,9 +44,9 @@ final class LettuceConnector {
 
 	private final Duration commandTimeout;
 
-	private final RedisLockBackendProperties properties;
+	private final RedisLockStoreProperties properties;
 
-	LettuceConnector(DistributedLockProperties common, RedisLockBackendProperties properties) {
+	LettuceConnector(DistributedLockProperties common, RedisLockStoreProperties properties) {
 		this.keyPrefix = common.keyPrefix();
 		this.commandTimeout = common.commandTimeoutOrDefault();
 		this.properties = properties;
@@ -79,7 +79,7 @@ final class LettuceConnector {
 		}
 		LettuceTarget target = new LettuceTargetFactory(factory, this.commandTimeout).create();
 		ManagedStore store = ConfiguredValues.use("distributed-lock",
-				"key-prefix=" + this.keyPrefix + ", redis.replicas=0", () -> LettuceLockBackend
+				"key-prefix=" + this.keyPrefix + ", redis.replicas=0", () -> LettuceLockStore
 					.managed(() -> client(target), LettuceConnector::shutDown, target.uris().get(0), this.keyPrefix));
 		return new LockRedisClient(store, target.description(), origin);
 	}
@@ -92,15 +92,15 @@ final class LettuceConnector {
 			.build();
 		if (target.cluster()) {
 			RedisClusterClient client = RedisClusterClient.create(resources, target.uris());
-			client.setOptions(LettuceLockBackend.clusterOptions(options, this.commandTimeout));
+			client.setOptions(LettuceLockStore.clusterOptions(options, this.commandTimeout));
 			return client;
 		}
 		RedisClient client = RedisClient.create(resources);
-		client.setOptions(LettuceLockBackend.options(options, this.commandTimeout));
+		client.setOptions(LettuceLockStore.options(options, this.commandTimeout));
 		return client;
 	}
 
-	private static ClientResources resources(@Nullable ClientResources network, RedisLockBackendProperties properties) {
+	private static ClientResources resources(@Nullable ClientResources network, RedisLockStoreProperties properties) {
 		NettyCustomizer channels = (network != null) ? network.nettyCustomizer()
 				: DefaultClientResources.DEFAULT_NETTY_CUSTOMIZER;
 		ClientResources.Builder builder = DefaultClientResources.builder()

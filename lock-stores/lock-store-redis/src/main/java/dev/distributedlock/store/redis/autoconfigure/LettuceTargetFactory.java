@@ -64,7 +64,7 @@ final class LettuceTargetFactory {
 		}
 		throw new StoreStartupException(
 				"Distributed locks cannot read the address from the application's LettuceConnectionFactory.",
-				"Define a LettuceLockBackend bean.", null);
+				"Define a LettuceLockStore bean.", null);
 	}
 
 	/** Returns a setting that Redisson cannot be given, {@code null} if there is none. */

@@ -60,7 +60,7 @@ final class LocationCheck {
 
 	private static boolean differs(LockRedisClient locks, ApplicationClient peer) {
 		for (int i = 0; i < ATTEMPTS; i++) {
-			if (peer.delete(locks.store().mark(KEY_LIFETIME).toCompletableFuture().join())) {
+			if (peer.delete(locks.managedStore().mark(KEY_LIFETIME).toCompletableFuture().join())) {
 				return false;
 			}
 		}

@@ -8,20 +8,20 @@ import dev.distributedlock.store.redis.ManagedStore;
  * The client that is created only for locks, with its store. The bean has this type
  * instead of the client's, so that the client is never injected into other beans.
  *
- * @param store the store, which owns the client
+ * @param managedStore the store, which owns the client
  * @param target describes the servers for messages, without secrets
  * @param origin where its settings come from
  */
-record LockRedisClient(ManagedStore store, String target, Origin origin) implements AutoCloseable {
+record LockRedisClient(ManagedStore managedStore, String target, Origin origin) implements AutoCloseable {
 
 	/** Returns the current Redisson or Lettuce client. */
 	Object client() {
-		return this.store.client();
+		return this.managedStore.client();
 	}
 
 	@Override
 	public void close() {
-		this.store.shutDown();
+		this.managedStore.shutDown();
 	}
 
 	/**

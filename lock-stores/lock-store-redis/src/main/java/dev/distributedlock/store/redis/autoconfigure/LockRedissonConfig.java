@@ -33,7 +33,7 @@ final class LockRedissonConfig extends Config {
 
 	private static final int LONGEST_SCAN_MILLIS = 1_000;
 
-	LockRedissonConfig(Config application, RedisLockBackendProperties properties, Duration commandTimeout) {
+	LockRedissonConfig(Config application, RedisLockStoreProperties properties, Duration commandTimeout) {
 		super(application);
 		setCodec(StringCodec.INSTANCE);
 		setReferenceEnabled(false);
@@ -110,7 +110,7 @@ final class LockRedissonConfig extends Config {
 				.collect(Collectors.joining(", ")), mode, database);
 	}
 
-	private int waitForReplicas(RedisLockBackendProperties properties) {
+	private int waitForReplicas(RedisLockStoreProperties properties) {
 		return (properties.replicas() > 0) ? Math.toIntExact(getSlavesSyncTimeout()) : 0;
 	}
 

@@ -58,7 +58,7 @@ final class RedisClientLifecycle implements SmartLifecycle {
 		this.running = true;
 		if (stopped != null) {
 			// Otherwise the first lock would spend its time on connecting.
-			Throwable ignored = StoreProbe.problem(stopped.backend(), this.timeout);
+			Throwable ignored = StoreProbe.problem(stopped.store(), this.timeout);
 		}
 	}
 

@@ -30,7 +30,7 @@ import org.springframework.util.StringUtils;
  */
 record RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable LettuceConnector lettuce,
 		@Nullable ApplicationFactories factories, Supplier<RedisLocation> configured,
-		RedisLockBackendProperties properties, Environment environment) {
+		RedisLockStoreProperties properties, Environment environment) {
 
 	private static final String URL = "distributed-lock.redis.url";
 

@@ -5,7 +5,7 @@ import java.net.UnknownHostException;
 
 import javax.net.ssl.SSLException;
 
-import dev.distributedlock.LockBackendException;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
@@ -54,7 +54,7 @@ final class RedisDiagnosis {
 
 	static StoreStartupException mock() {
 		return new StoreStartupException("The application's RedissonClient bean has no configuration: it is a mock.",
-				"Set 'distributed-lock.backend' to 'in-memory', or annotate the test with @AutoConfigureTestLocks.",
+				"Set 'distributed-lock.store' to 'in-memory', or annotate the test with @AutoConfigureTestLocks.",
 				null);
 	}
 
@@ -70,7 +70,7 @@ final class RedisDiagnosis {
 				"Distributed locks would be at " + locks.target() + ", but the application's " + peer.name()
 						+ " uses another server or database: a key that was written next to the locks is not visible "
 						+ "through it. That bean is configured for " + peer.address() + ".",
-				choice + "To name the server for locks, set 'distributed-lock.redis.url' or define a LockBackend bean. "
+				choice + "To name the server for locks, set 'distributed-lock.redis.url' or define a LockStore bean. "
 						+ "All instances must have their locks in the same place.",
 				null);
 	}
@@ -193,7 +193,7 @@ final class RedisDiagnosis {
 							+ "'spring.data.redis.ssl.enabled' matches the server: one that requires TLS or a client "
 							+ "certificate may simply not answer.");
 		}
-		if (failure instanceof LockBackendException refused) {
+		if (failure instanceof LockStoreException refused) {
 			return refusal(String.valueOf(refused.getMessage()));
 		}
 		if (StoreProbe.mentions(failure, "Can't connect to servers")) {

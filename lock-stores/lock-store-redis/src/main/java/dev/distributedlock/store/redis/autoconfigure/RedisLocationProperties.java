@@ -83,7 +83,7 @@ record RedisLocationProperties(@Nullable String url, @DefaultValue("localhost") 
 						+ "characters of the password (@ as %40, / as %2F). "
 						+ (property.startsWith("spring.")
 								? "Or use 'spring.data.redis.host', '.port', '.username' and '.password'."
-								: "For Sentinel or a cluster, define a LockBackend bean."),
+								: "For Sentinel or a cluster, define a LockStore bean."),
 				null);
 	}
 

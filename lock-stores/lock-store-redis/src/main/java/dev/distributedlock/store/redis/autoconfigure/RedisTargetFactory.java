@@ -23,13 +23,13 @@ final class RedisTargetFactory {
 
 	private final RedisLocation location;
 
-	private final RedisLockBackendProperties properties;
+	private final RedisLockStoreProperties properties;
 
 	private final RedisLogin login;
 
 	private final Duration commandTimeout;
 
-	RedisTargetFactory(RedisLocation location, RedisLockBackendProperties properties, Duration commandTimeout) {
+	RedisTargetFactory(RedisLocation location, RedisLockStoreProperties properties, Duration commandTimeout) {
 		this.location = location;
 		this.login = location.login();
 		this.properties = properties;

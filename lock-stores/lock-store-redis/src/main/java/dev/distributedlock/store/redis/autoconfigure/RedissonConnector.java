@@ -13,7 +13,7 @@ import dev.distributedlock.store.redis.FrozenNameMapper;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.ManagedStore.Marker;
 import dev.distributedlock.store.redis.RedissonApi;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +38,10 @@ final class RedissonConnector {
 
 	private final Duration commandTimeout;
 
-	private final RedisLockBackendProperties properties;
+	private final RedisLockStoreProperties properties;
 
 	RedissonConnector(ConfigurableListableBeanFactory beans, DistributedLockProperties common,
-			RedisLockBackendProperties properties) {
+			RedisLockStoreProperties properties) {
 		this.beans = beans;
 		this.keyPrefix = common.keyPrefix();
 		this.commandTimeout = common.commandTimeoutOrDefault();
@@ -103,7 +103,7 @@ final class RedissonConnector {
 				throw RedisDiagnosis.unavailable(target.description(), origin, ex);
 			}
 		};
-		ManagedStore store = checkingProperties(() -> RedissonLockBackend.managed(clients,
+		ManagedStore store = checkingProperties(() -> RedissonLockStore.managed(clients,
 				(client) -> LockClient.closeInTime(() -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)),
 				this.keyPrefix, this.properties.replicas()));
 		return new LockRedisClient(store, target.description(), origin);

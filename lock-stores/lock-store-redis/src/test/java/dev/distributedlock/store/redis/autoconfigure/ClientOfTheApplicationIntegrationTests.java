@@ -41,7 +41,7 @@ class ClientOfTheApplicationIntegrationTests {
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+				AutoConfigurations.of(RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
 		.withPropertyValues("distributed-lock.command-timeout=5s", "distributed-lock.redis.connect-timeout=5s")
 		.withBean("redisson", RedissonClient.class, this::scoped, (bean) -> bean.setDestroyMethodName(null));
 

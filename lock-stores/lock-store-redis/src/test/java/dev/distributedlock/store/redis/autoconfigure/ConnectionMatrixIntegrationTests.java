@@ -11,18 +11,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.LettuceLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.RedissonApi;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.SentinelGroup;
 import dev.distributedlock.store.redis.TenantMapper;
 import dev.distributedlock.testsupport.RedisCluster;
@@ -99,7 +99,7 @@ class ConnectionMatrixIntegrationTests {
 				try {
 					cells.add(new Cell(name, TenantMapper.as("startup", instance), instance.get()));
 					softly.assertThat(advice).as("%s must not start", name).isNull();
-					softly.assertThat(cells.get(cells.size() - 1).first().getBean(LockBackend.class))
+					softly.assertThat(cells.get(cells.size() - 1).first().getBean(LockStore.class))
 						.as(name)
 						.isInstanceOf(store(topology, way, client));
 				}
@@ -145,7 +145,7 @@ class ConnectionMatrixIntegrationTests {
 	private static Class<?> store(Topology topology, Way way, Client client) {
 		boolean lettuce = client == Client.LETTUCE
 				|| (client == Client.DEFAULT && topology == Topology.SINGLE && way.hasLettuceFactory());
-		return lettuce ? LettuceLockBackend.class : RedissonLockBackend.class;
+		return lettuce ? LettuceLockStore.class : RedissonLockStore.class;
 	}
 
 	private static boolean locksOn(List<RedisServer> masters, AnnotationConfigApplicationContext instance) {
@@ -154,7 +154,7 @@ class ConnectionMatrixIntegrationTests {
 			return lease.isValid() && masters.stream()
 				.anyMatch((master) -> !List.of().equals(master.send("KEYS", "*:lock:where:" + key)));
 		}
-		catch (LockBackendException | LockLostException ex) {
+		catch (LockStoreException | LockLostException ex) {
 			// Failures are correct while the master changes.
 			return false;
 		}
@@ -203,8 +203,8 @@ class ConnectionMatrixIntegrationTests {
 				.applyTo(context);
 		}
 		configure(context, redis, way);
-		List<Class<?>> configurations = new ArrayList<>(List.of(LettuceLockBackendAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class));
+		List<Class<?>> configurations = new ArrayList<>(List.of(LettuceLockStoreAutoConfiguration.class,
+				RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class));
 		if (way != Way.REDISSON_CLIENT && way != Way.REDISSON_CLIENT_WITH_MAPPER) {
 			configurations.add(DataRedisAutoConfiguration.class);
 		}

@@ -10,7 +10,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.SentinelGroup;
 import dev.distributedlock.store.redis.TenantMapper;
 import dev.distributedlock.testsupport.RedisServer;
@@ -66,8 +66,8 @@ class LocationIntegrationTests {
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockBackendAutoConfiguration.class,
-						RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+				AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockStoreAutoConfiguration.class,
+						RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
 		.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + server.port(),
 				// The first connection takes long on a busy machine.
 				"distributed-lock.command-timeout=15s", "distributed-lock.redis.connect-timeout=15s");
@@ -118,7 +118,7 @@ class LocationIntegrationTests {
 			.run((context) -> {
 				FailureAnalysis analysis = StartupFailure.analysis(context);
 				assertThat(analysis.getDescription()).contains("distributed-lock.redis.url").doesNotContain("s3cret");
-				assertThat(analysis.getAction()).contains("LockBackend");
+				assertThat(analysis.getAction()).contains("LockStore");
 			});
 	}
 
@@ -209,7 +209,7 @@ class LocationIntegrationTests {
 		TenantMapper.as("startup", () -> withRedisson(config).run((context) -> {
 			assertLocksIn(context, server, 0, "staging:");
 			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("listed"))) {
-				assertThat(context.getBean(LockBackend.class).list(null, 10)).succeedsWithin(PATIENCE)
+				assertThat(context.getBean(LockStore.class).list(null, 10)).succeedsWithin(PATIENCE)
 					.asInstanceOf(InstanceOfAssertFactories.LIST)
 					.hasSize(1);
 				assertThat(lease.isValid()).isTrue();

@@ -3,7 +3,7 @@ package dev.distributedlock.store.redis.autoconfigure;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -34,8 +34,8 @@ class OldRedissonIntegrationTests {
 	private final RedisServer server = RedisServer.shared();
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(LettuceLockBackendAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+		.withConfiguration(AutoConfigurations.of(LettuceLockStoreAutoConfiguration.class,
+				RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
 		.withPropertyValues("spring.data.redis.host=" + this.server.host(),
 				"spring.data.redis.port=" + this.server.port(), "distributed-lock.command-timeout=15s",
 				"distributed-lock.redis.connect-timeout=15s");
@@ -54,7 +54,7 @@ class OldRedissonIntegrationTests {
 	void storeThatIsCreatedInCodeNamesTheVersion() {
 		RedissonClient client = client();
 		try {
-			assertThatIllegalStateException().isThrownBy(() -> new RedissonLockBackend(client, "old"))
+			assertThatIllegalStateException().isThrownBy(() -> new RedissonLockStore(client, "old"))
 				.withMessageContaining(REASON);
 		}
 		finally {

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.LockBackendException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
@@ -122,7 +122,7 @@ class OutdatedSentinelIntegrationTests {
 			return List.of().equals(this.oldMaster.send("KEYS", "*:lock:where:" + key)) ? Outcome.NEW_MASTER
 					: Outcome.OLD_MASTER;
 		}
-		catch (LockBackendException | LockLostException ex) {
+		catch (LockStoreException | LockLostException ex) {
 			return String.valueOf(ex.getMessage()).contains("NOREPLICAS") ? Outcome.NO_REPLICAS : Outcome.FAILURE;
 		}
 	}
@@ -137,9 +137,9 @@ class OutdatedSentinelIntegrationTests {
 					"distributed-lock.redis.client=" + client, "distributed-lock.command-timeout=15s",
 					"distributed-lock.redis.connect-timeout=15s")
 			.applyTo(context);
-		context.register(Configurations.getClasses(
-				AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockBackendAutoConfiguration.class,
-						RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class)));
+		context.register(Configurations
+			.getClasses(AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockStoreAutoConfiguration.class,
+					RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class)));
 		context.refresh();
 		return context.getBean(LockRegistry.class);
 	}

@@ -87,8 +87,8 @@ class RedisClientLifecycleIntegrationTests {
 	private ApplicationContextRunner contexts(String client) {
 		return new ApplicationContextRunner()
 			.withConfiguration(
-					AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockBackendAutoConfiguration.class,
-							RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+					AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockStoreAutoConfiguration.class,
+							RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
 			.withPropertyValues("spring.data.redis.url=" + this.server.url(), "distributed-lock.redis.client=" + client,
 					// The first connection takes long on a busy machine.
 					"distributed-lock.command-timeout=15s", "distributed-lock.redis.connect-timeout=15s");

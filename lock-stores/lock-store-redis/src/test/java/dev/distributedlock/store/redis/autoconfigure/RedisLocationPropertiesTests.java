@@ -28,7 +28,7 @@ class RedisLocationPropertiesTests {
 
 	private final ApplicationContextRunner withModule = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(DataRedisAutoConfiguration.class, RedisLockBackendAutoConfiguration.class))
+				AutoConfigurations.of(DataRedisAutoConfiguration.class, RedisLockStoreAutoConfiguration.class))
 		.withBean(SslBundles.class, () -> this.bundles);
 
 	private final ApplicationContextRunner withoutModule = this.withModule

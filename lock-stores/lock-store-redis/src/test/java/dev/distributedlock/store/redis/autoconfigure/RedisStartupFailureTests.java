@@ -12,8 +12,8 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.observation.LockMetricsAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.StartupFailure;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -47,7 +47,7 @@ class RedisStartupFailureTests {
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, DataRedisAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+				RedisLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
 		.withPropertyValues("distributed-lock.key-prefix=startup", "distributed-lock.command-timeout=5s",
 				"distributed-lock.redis.connect-timeout=5s");
 
@@ -199,14 +199,14 @@ class RedisStartupFailureTests {
 				.run((context) -> {
 					FailureAnalysis analysis = StartupFailure.analysis(context);
 					assertThat(analysis.getDescription()).contains("sessions", "locks");
-					assertThat(analysis.getAction()).contains("@Primary", "defaultCandidate = false", "LockBackend");
+					assertThat(analysis.getAction()).contains("@Primary", "defaultCandidate = false", "LockStore");
 				});
 			two.withBean("locks", RedissonClient.class, () -> client, (bean) -> {
 				bean.setDestroyMethodName(null);
 				bean.setPrimary(true);
 			}).run((context) -> assertThat(context).hasNotFailed());
 			two.withBean("locks", RedissonClient.class, () -> client, (bean) -> bean.setDestroyMethodName(null))
-				.withBean(RedissonLockBackend.class, () -> new RedissonLockBackend(client, "startup"))
+				.withBean(RedissonLockStore.class, () -> new RedissonLockStore(client, "startup"))
 				.run((context) -> assertThat(context).hasNotFailed());
 		}
 		finally {
@@ -242,7 +242,7 @@ class RedisStartupFailureTests {
 			.withBean("redisson", RedissonClient.class, () -> Redisson.create(config(1).setLazyInitialization(true)),
 					(bean) -> bean.setDestroyMethodName("shutdown"))
 			.withPropertyValues("distributed-lock.redis.fail-fast=false")
-			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(LockBackend.class));
+			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(LockStore.class));
 	}
 
 	/** Replaces the bean with a mock, as {@code @MockitoBean} does. */

@@ -26,11 +26,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RedisTargetFactoryTests {
 
-	private RedisLockBackendProperties properties = properties(Map.of());
+	private RedisLockStoreProperties properties = properties(Map.of());
 
-	static RedisLockBackendProperties properties(Map<String, String> values) {
-		return new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("",
-				RedisLockBackendProperties.class);
+	static RedisLockStoreProperties properties(Map<String, String> values) {
+		return new Binder(new MapConfigurationPropertySource(values)).bindOrCreate("", RedisLockStoreProperties.class);
 	}
 
 	@Test

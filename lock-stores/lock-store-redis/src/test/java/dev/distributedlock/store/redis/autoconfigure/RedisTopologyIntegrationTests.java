@@ -12,12 +12,12 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.LockBackend;
-import dev.distributedlock.store.LockBackend.Subscription;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
@@ -47,8 +47,8 @@ class RedisTopologyIntegrationTests {
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, DataRedisAutoConfiguration.class,
-				RedisLockBackendAutoConfiguration.class))
-		.withInitializer(RedisLockBackendAutoConfigurationIntegrationTests::askForTheStore)
+				RedisLockStoreAutoConfiguration.class))
+		.withInitializer(RedisLockStoreAutoConfigurationIntegrationTests::askForTheStore)
 		// The first connection takes long on a busy machine.
 		.withPropertyValues("distributed-lock.key-prefix=topology", "distributed-lock.command-timeout=5s",
 				"distributed-lock.redis.connect-timeout=5s");
@@ -66,7 +66,7 @@ class RedisTopologyIntegrationTests {
 			this.contexts.withPropertyValues("spring.data.redis.cluster.nodes=" + nodes(cluster.masters()))
 				.run((context) -> {
 					assertThat(context).hasNotFailed();
-					useLocks(context.getBean(RedissonLockBackend.class));
+					useLocks(context.getBean(RedissonLockStore.class));
 					assertThat(cluster.masters())
 						.allSatisfy((server) -> assertThat((Long) server.send("DBSIZE")).isPositive());
 				});
@@ -82,7 +82,7 @@ class RedisTopologyIntegrationTests {
 		this.contexts.withPropertyValues("spring.data.redis.masterreplica.nodes=" + nodes(List.of(replica, master)))
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				useLocks(context.getBean(RedissonLockBackend.class));
+				useLocks(context.getBean(RedissonLockStore.class));
 			});
 	}
 
@@ -95,7 +95,7 @@ class RedisTopologyIntegrationTests {
 					"spring.data.redis.sentinel.nodes=" + nodes(List.of(sentinel)))
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				useLocks(context.getBean(RedissonLockBackend.class));
+				useLocks(context.getBean(RedissonLockStore.class));
 			});
 	}
 
@@ -119,7 +119,7 @@ class RedisTopologyIntegrationTests {
 			.withPropertyValues("distributed-lock.redis.fail-fast=false", "spring.data.redis.username=locks",
 					"spring.data.redis.password=s3cret")
 			.run((context) -> {
-				RedissonLockBackend store = context.getBean(RedissonLockBackend.class);
+				RedissonLockStore store = context.getBean(RedissonLockStore.class);
 				assertThat(store.probe()).failsWithin(Duration.ofSeconds(60))
 					.withThrowableOfType(ExecutionException.class);
 				addUser(refusing);
@@ -144,7 +144,7 @@ class RedisTopologyIntegrationTests {
 					"spring.data.redis.sentinel.nodes=" + nodes(List.of(sentinel)))
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				useLocks(context.getBean(RedissonLockBackend.class));
+				useLocks(context.getBean(RedissonLockStore.class));
 			});
 	}
 
@@ -163,7 +163,7 @@ class RedisTopologyIntegrationTests {
 					"spring.ssl.bundle.pem.locks.truststore.certificate=file:" + tls.certificate())
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				useLocks(context.getBean(RedissonLockBackend.class));
+				useLocks(context.getBean(RedissonLockStore.class));
 			});
 		encrypted.withPropertyValues("spring.data.redis.ssl.enabled=true")
 			.run((context) -> assertThat(context).as("the certificate is trusted by nobody").hasFailed());
@@ -186,12 +186,12 @@ class RedisTopologyIntegrationTests {
 					"spring.ssl.bundle.pem.locks.keystore.private-key=file:" + tls.key())
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
-				useLocks(context.getBean(RedissonLockBackend.class));
+				useLocks(context.getBean(RedissonLockStore.class));
 			});
 		encrypted.run((context) -> assertThat(context).as("without a certificate").hasFailed());
 	}
 
-	private void useLocks(RedissonLockBackend backend) throws Exception {
+	private void useLocks(RedissonLockStore store) throws Exception {
 		AtomicInteger resumed = new AtomicInteger();
 		AtomicInteger granted = new AtomicInteger();
 		StoreListener listener = new StoreListener() {
@@ -208,33 +208,33 @@ class RedisTopologyIntegrationTests {
 
 		};
 		int locks = 100;
-		try (Subscription subscription = backend.subscribe(listener, Ticker.system())) {
+		try (Subscription subscription = store.subscribe(listener, Ticker.system())) {
 			Awaitility.await("subscribed").atMost(Duration.ofSeconds(60)).until(() -> resumed.get() > 0);
 			for (int i = 0; i < locks; i++) {
 				LockKey key = LockKey.of("k", i);
-				assertThat(get(backend.acquire(command(key, "a")))).isInstanceOf(Acquired.class);
-				assertThat(get(backend.acquire(command(key, "b")))).isInstanceOf(Denied.class);
+				assertThat(get(store.acquire(command(key, "a")))).isInstanceOf(Acquired.class);
+				assertThat(get(store.acquire(command(key, "b")))).isInstanceOf(Denied.class);
 			}
 			// In a cluster, each bucket has its own channel, which is subscribed to by
 			// the first waiter.
 			awaitNoMore(resumed);
 			for (int i = 0; i < locks; i++) {
 				LockKey key = LockKey.of("k", i);
-				assertThat(get(backend.renew(key, "a", LockBackend.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
-				assertThat(get(backend.holder(key))).isPresent();
+				assertThat(get(store.renew(key, "a", LockStore.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
+				assertThat(get(store.holder(key))).isPresent();
 				// As registries do: in a cluster, waiters that have been silent for three
 				// seconds are passed over.
-				assertThat(get(backend.acquire(command(key, "b")))).isInstanceOf(Denied.class);
-				assertThat(get(backend.release(key, "a"))).isTrue();
+				assertThat(get(store.acquire(command(key, "b")))).isInstanceOf(Denied.class);
+				assertThat(get(store.release(key, "a"))).isTrue();
 				// Otherwise the grant ends after three seconds.
-				assertThat(get(backend.renew(key, "b", LockBackend.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
+				assertThat(get(store.renew(key, "b", LockStore.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
 			}
 			Awaitility.await("all grants").atMost(Duration.ofSeconds(60)).until(() -> granted.get() == locks);
 			for (int i = 0; i < locks; i++) {
-				assertThat(get(backend.release(LockKey.of("k", i), "b"))).isTrue();
+				assertThat(get(store.release(LockKey.of("k", i), "b"))).isTrue();
 			}
 		}
-		assertThat(get(backend.probe())).containsEntry("role", "master");
+		assertThat(get(store.probe())).containsEntry("role", "master");
 	}
 
 	private static void awaitNoMore(AtomicInteger subscriptions) {

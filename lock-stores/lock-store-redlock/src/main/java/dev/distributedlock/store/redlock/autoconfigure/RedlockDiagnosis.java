@@ -12,7 +12,7 @@ final class RedlockDiagnosis {
 
 	private static final String WAY_OUT = System.lineSeparator()
 			+ "To start without them, set 'distributed-lock.redlock.fail-fast' to false: the store is reported as down, "
-			+ "and locks work as soon as a majority can vote. To use another store, set 'distributed-lock.backend'.";
+			+ "and locks work as soon as a majority can vote. To use another store, set 'distributed-lock.store'.";
 
 	private RedlockDiagnosis() {
 	}

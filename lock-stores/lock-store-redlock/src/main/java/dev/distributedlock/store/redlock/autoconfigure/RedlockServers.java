@@ -12,13 +12,13 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.store.DelegatingLockBackend;
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.redis.RedissonApi;
-import dev.distributedlock.store.redis.RedissonLockBackend;
+import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
-import dev.distributedlock.store.redlock.RedlockLockBackend.Member;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -37,7 +37,7 @@ final class RedlockServers implements AutoCloseable {
 
 	private final List<RedissonClient> clients = new ArrayList<>();
 
-	private final List<RedissonLockBackend> stores = new ArrayList<>();
+	private final List<RedissonLockStore> stores = new ArrayList<>();
 
 	private final List<Member> members = new ArrayList<>();
 
@@ -77,7 +77,7 @@ final class RedlockServers implements AutoCloseable {
 		if (addresses.size() < 3 || addresses.size() % 2 == 0) {
 			throw new InvalidConfigurationPropertyValueException(ADDRESSES, addresses,
 					"A quorum needs an odd number of at least 3 independent servers, but there are " + addresses.size()
-							+ ". Use 'distributed-lock.backend=redis' for one Redis, its replicas or its cluster.");
+							+ ". Use 'distributed-lock.store=redis' for one Redis, its replicas or its cluster.");
 		}
 		Set<String> seen = new HashSet<>();
 		for (String address : addresses) {
@@ -128,8 +128,8 @@ final class RedlockServers implements AutoCloseable {
 		RedissonClient client = Redisson.create(config);
 		this.clients.add(client);
 		watch.watch(client);
-		RedissonLockBackend store = ConfiguredValues.use("distributed-lock.key-prefix", keyPrefix,
-				() -> new RedissonLockBackend(client, keyPrefix));
+		RedissonLockStore store = ConfiguredValues.use("distributed-lock.key-prefix", keyPrefix,
+				() -> new RedissonLockStore(client, keyPrefix));
 		this.stores.add(store);
 		Duration delay = properties.restartDelay();
 		this.members.add(new Member(delay.isZero() ? store : new ForgetfulStore(store, delay), watch));
@@ -141,7 +141,7 @@ final class RedlockServers implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.stores.forEach(RedissonLockBackend::close);
+		this.stores.forEach(RedissonLockStore::close);
 		this.clients.forEach((client) -> LockClient.closeInTime(() -> client.shutdown(0, 2, TimeUnit.SECONDS)));
 	}
 
@@ -149,11 +149,11 @@ final class RedlockServers implements AutoCloseable {
 	 * A server that may lose its locks when it restarts. A lock with a longer lease than
 	 * its delay would still be valid when the server votes for the next holder.
 	 */
-	private static final class ForgetfulStore extends DelegatingLockBackend {
+	private static final class ForgetfulStore extends DelegatingLockStore {
 
 		private final StoreTraits traits;
 
-		ForgetfulStore(LockBackend store, Duration delay) {
+		ForgetfulStore(LockStore store, Duration delay) {
 			super(store);
 			StoreTraits its = store.traits();
 			this.traits = new StoreTraits(its.features(), its.shortestLease(), delay, its.defaultLease(),

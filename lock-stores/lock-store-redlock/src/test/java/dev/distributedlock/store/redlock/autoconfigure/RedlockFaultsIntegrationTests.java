@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.distributedlock.store.LockBackend;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.ContendedRun;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
@@ -27,8 +27,8 @@ class RedlockFaultsIntegrationTests {
 	private final List<RedisServer> servers = Stream.generate(() -> RedisServer.start()).limit(5).toList();
 
 	private final ApplicationContextRunner instance = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(RedlockLockBackendAutoConfiguration.class))
-		.withPropertyValues("distributed-lock.backend=redlock",
+		.withConfiguration(AutoConfigurations.of(RedlockLockStoreAutoConfiguration.class))
+		.withPropertyValues("distributed-lock.store=redlock",
 				// longer than the leases of the run
 				"distributed-lock.redlock.restart-delay=5s", "distributed-lock.redlock.store-timeout=1s",
 				"distributed-lock.redlock.fail-fast=false", "distributed-lock.redlock.addresses="
@@ -42,7 +42,7 @@ class RedlockFaultsIntegrationTests {
 	@Test
 	void noGrantIsWrongWhileTwoOfFiveServersAtATimeAreKilled() {
 		this.instance.run((first) -> this.instance.run((second) -> {
-			List<LockBackend> stores = List.of(first.getBean(LockBackend.class), second.getBean(LockBackend.class));
+			List<LockStore> stores = List.of(first.getBean(LockStore.class), second.getBean(LockStore.class));
 			stores.forEach(RedlockFaultsIntegrationTests::awaitAllVotes);
 			ContendedRun run = ContendedRun.of(stores.get(0), stores.get(1), () -> {
 				for (int i = 0; i < 6; i += 2) {
@@ -62,7 +62,7 @@ class RedlockFaultsIntegrationTests {
 		}));
 	}
 
-	private static void awaitAllVotes(LockBackend store) {
+	private static void awaitAllVotes(LockStore store) {
 		Awaitility.await("all servers vote")
 			.atMost(Duration.ofMinutes(1))
 			.ignoreExceptions()

@@ -35,7 +35,7 @@ final class CuratorClients {
 	 * @param properties the address and credentials
 	 * @param bundle the certificates, or {@code null} for connections without TLS
 	 */
-	static CuratorFramework start(ZooKeeperLockBackendProperties properties, @Nullable SslBundle bundle) {
+	static CuratorFramework start(ZooKeeperLockStoreProperties properties, @Nullable SslBundle bundle) {
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
 			.connectString(properties.connectString())
 			.sessionTimeoutMs(SESSION_MILLIS)

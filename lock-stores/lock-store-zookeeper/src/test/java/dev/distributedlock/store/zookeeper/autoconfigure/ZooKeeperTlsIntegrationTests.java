@@ -96,8 +96,8 @@ class ZooKeeperTlsIntegrationTests {
 	private ApplicationContextRunner runner(TlsMaterial trusted, String connectTimeout) {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class,
-					ZooKeeperLockBackendAutoConfiguration.class, DistributedLockAutoConfiguration.class))
-			.withPropertyValues("distributed-lock.backend=zookeeper",
+					ZooKeeperLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
+			.withPropertyValues("distributed-lock.store=zookeeper",
 					"distributed-lock.zookeeper.connect-string=localhost:" + this.port,
 					"distributed-lock.zookeeper.connect-timeout=" + connectTimeout,
 					"distributed-lock.zookeeper.ssl-bundle=locks",

@@ -1,6 +1,6 @@
 package dev.distributedlock.architecture.planted.store.one;
 
-import dev.distributedlock.architecture.planted.store.two.TwoLockBackend;
+import dev.distributedlock.architecture.planted.store.two.TwoLockStore;
 import org.redisson.Redisson;
 
 /**
@@ -10,7 +10,7 @@ import org.redisson.Redisson;
 public final class OneParts {
 
 	Object use() {
-		return new TwoLockBackend();
+		return new TwoLockStore();
 	}
 
 	Object reachInto(Redisson client) {

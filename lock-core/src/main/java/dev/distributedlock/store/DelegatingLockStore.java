@@ -1,0 +1,116 @@
+package dev.distributedlock.store;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Base class for decorators of a {@link LockStore}. Delegates all methods, including the
+ * traits. A decorator that changes renewals must override both {@link #renew} and
+ * {@link #renewAll}. One that changes acquisitions or releases must also override
+ * {@link #exchange}.
+ */
+public class DelegatingLockStore implements LockStore {
+
+	private final LockStore delegate;
+
+	/**
+	 * Creates a decorator.
+	 * @param delegate the store
+	 */
+	protected DelegatingLockStore(LockStore delegate) {
+		this.delegate = Objects.requireNonNull(delegate, "'delegate' must not be null");
+	}
+
+	/**
+	 * Returns the decorated store.
+	 * @return the store
+	 */
+	protected final LockStore delegate() {
+		return this.delegate;
+	}
+
+	@Override
+	public String name() {
+		return this.delegate.name();
+	}
+
+	@Override
+	public StoreTraits traits() {
+		return this.delegate.traits();
+	}
+
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		return this.delegate.acquire(command);
+	}
+
+	@Override
+	public CompletionStage<Boolean> raiseTokens(LockKey key, String owner, long token) {
+		return this.delegate.raiseTokens(key, owner, token);
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return this.delegate.renew(key, owner, token, lease);
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		return this.delegate.renewAll(commands);
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		return this.delegate.release(key, owner, token);
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.delegate.shorten(key, owner, rest);
+	}
+
+	@Override
+	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		return this.delegate.exchange(previous, token, next);
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		return this.delegate.subscribe(listener, ticker);
+	}
+
+	@Override
+	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.delegate.holder(key);
+	}
+
+	@Override
+	public CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return this.delegate.list(within, limit);
+	}
+
+	@Override
+	public CompletionStage<Boolean> revoke(LockKey key, long token) {
+		return this.delegate.revoke(key, token);
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.delegate.probe();
+	}
+
+	@Override
+	public void close() {
+		this.delegate.close();
+	}
+
+}

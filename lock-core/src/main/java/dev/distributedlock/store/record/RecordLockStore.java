@@ -1,0 +1,207 @@
+package dev.distributedlock.store.record;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.store.record.RecordCommand.Decided;
+import dev.distributedlock.store.record.RecordCommand.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps locks in a {@link RecordStore}, with a queue, readers, permits and
+ * administration. A free lock has no record, so it is acquired with one write and
+ * released with another.
+ * <p>
+ * An instance counts a lease from when it first saw it, so wall clocks may differ by 15
+ * minutes. A holder detects a revocation at its next renewal. In the background, the
+ * instance observes the records of other instances, removes those of dead ones, and logs
+ * a warning if their clocks disagree with its own.
+ * <p>
+ * Thread-safe.
+ */
+public class RecordLockStore implements LockStore {
+
+	/**
+	 * A short default lease, which limits how long a crash blocks a lock. Renewals share
+	 * requests, so it costs little.
+	 */
+	public static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
+
+	private static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofSeconds(2);
+
+	private final String name;
+
+	private final StoreTraits traits;
+
+	private final RecordCalls calls;
+
+	private final StoreListeners listeners;
+
+	private final KnownLocks locks;
+
+	/** Identifies this instance in the queue of a lock. */
+	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+	/**
+	 * Creates a store with a default lease of 10 s, and 2 s for an answer. Does not call
+	 * the store.
+	 * @param name the name of the kind of store, in lower case
+	 * @param store the store, which is closed with this store
+	 */
+	public RecordLockStore(String name, RecordStore store) {
+		this(name, store, StoreTraits.builder().defaultLease(DEFAULT_LEASE), 0);
+	}
+
+	/**
+	 * Creates a store. Does not call the store.
+	 * @param name the name of the kind of store, in lower case
+	 * @param store the store, which is closed with this store
+	 * @param traits the limits of the store, to which the features of records are added
+	 * @param tokenOffset the number to add to each fencing token, so that tokens keep
+	 * rising after a move from another store
+	 */
+	public RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
+		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),
+				InstantSource.system());
+	}
+
+	RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, RecordTokens tokens, Timeline timeline,
+			InstantSource wall) {
+		Duration timeout = Objects.requireNonNullElse(traits.build().commandTimeout(), DEFAULT_COMMAND_TIMEOUT);
+		this.name = name;
+		this.traits = traits
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
+					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
+			.commandTimeout(timeout)
+			.build();
+		this.calls = new RecordCalls(store, timeout, timeline, wall, new WallClocks());
+		this.listeners = new StoreListeners(timeline);
+		this.locks = new KnownLocks(this.address, this.calls, tokens, this.listeners);
+	}
+
+	@Override
+	public final String name() {
+		return this.name;
+	}
+
+	@Override
+	public final StoreTraits traits() {
+		return this.traits;
+	}
+
+	@Override
+	public final CompletionStage<AcquireResult> acquire(AcquireCommand attempt) {
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
+				(lock, time) -> lock.acquire(attempt, this.address, time));
+		return this.locks.use(attempt.key(),
+				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.answer(attempt, decided)));
+	}
+
+	@Override
+	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
+				(lock, time) -> lock.exchange(previous, token, next, this.address, time));
+		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
+			.thenApply((decided) -> new Exchange(decided.result().released(), lock.answer(next, decided))));
+	}
+
+	@Override
+	public final CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return renewAll(List.of(new RenewCommand(key, owner, token, lease))).get(0);
+	}
+
+	@Override
+	public final List<CompletionStage<Boolean>> renewAll(List<RenewCommand> renewals) {
+		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
+		List<CompletionStage<Boolean>> answers = new ArrayList<>(renewals.size());
+		for (RenewCommand renewal : renewals) {
+			RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, renewal.owner(),
+					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
+			commands.add(Map.entry(renewal.key(), command));
+			answers.add(command.answer().thenApply(Decided::result));
+		}
+		this.locks.sendTogether(commands);
+		return answers;
+	}
+
+	@Override
+	public final CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.SHORTENING, owner,
+				(lock, time) -> lock.shorten(owner, rest, time));
+		return this.locks.use(key, (lock) -> lock.send(command).thenApply(Decided::result));
+	}
+
+	@Override
+	public final CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, "",
+				(lock, time) -> lock.release(owner, token, time).released());
+		return this.locks.use(key, (lock) -> lock.release(command, owner));
+	}
+
+	@Override
+	public final CompletionStage<Boolean> revoke(LockKey key, long token) {
+		RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, "",
+				(lock, time) -> lock.revoke(token, time).released());
+		return this.locks.use(key, (lock) -> lock.send(command).thenApply(Decided::result));
+	}
+
+	@Override
+	public final CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.locks.read(key).thenApply((lock) -> Optional.ofNullable(lock.holder(this.calls.now().micros())));
+	}
+
+	@Override
+	public final CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return this.locks.list(within, limit);
+	}
+
+	@Override
+	public final CompletionStage<Map<String, Object>> probe() {
+		return this.locks.whileOpen(() -> this.calls.send(RecordStore::probe).thenApply(this::withClockSkew));
+	}
+
+	private Map<String, Object> withClockSkew(Map<String, Object> details) {
+		String skew = this.calls.clocks().skew(this.calls.now());
+		Map<String, Object> all = new LinkedHashMap<>(details);
+		if (skew != null) {
+			all.put("clockSkew", skew);
+		}
+		return all;
+	}
+
+	@Override
+	public final Subscription subscribe(StoreListener listener, Ticker ticker) {
+		Subscription subscription = this.listeners.add(listener, ticker);
+		StoreListeners.tell(listener, StoreListener::resumed);
+		return subscription;
+	}
+
+	@Override
+	public final void close() {
+		this.listeners.clear();
+		this.locks.close();
+	}
+
+}

@@ -1,0 +1,265 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.memory.InMemoryLockStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store in memory behind an unreliable connection. A test plans whether the next
+ * commands or their answers are lost, held back or refused.
+ */
+final class FaultyStore extends DelegatingLockStore {
+
+	enum Operation {
+
+		ACQUIRE, EXCHANGE, RENEW, SHORTEN, RELEASE, PROBE
+
+	}
+
+	enum Fault {
+
+		/** The command does not reach the store; the client reports a time-out. */
+		REQUEST_LOST,
+
+		/** The store executes the command, but the client reports a time-out. */
+		REPLY_LOST,
+
+		/** The store executes the command; the answer waits until {@link #deliver()}. */
+		REPLY_HELD_BACK,
+
+		/** The command waits until {@link #deliver()}, then the store executes it. */
+		REQUEST_HELD_BACK,
+
+		/**
+		 * The client reports a time-out; the store executes the command at
+		 * {@link #deliver()}.
+		 */
+		REQUEST_LATE,
+
+		/** The store refuses the command permanently. */
+		REFUSED
+
+	}
+
+	private final Map<Operation, Deque<Fault>> plan = new EnumMap<>(Operation.class);
+
+	private final Map<Operation, Fault> always = new EnumMap<>(Operation.class);
+
+	private final List<Runnable> heldBack = new ArrayList<>();
+
+	private final List<String> log = new ArrayList<>();
+
+	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
+
+	/** The number of commands that were counted, and whose fault is not applied yet. */
+	private int arriving;
+
+	private boolean dropSignals;
+
+	private boolean holdSignalsBack;
+
+	FaultyStore(InMemoryLockStore store) {
+		super(store);
+		for (Operation operation : Operation.values()) {
+			this.plan.put(operation, new ArrayDeque<>());
+		}
+	}
+
+	synchronized void next(Operation operation, Fault... faults) {
+		this.plan.get(operation).addAll(List.of(faults));
+	}
+
+	synchronized void always(Operation operation, Fault fault) {
+		this.always.put(operation, fault);
+	}
+
+	synchronized void heal() {
+		this.always.clear();
+	}
+
+	synchronized void dropSignals() {
+		this.dropSignals = true;
+	}
+
+	/** Holds back messages of grants until {@link #deliver()}. */
+	synchronized void holdSignalsBack() {
+		this.holdSignalsBack = true;
+	}
+
+	/** Sends a message that did not come from the store. */
+	void tell(StoreListener.Grant grant) {
+		this.listeners.forEach((listener) -> listener.granted(grant));
+	}
+
+	/** Returns whether there is something to {@linkplain #deliver() deliver}. */
+	synchronized boolean isHoldingBack() {
+		return !this.heldBack.isEmpty();
+	}
+
+	/** Returns whether all counted commands have been executed or held back. */
+	synchronized boolean isSettled() {
+		return this.arriving == 0;
+	}
+
+	/** Delivers everything that was held back. */
+	void deliver() {
+		List<Runnable> due;
+		synchronized (this) {
+			due = List.copyOf(this.heldBack);
+			this.heldBack.clear();
+		}
+		due.forEach(Runnable::run);
+	}
+
+	synchronized List<String> log() {
+		return List.copyOf(this.log);
+	}
+
+	synchronized long count(Operation operation) {
+		return this.log.stream().filter(operation.name()::equals).count();
+	}
+
+	@Override
+	public String name() {
+		return "faulty";
+	}
+
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		return run(Operation.ACQUIRE, () -> delegate().acquire(command));
+	}
+
+	@Override
+	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		return run(Operation.EXCHANGE, () -> delegate().exchange(previous, token, next));
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return run(Operation.RENEW, () -> delegate().renew(key, owner, token, lease));
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		return commands.stream()
+			.map((command) -> renew(command.key(), command.owner(), command.token(), command.lease()))
+			.toList();
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		return run(Operation.RELEASE, () -> delegate().release(key, owner, token));
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return run(Operation.SHORTEN, () -> delegate().shorten(key, owner, rest));
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return run(Operation.PROBE, () -> delegate().probe());
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		this.listeners.add(listener);
+		return delegate().subscribe(new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				synchronized (FaultyStore.this) {
+					if (FaultyStore.this.holdSignalsBack) {
+						FaultyStore.this.heldBack.add(() -> listener.granted(grant));
+						return;
+					}
+				}
+				if (!FaultyStore.this.dropSignals) {
+					listener.granted(grant);
+				}
+			}
+
+			@Override
+			public void revoked(LockKey key, String owner) {
+				if (!FaultyStore.this.dropSignals) {
+					listener.revoked(key, owner);
+				}
+			}
+
+			@Override
+			public void resumed() {
+				listener.resumed();
+			}
+
+		}, ticker);
+	}
+
+	private <T> CompletionStage<T> run(Operation operation, Supplier<CompletionStage<T>> command) {
+		Fault fault;
+		synchronized (this) {
+			this.log.add(operation.name());
+			Fault planned = this.plan.get(operation).poll();
+			fault = (planned != null) ? planned : this.always.get(operation);
+			this.arriving++;
+		}
+		try {
+			return apply(fault, command);
+		}
+		finally {
+			synchronized (this) {
+				this.arriving--;
+			}
+		}
+	}
+
+	private <T> CompletionStage<T> apply(@Nullable Fault fault, Supplier<CompletionStage<T>> command) {
+		if (fault == null) {
+			return command.get();
+		}
+		return switch (fault) {
+			case REQUEST_LOST -> CompletableFuture.failedStage(timeout());
+			case REFUSED -> CompletableFuture.failedStage(
+					new LockStoreException("refused by test", null, /* retryable= */ false));
+			case REQUEST_LATE -> {
+				heldBack((answer) -> command.get().thenAccept(answer));
+				yield CompletableFuture.failedStage(timeout());
+			}
+			case REPLY_LOST -> command.get().thenCompose((done) -> CompletableFuture.failedStage(timeout()));
+			case REPLY_HELD_BACK -> heldBack(command.get()::thenAccept);
+			case REQUEST_HELD_BACK -> heldBack((answer) -> command.get().thenAccept(answer));
+		};
+	}
+
+	/** Returns an answer that arrives when the test delivers it. */
+	private synchronized <T> CompletionStage<T> heldBack(Consumer<Consumer<T>> delivery) {
+		CompletableFuture<T> late = new CompletableFuture<>();
+		this.heldBack.add(() -> delivery.accept(late::complete));
+		return late;
+	}
+
+	private static LockStoreException timeout() {
+		return new LockStoreException("no answer (planned by test)", null,
+				/* retryable= */ true);
+	}
+
+}

@@ -1,0 +1,171 @@
+package dev.distributedlock.test;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.DelegatingLockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.memory.InMemoryLockStore;
+
+/**
+ * The store in memory as the application sees it, with the faults that a test requests.
+ */
+final class TestLockStore extends DelegatingLockStore {
+
+	private final StoreTrouble trouble;
+
+	private final StoreGrants grants = new StoreGrants();
+
+	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
+
+	TestLockStore(InMemoryLockStore store, StoreTrouble trouble) {
+		super(store);
+		this.trouble = trouble;
+	}
+
+	@Override
+	public String name() {
+		return "test";
+	}
+
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		return this.trouble.around(() -> delegate().acquire(command).thenApply((result) -> seen(command, result)),
+				StoreOperation.ACQUIRE);
+	}
+
+	@Override
+	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		return this.trouble.around(() -> delegate().exchange(previous, token, next).thenApply((exchange) -> {
+			this.grants.ended(next.key(), previous);
+			seen(next, exchange.next());
+			return exchange;
+		}), StoreOperation.RELEASE, StoreOperation.ACQUIRE);
+	}
+
+	private AcquireResult seen(AcquireCommand command, AcquireResult result) {
+		if (result instanceof AcquireResult.Acquired acquired) {
+			this.grants.granted(command.key(), command.owner(), acquired);
+		}
+		return result;
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		if (this.grants.isEvicted(owner)) {
+			return CompletableFuture.completedStage(false);
+		}
+		return this.trouble.around(() -> delegate().renew(key, owner, token, lease), StoreOperation.RENEW);
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		return commands.stream()
+			.map((command) -> renew(command.key(), command.owner(), command.token(), command.lease()))
+			.toList();
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.trouble.around(() -> delegate().shorten(key, owner, rest));
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		return this.trouble.around(() -> delegate().release(key, owner, token).thenApply((released) -> {
+			this.grants.ended(key, owner);
+			return released;
+		}), StoreOperation.RELEASE);
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		StoreListener reachable = new ReachableListener(listener);
+		this.listeners.add(reachable);
+		Subscription subscription = delegate().subscribe(reachable, ticker);
+		return () -> {
+			this.listeners.remove(reachable);
+			subscription.close();
+		};
+	}
+
+	@Override
+	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.trouble.around(() -> delegate().holder(key));
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.trouble.around(() -> CompletableFuture.completedStage(Map.of("scope", "tests")));
+	}
+
+	/**
+	 * Reports that the application can reach the store again, and may have missed
+	 * messages.
+	 */
+	void reachableAgain() {
+		this.listeners.forEach(StoreListener::resumed);
+	}
+
+	@Override
+	public CompletionStage<Boolean> revoke(LockKey key, long token) {
+		return this.trouble.around(() -> delegate().revoke(key, token).thenApply((revoked) -> {
+			this.grants.owner(key, token).ifPresent((owner) -> this.grants.ended(key, owner));
+			return revoked;
+		}));
+	}
+
+	/**
+	 * Ends a grant of the application, which learns of it with the next renewal, even if
+	 * it cannot reach the store.
+	 */
+	void evict(LockKey key, long token) {
+		this.grants.owner(key, token).ifPresent((owner) -> {
+			this.grants.evict(owner);
+			this.grants.ended(key, owner);
+			delegate().release(key, owner);
+		});
+	}
+
+	private final class ReachableListener implements StoreListener {
+
+		private final StoreListener listener;
+
+		private ReachableListener(StoreListener listener) {
+			this.listener = listener;
+		}
+
+		@Override
+		public void granted(Grant grant) {
+			if (!TestLockStore.this.trouble.isCutOff()) {
+				TestLockStore.this.grants.granted(grant.key(), grant.owner(), grant.acquired());
+				this.listener.granted(grant);
+			}
+		}
+
+		@Override
+		public void revoked(LockKey key, String owner) {
+			if (!TestLockStore.this.trouble.isCutOff()) {
+				this.listener.revoked(key, owner);
+			}
+		}
+
+		@Override
+		public void resumed() {
+			this.listener.resumed();
+		}
+
+	}
+
+}

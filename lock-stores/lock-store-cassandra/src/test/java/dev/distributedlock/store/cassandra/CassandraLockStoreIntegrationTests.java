@@ -1,0 +1,102 @@
+package dev.distributedlock.store.cassandra;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.testsupport.CassandraServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The contract of stores on a real server.
+ */
+@Tag("proof")
+class CassandraLockStoreIntegrationTests extends RecordStoreContract {
+
+	private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+	/** Thousands of renewals at a time are thousands of agreements on two cores. */
+	private static final CassandraLockStoreOptions OPTIONS = CassandraLockStoreOptions.defaults()
+		.withCommandTimeout(PATIENCE);
+
+	private static CqlSession session;
+
+	private static CqlSession closed;
+
+	@BeforeAll
+	static void connect() {
+		CassandraServer.SHARED.assumePresent();
+		List<String> urls = List.of(CassandraServer.SHARED.url());
+		session = Sessions.open(urls);
+		session.execute(SimpleStatement.newInstance(CassandraLockStore.schema(OPTIONS.table())).setTimeout(PATIENCE));
+		closed = Sessions.connect(urls, Sessions.KEYSPACE);
+		closed.close();
+	}
+
+	@AfterAll
+	static void disconnect() {
+		if (session != null) {
+			session.close();
+		}
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		if (instance == 0) {
+			// Not TRUNCATE, which takes a second.
+			session.execute("SELECT name, value FROM distributed_lock")
+				.all()
+				.stream()
+				.filter((row) -> !row.isNull("value"))
+				.forEach((row) -> session.execute("DELETE FROM distributed_lock WHERE name = ? IF EXISTS",
+						row.getString("name")));
+		}
+		return new CassandraRecords(session, OPTIONS);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create("cql://" + CassandraServer.SHARED.url()).getPort());
+		CqlSession proxied = Sessions.connect(List.of("127.0.0.1:" + proxy.port()), Sessions.KEYSPACE);
+		return proxy.lossy(new CassandraRecords(proxied, OPTIONS), proxied::close);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new CassandraRecords(closed, OPTIONS);
+	}
+
+	/** The first write after the restore is the grant, as for a backup that is old. */
+	@Test
+	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+		LockKey key = newKey();
+		acquire(key, "first", Duration.ofMillis(1_500));
+		Row backup = session.execute("SELECT version, value FROM distributed_lock WHERE name = ?", key.value()).one();
+		await(store().release(key, "first"));
+		long last = acquire(key, "second", LONG);
+		await(store().release(key, "second"));
+		session.execute("UPDATE distributed_lock SET version = ?, value = ? WHERE name = ? IF EXISTS",
+				backup.getLong("version"), backup.getString("value"), key.value());
+		AcquireResult next = Awaitility.await()
+			.atMost(patience())
+			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
+		assertThat(((Acquired) next).token()).isGreaterThan(last);
+	}
+
+}

@@ -1,0 +1,116 @@
+package dev.distributedlock.store.consul.autoconfigure;
+
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.consul.ConsulLockStore;
+import dev.distributedlock.store.consul.ConsulLockStoreOptions;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
+
+/**
+ * Auto-configuration of the store on Consul, for {@code distributed-lock.store=consul}.
+ * The store is created when the registry requests it at start-up.
+ */
+@AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, ConsulLockStore.class })
+@ConditionalOnLockStore("consul")
+@EnableConfigurationProperties({ DistributedLockProperties.class, ConsulLockStoreProperties.class })
+public final class ConsulLockStoreAutoConfiguration {
+
+	private static final Pattern IMPORTED_AGENT = Pattern.compile("(?:optional:)?consul:([\\w.-]+:\\d+)");
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	ConsulLockStore distributedLockStore(ObjectProvider<SslBundles> bundles, DistributedLockProperties properties,
+			ConsulLockStoreProperties consul, Environment environment) {
+		requireUrlBesideSpringCloud(environment);
+		HttpClient.Builder http = HttpClient.newBuilder();
+		if (StringUtils.hasLength(consul.sslBundle())) {
+			http.sslContext(bundles.getObject().getBundle(consul.sslBundle()).createSslContext());
+		}
+		Duration timeout = Objects.requireNonNullElse(properties.commandTimeout(),
+				ConsulLockStoreOptions.defaults().commandTimeout());
+		String prefix = prefix(properties, consul);
+		ConsulLockStore store = ConfiguredValues.use("distributed-lock.consul", prefix,
+				() -> new ConsulLockStore(consul.url(), consul.aclToken(), http,
+						new ConsulLockStoreOptions(prefix, timeout, consul.tokenOffset())));
+		long attempts = 1 + consul.connectTimeout().dividedBy(timeout);
+		StoreProbe.check(store, consul.url().toString(), consul.failFast(), consul.connectTimeout(), attempts,
+				ConsulLockStoreAutoConfiguration::unavailable);
+		return store;
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(DistributedLockProperties properties, ConsulLockStoreProperties consul) {
+		return () -> consul.url() + ", prefix '" + prefix(properties, consul) + "'";
+	}
+
+	/**
+	 * The default agent may belong to another cluster than that of Spring Cloud Consul.
+	 */
+	private static void requireUrlBesideSpringCloud(Environment environment) {
+		Binder binder = Binder.get(environment);
+		if (binder.bind("distributed-lock.consul.url", String.class).isBound()) {
+			return;
+		}
+		String agent = binder.bind("spring.config.import", Bindable.listOf(String.class))
+			.orElse(List.of())
+			.stream()
+			.map(IMPORTED_AGENT::matcher)
+			.filter(Matcher::lookingAt)
+			.map((location) -> location.group(1))
+			.findFirst()
+			.orElseGet(() -> environment.getProperty("spring.cloud.consul.host", "localhost") + ':'
+					+ environment.getProperty("spring.cloud.consul.port", "8500"));
+		if (!agent.equals("localhost:8500") && !agent.equals("127.0.0.1:8500")) {
+			throw new StoreStartupException(
+					"Distributed locks would be stored through the Consul agent at localhost:8500, which is the default, but "
+							+ "Spring Cloud Consul uses the agent at " + agent + ".",
+					"Set 'distributed-lock.consul.url' to the agent for locks, such as 'http://" + agent + "'.", null);
+		}
+	}
+
+	private static String prefix(DistributedLockProperties properties, ConsulLockStoreProperties consul) {
+		String keyPrefix = properties.keyPrefix();
+		return keyPrefix.isEmpty() ? consul.prefix()
+				: consul.prefix() + '/' + ConsulLockStoreOptions.escaped(keyPrefix);
+	}
+
+	private static StoreStartupException unavailable(String url, Throwable failure) {
+		String check = "Check that the agent is running and its cluster has a leader, and that "
+				+ "'distributed-lock.consul.url' is correct and uses 'https' if the agent requires TLS, with an SSL "
+				+ "bundle in 'distributed-lock.consul.ssl-bundle' that trusts the agent's certificate.";
+		if (StoreProbe.mentions(failure, "ACL")) {
+			check = "Check 'distributed-lock.consul.acl-token'. Its policy needs 'write' for the key_prefix in "
+					+ "'distributed-lock.consul.prefix'.";
+		}
+		return new StoreStartupException(
+				"Cannot use Consul at " + url + " as the store for distributed locks." + System.lineSeparator()
+						+ "Tried to write: " + failure.getMessage() + '.',
+				check + StoreStartupException.wayOut("Consul", "consul"), failure);
+	}
+
+}

@@ -1,0 +1,68 @@
+package dev.distributedlock.store.consul;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.ConsulServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * The contract on a single server.
+ */
+class ConsulLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+
+	private final String prefix = "t-" + UUID.randomUUID();
+
+	@BeforeAll
+	static void assumePresent() {
+		ConsulServer.SHARED.assumePresent();
+	}
+
+	static RecordStore open(String url, String prefix) {
+		return new ConsulRecords(new ConsulCalls(URI.create(url), "", HttpClient.newBuilder(), Duration.ofSeconds(30)),
+				prefix);
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return open(ConsulServer.SHARED.url(), this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create(ConsulServer.SHARED.url()).getPort());
+		return proxy.lossy(open("http://127.0.0.1:" + proxy.port(), this.prefix), proxy::cut);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return open("http://127.0.0.1:1", this.prefix);
+	}
+
+	@Test
+	void keyOfAStrangerKeepsOthersOutAndIsNotListed() {
+		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
+		LockKey key = LockKey.of("orders", 42);
+		keys.call("PUT", "/v1/kv/" + this.prefix + "/locks/orders,42", "{\"Key\":\"");
+		keys.call("PUT", "/v1/kv/" + this.prefix + "/locks/%7b%22/x", "");
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> attempt(key, newOwner(), LONG));
+		assertThat(await(store().list(null, 10))).isEmpty();
+		keys.delete(this.prefix + "/locks/orders,42");
+		acquire(key, newOwner(), LONG);
+		assertThat(await(store().list(null, 10))).hasSize(1);
+	}
+
+}

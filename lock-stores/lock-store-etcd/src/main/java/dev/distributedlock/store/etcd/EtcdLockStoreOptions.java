@@ -1,0 +1,69 @@
+package dev.distributedlock.store.etcd;
+
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Options of an {@link EtcdLockStore}.
+ *
+ * @param prefix the prefix of all keys, in the namespace of the client
+ * @param commandTimeout how long to wait for an answer
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
+ * after a migration from another store or a restore of the cluster from a snapshot
+ */
+public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
+
+	/** The default prefix. */
+	public static final String DEFAULT_PREFIX = "/distributed-lock";
+
+	public EtcdLockStoreOptions {
+		Objects.requireNonNull(prefix, "'prefix' must not be null");
+		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
+		if (prefix.isEmpty() || prefix.endsWith("/")) {
+			throw new IllegalArgumentException(
+					"'prefix' must not be empty and must not end with '/' but was '" + prefix + "'");
+		}
+		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
+			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
+		}
+		if (tokenOffset < 0) {
+			throw new IllegalArgumentException("'tokenOffset' must not be negative but was " + tokenOffset);
+		}
+	}
+
+	/**
+	 * Returns the default options.
+	 * @return the options
+	 */
+	public static EtcdLockStoreOptions defaults() {
+		return new EtcdLockStoreOptions(DEFAULT_PREFIX, Duration.ofSeconds(2), 0);
+	}
+
+	/**
+	 * Returns options with another prefix.
+	 * @param prefix the prefix of all keys
+	 * @return the options
+	 */
+	public EtcdLockStoreOptions withPrefix(String prefix) {
+		return new EtcdLockStoreOptions(prefix, this.commandTimeout, this.tokenOffset);
+	}
+
+	/**
+	 * Returns options with another time limit for answers.
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
+	public EtcdLockStoreOptions withCommandTimeout(Duration commandTimeout) {
+		return new EtcdLockStoreOptions(this.prefix, commandTimeout, this.tokenOffset);
+	}
+
+	/**
+	 * Returns options with another token offset.
+	 * @param tokenOffset the offset added to each token
+	 * @return the options
+	 */
+	public EtcdLockStoreOptions withTokenOffset(long tokenOffset) {
+		return new EtcdLockStoreOptions(this.prefix, this.commandTimeout, tokenOffset);
+	}
+
+}

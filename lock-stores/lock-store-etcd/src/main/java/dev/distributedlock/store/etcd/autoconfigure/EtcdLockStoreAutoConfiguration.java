@@ -1,0 +1,87 @@
+package dev.distributedlock.store.etcd.autoconfigure;
+
+import java.time.Duration;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.etcd.EtcdLockStore;
+import dev.distributedlock.store.etcd.EtcdLockStoreOptions;
+import io.etcd.jetcd.Client;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/**
+ * Auto-configuration of the store on etcd, for {@code distributed-lock.store=etcd}. Uses
+ * the application's own jetcd {@link Client} if there is one. Otherwise, a client only
+ * for locks is created from {@code distributed-lock.etcd.*}.
+ * <p>
+ * Client and store are created when the registry requests them at start-up.
+ */
+@AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, Client.class, EtcdLockStore.class })
+@ConditionalOnLockStore("etcd")
+@EnableConfigurationProperties({ DistributedLockProperties.class, EtcdLockStoreProperties.class })
+public final class EtcdLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.etcdClient")
+	@Lazy
+	LockClient<Client> distributedLockEtcdClient(ObjectProvider<Client> clients, ObjectProvider<SslBundles> bundles,
+			EtcdLockStoreProperties properties, Environment environment) {
+		LockClient<Client> own = LockClient.ofTheApplication(clients, "the cluster of the application's Client bean");
+		if (own != null) {
+			LockClient.warnIfReplaced("distributed-lock.etcd.endpoints", environment, own.target());
+			return own;
+		}
+		String bundle = properties.sslBundle();
+		SslBundle found = (bundle == null || bundle.isEmpty()) ? null : bundles.getObject().getBundle(bundle);
+		Client client = EtcdClients.make(properties, found);
+		return new LockClient<>(client, String.join(", ", properties.endpoints()), client::close);
+	}
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	EtcdLockStore distributedLockStore(LockClient<Client> client, DistributedLockProperties properties,
+			EtcdLockStoreProperties etcdProperties) {
+		EtcdLockStoreOptions options = options(properties, etcdProperties);
+		EtcdLockStore store = new EtcdLockStore(client.client(), options);
+		Duration budget = etcdProperties.connectTimeout();
+		// Loading the client can take longer than the time limit of a command.
+		long attempts = 1 + budget.dividedBy(options.commandTimeout());
+		StoreProbe.check(store, client.target(), etcdProperties.failFast(), budget, attempts,
+				EtcdDiagnosis::unavailable);
+		return store;
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(LockClient<Client> client, DistributedLockProperties properties,
+			EtcdLockStoreProperties etcdProperties) {
+		return () -> client.target() + ", prefix '" + options(properties, etcdProperties).prefix() + "'";
+	}
+
+	private static EtcdLockStoreOptions options(DistributedLockProperties properties,
+			EtcdLockStoreProperties etcdProperties) {
+		EtcdLockStoreOptions defaults = EtcdLockStoreOptions.defaults();
+		String keyPrefix = properties.keyPrefix();
+		String prefix = etcdProperties.prefix();
+		Duration commandTimeout = properties.commandTimeout();
+		return ConfiguredValues.use("distributed-lock.etcd", prefix,
+				() -> new EtcdLockStoreOptions(keyPrefix.isEmpty() ? prefix : prefix + '/' + keyPrefix,
+						(commandTimeout != null) ? commandTimeout : defaults.commandTimeout(),
+						etcdProperties.tokenOffset()));
+	}
+
+}

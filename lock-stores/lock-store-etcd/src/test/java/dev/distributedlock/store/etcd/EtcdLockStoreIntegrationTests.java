@@ -1,0 +1,64 @@
+package dev.distributedlock.store.etcd;
+
+import java.net.URI;
+import java.util.UUID;
+
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import io.etcd.jetcd.Client;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+/**
+ * The contract on a single server.
+ */
+class EtcdLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+
+	private static Client one;
+
+	private static Client two;
+
+	private static Client orphan;
+
+	private final String prefix = "t-" + UUID.randomUUID();
+
+	@BeforeAll
+	static void start() {
+		EtcdServer.SHARED.assumePresent();
+		String url = EtcdServer.SHARED.url();
+		one = Client.builder().endpoints(url).build();
+		two = Client.builder().endpoints(url).build();
+		orphan = Client.builder().endpoints("http://127.0.0.1:1").build();
+	}
+
+	@AfterAll
+	static void stop() {
+		if (one != null) {
+			one.close();
+			two.close();
+			orphan.close();
+		}
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new EtcdRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(URI.create(EtcdServer.SHARED.url()).getPort());
+		Client client = Client.builder().endpoints("http://127.0.0.1:" + proxy.port()).build();
+		return proxy.lossy(new EtcdRecords(client, this.prefix), client::close);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new EtcdRecords(orphan, this.prefix);
+	}
+
+}

@@ -1,0 +1,325 @@
+package dev.distributedlock.store.jdbc;
+
+import java.sql.DatabaseMetaData;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.store.record.GrantPoll;
+import dev.distributedlock.store.record.GrantPoll.Observed;
+import dev.distributedlock.store.record.Subscribers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link LockStore} in a relational database, with a row for each lock.
+ * <p>
+ * Statements run on threads and connections of the store, and are never part of a
+ * transaction of the application. The data source must have enough
+ * {@linkplain JdbcLockStoreOptions#connections() connections} to spare. Threads that wait
+ * for a lock may occupy an application's whole pool, and the release that they wait for
+ * needs a connection, too.
+ */
+public final class JdbcLockStore implements LockStore {
+
+	/** The name of this store in {@code distributed-lock.store}. */
+	public static final String NAME = "jdbc";
+
+	/** How much longer the network waits than the database should. */
+	private static final Duration GRACE = Duration.ofSeconds(2);
+
+	private static final Duration CREATION = Duration.ofMinutes(1);
+
+	private final JdbcDialect dialect;
+
+	private final JdbcLockStoreOptions options;
+
+	private final StoreTraits traits;
+
+	private final LockTable table;
+
+	private final TimerThread timer = new TimerThread("distributed-lock-jdbc-timer");
+
+	private final Subscribers subscribers = new Subscribers(this.timer);
+
+	private final LockRows lockRows;
+
+	private final Workers workers;
+
+	private final Attempts attempts;
+
+	private final Renewals renewals;
+
+	private final GrantPoll poll;
+
+	private final @Nullable PostgresChannel channel;
+
+	/**
+	 * Creates a store with the default options.
+	 * @param dataSource supplies connections that are not part of a transaction
+	 * @throws LockStoreException if the database product cannot be determined
+	 */
+	public JdbcLockStore(DataSource dataSource) {
+		this(dataSource, JdbcLockStoreOptions.defaults());
+	}
+
+	/**
+	 * Creates a store. Connects to the database only if the options do not specify the
+	 * dialect.
+	 * @param dataSource supplies connections that are not part of a transaction
+	 * @param options the options
+	 * @throws LockStoreException if the database product cannot be determined
+	 */
+	public JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options) {
+		Duration answerLimit = options.commandTimeout().plus(GRACE);
+		this.options = options;
+		this.workers = new Workers(dataSource, options.workers(), answerLimit, options.table(), this.timer);
+		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
+		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
+		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), 1, this::receivesNoMessages,
+				this::observe);
+		this.channel = (this.dialect.canNotify() && options.notifications())
+				? new PostgresChannel(() -> Session.open(dataSource, answerLimit), this.workers::isStarving, this.timer,
+						this.subscribers, this.poll::start)
+				: null;
+		this.lockRows = new LockRows(this.table,
+				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
+		this.attempts = new Attempts(this.lockRows, this.workers);
+		this.renewals = new Renewals(this.lockRows, this.workers);
+		this.traits = traits(this.channel != null);
+		new Housekeeping(this.timer, this.workers, this.table, options.purgeAfter()).start();
+	}
+
+	private JdbcDialect detect() {
+		try {
+			return await(this.workers.call(Urgency.ATTEMPT, JdbcDialect::of));
+		}
+		catch (RuntimeException ex) {
+			this.workers.close();
+			throw ex;
+		}
+	}
+
+	private static <T> T await(CompletionStage<T> answer) {
+		try {
+			return answer.toCompletableFuture().join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof LockStoreException cause) ? cause : ex;
+		}
+	}
+
+	private static StoreTraits traits(boolean messages) {
+		StoreTraits.Builder builder = StoreTraits.builder()
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.HOLDER,
+					StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+		return messages ? builder.with(StoreFeature.REVOCATION).build() : builder.build();
+	}
+
+	@Override
+	public String name() {
+		return NAME;
+	}
+
+	@Override
+	public StoreTraits traits() {
+		return this.traits;
+	}
+
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		boolean again = enlist(command);
+		return this.attempts.acquire(command, again).thenApply((exchange) -> settle(command, exchange).next());
+	}
+
+	@Override
+	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		// A message may have granted it the lock.
+		this.subscribers.waitsNoLonger(previous);
+		enlist(next);
+		return this.workers.call(Urgency.RELEASE,
+				(connection) -> settle(next, this.lockRows.exchange(connection, previous, token, next)));
+	}
+
+	/**
+	 * Must run before the attempt, because the message of a grant may arrive before the
+	 * answer.
+	 */
+	private boolean enlist(AcquireCommand command) {
+		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
+	}
+
+	private Exchange settle(AcquireCommand command, Exchange exchange) {
+		if (exchange.next() instanceof AcquireResult.Acquired) {
+			this.subscribers.waitsNoLonger(command.owner());
+		}
+		else if (command.waiting()) {
+			this.poll.start();
+		}
+		return exchange;
+	}
+
+	private CompletionStage<Map<LockKey, Observed>> observe(Set<LockKey> keys) {
+		return this.workers.call(Urgency.LOOK, (connection) -> this.lockRows.observe(connection, keys));
+	}
+
+	private boolean receivesNoMessages() {
+		return this.channel == null || !this.channel.isAlive();
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return renewAll(List.of(new RenewCommand(key, owner, token, lease))).get(0);
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		return this.renewals.renewAll(commands);
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		this.subscribers.waitsNoLonger(owner);
+		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.release(connection, key, owner, token));
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.shorten(connection, key, owner, rest));
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		if (this.channel != null) {
+			// First: if there is no thread for it, the caller subscribes again.
+			this.channel.open();
+		}
+		Subscription subscription = this.subscribers.add(listener, ticker);
+		if (this.channel == null || this.channel.isAlive()) {
+			listener.resumed();
+		}
+		return subscription;
+	}
+
+	@Override
+	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.workers.call(Urgency.ATTEMPT,
+				(connection) -> Optional.ofNullable(this.lockRows.holder(connection, key)));
+	}
+
+	@Override
+	public CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return this.workers.call(Urgency.ATTEMPT, (connection) -> this.lockRows.list(connection, within, limit));
+	}
+
+	@Override
+	public CompletionStage<Boolean> revoke(LockKey key, long token) {
+		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.revoke(connection, key, token));
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.workers.call(Urgency.ATTEMPT, (connection) -> {
+			this.table.probe(connection);
+			if (this.channel != null) {
+				// Nobody listens there. A database without this function would fail only
+				// when a lock with waiters is released.
+				this.table.tell(connection, new LockTable.Message("dl_probe", ""));
+			}
+			DatabaseMetaData metadata = connection.getMetaData();
+			Map<String, Object> details = new TreeMap<>();
+			details.put("database", metadata.getDatabaseProductName() + ' ' + metadata.getDatabaseProductVersion());
+			details.put("dialect", this.dialect.id());
+			details.put("table", this.options.table());
+			details.put("messages", (this.channel != null && this.channel.isAlive()) ? "notify" : "poll");
+			return details;
+		});
+	}
+
+	/**
+	 * Creates the table with the script for the database if it does not exist. Blocks
+	 * until the table exists.
+	 * @throws LockStoreException if the table cannot be created
+	 */
+	public void createTable() {
+		await(this.workers.call(Urgency.ATTEMPT, (connection) -> {
+			// A change of the schema may wait for others.
+			Session.limit(connection, CREATION);
+			SchemaScript.create(connection, this.dialect, this.options.table(), this.table);
+			Session.limit(connection, this.options.commandTimeout().plus(GRACE));
+			return true;
+		}));
+	}
+
+	/**
+	 * Closes idle connections and keeps none until {@link #resume}, for example for a
+	 * checkpoint of the JVM. Commands still work, and held locks are renewed.
+	 */
+	public void suspend() {
+		setSuspended(true);
+	}
+
+	/** Keeps connections open again after {@link #suspend}. */
+	public void resume() {
+		setSuspended(false);
+		// The next call should find an open connection.
+		this.workers.call(Urgency.LOOK, (connection) -> true);
+	}
+
+	private void setSuspended(boolean suspended) {
+		if (this.channel != null) {
+			this.channel.setSuspended(suspended);
+		}
+		this.workers.setSuspended(suspended);
+	}
+
+	/** For tests. */
+	LockRows lockRows() {
+		return this.lockRows;
+	}
+
+	/** For tests. */
+	LockTable table() {
+		return this.table;
+	}
+
+	@Override
+	public void close() {
+		if (this.channel != null) {
+			this.channel.close();
+		}
+		this.timer.close();
+		this.workers.close();
+	}
+
+	/**
+	 * Returns what to do about a failure.
+	 * @param failure the exception of a store, a driver or a data source
+	 * @return the next step, which begins with a verb in lower case
+	 */
+	public static String nextStep(Throwable failure) {
+		return SqlProblem.of(failure).nextStep();
+	}
+
+}

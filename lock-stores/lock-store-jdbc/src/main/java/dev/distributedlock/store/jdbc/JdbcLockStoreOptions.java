@@ -1,0 +1,183 @@
+package dev.distributedlock.store.jdbc;
+
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Options of a {@link JdbcLockStore}.
+ *
+ * @param table the table, optionally with its schema
+ * @param dialect the database: {@code postgresql}, {@code mysql}, {@code mariadb},
+ * {@code h2}, {@code sqlserver} or {@code oracle}; {@code null} to detect it when the
+ * store is created
+ * @param workers the maximum number of commands that run at the same time, each on a
+ * connection of its own; all but two of them may be attempts to acquire a lock
+ * @param pollInterval how often the store polls for grants, where the database has no
+ * notifications
+ * @param commandTimeout the time limit of a statement
+ * @param purgeAfter when the row of an unused lock is deleted, zero for never; the clock
+ * of the database must not be set back by that much
+ * @param notifications whether instances notify each other of grants through the
+ * database, where it supports that; otherwise they poll
+ */
+public record JdbcLockStoreOptions(String table, @Nullable String dialect, int workers, Duration pollInterval,
+		Duration commandTimeout, Duration purgeAfter, boolean notifications) {
+
+	/** The table name in the schema scripts. */
+	public static final String DEFAULT_TABLE = "distributed_lock";
+
+	private static final Pattern TABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*(\\.[A-Za-z_][A-Za-z0-9_]*){0,2}");
+
+	public JdbcLockStoreOptions {
+		if (!TABLE.matcher(table).matches()) {
+			throw new IllegalArgumentException("'table' must consist of letters, digits and '_', optionally after a "
+					+ "schema and '.', but was '" + table + "'");
+		}
+		if (dialect != null) {
+			dialect = JdbcDialect.of(dialect).id();
+		}
+		if (workers < 1) {
+			throw new IllegalArgumentException("'workers' must be at least 1 but was " + workers);
+		}
+		requirePositive("pollInterval", pollInterval);
+		requirePositive("commandTimeout", commandTimeout);
+		if (purgeAfter.isNegative()) {
+			throw new IllegalArgumentException("'purgeAfter' must not be negative but was " + purgeAfter);
+		}
+	}
+
+	private static void requirePositive(String name, Duration duration) {
+		if (duration.isNegative() || duration.isZero()) {
+			throw new IllegalArgumentException("'" + name + "' must be positive but was " + duration);
+		}
+	}
+
+	/**
+	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, polls
+	 * every 25 ms, 2 s for a statement, rows deleted after a day.
+	 * @return the options
+	 */
+	public static JdbcLockStoreOptions defaults() {
+		return builder().build();
+	}
+
+	/**
+	 * Returns a builder with the default options.
+	 */
+	public static Builder builder() {
+		return new Builder();
+	}
+
+	/**
+	 * Returns the maximum number of connections that a store uses at the same time: one
+	 * for each worker, and one to receive notifications.
+	 */
+	public int connections() {
+		return this.workers + (this.notifications ? 1 : 0);
+	}
+
+	/** Builds {@link JdbcLockStoreOptions}. */
+	public static final class Builder {
+
+		private String table = DEFAULT_TABLE;
+
+		private @Nullable String dialect;
+
+		private int workers = 6;
+
+		private Duration pollInterval = Duration.ofMillis(25);
+
+		private Duration commandTimeout = Duration.ofSeconds(2);
+
+		private Duration purgeAfter = Duration.ofDays(1);
+
+		private boolean notifications = true;
+
+		private Builder() {
+		}
+
+		/**
+		 * Sets the table.
+		 * @param table the name, optionally with its schema
+		 * @return this
+		 */
+		public Builder table(String table) {
+			this.table = table;
+			return this;
+		}
+
+		/**
+		 * Sets the database.
+		 * @param dialect the name, {@code null} to detect it
+		 * @return this
+		 */
+		public Builder dialect(@Nullable String dialect) {
+			this.dialect = dialect;
+			return this;
+		}
+
+		/**
+		 * Sets how many commands may run at the same time.
+		 * @param workers the number
+		 * @return this
+		 */
+		public Builder workers(int workers) {
+			this.workers = workers;
+			return this;
+		}
+
+		/**
+		 * Sets how often the store polls for grants.
+		 * @param pollInterval the time
+		 * @return this
+		 */
+		public Builder pollInterval(Duration pollInterval) {
+			this.pollInterval = pollInterval;
+			return this;
+		}
+
+		/**
+		 * Sets the time limit of a statement.
+		 * @param commandTimeout the time
+		 * @return this
+		 */
+		public Builder commandTimeout(Duration commandTimeout) {
+			this.commandTimeout = commandTimeout;
+			return this;
+		}
+
+		/**
+		 * Sets when the row of an unused lock is deleted.
+		 * @param purgeAfter the time, zero for never
+		 * @return this
+		 */
+		public Builder purgeAfter(Duration purgeAfter) {
+			this.purgeAfter = purgeAfter;
+			return this;
+		}
+
+		/**
+		 * Sets whether instances notify each other through the database, if it supports
+		 * that.
+		 * @param notifications whether they do
+		 * @return this
+		 */
+		public Builder notifications(boolean notifications) {
+			this.notifications = notifications;
+			return this;
+		}
+
+		/**
+		 * Builds the options.
+		 * @return the options
+		 */
+		public JdbcLockStoreOptions build() {
+			return new JdbcLockStoreOptions(this.table, this.dialect, this.workers, this.pollInterval,
+					this.commandTimeout, this.purgeAfter, this.notifications);
+		}
+
+	}
+
+}

@@ -1,0 +1,161 @@
+package dev.distributedlock.store.jdbc.autoconfigure;
+
+import java.time.Duration;
+import java.util.function.BiFunction;
+
+import javax.sql.DataSource;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
+import dev.distributedlock.store.jdbc.JdbcLockStoreOptions;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jdbc.DatabaseDriver;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.util.StringUtils;
+
+/**
+ * Auto-configuration of the store in a relational database. Uses the database of the
+ * application's {@link DataSource}, but separate connections that are opened only for
+ * locks, unless {@code distributed-lock.jdbc.url} is set.
+ * <p>
+ * The store is created when the registry requests it at start-up, after Flyway, Liquibase
+ * and the scripts of the application have run.
+ */
+@AutoConfiguration(
+		afterName = { "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+				"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration" },
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, JdbcLockStore.class, DelegatingDataSource.class,
+		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
+@ConditionalOnLockStore(JdbcLockStore.NAME)
+@EnableConfigurationProperties({ DistributedLockProperties.class, JdbcLockStoreProperties.class })
+@ImportRuntimeHints(JdbcSchemaRuntimeHints.class)
+public final class JdbcLockStoreAutoConfiguration {
+
+	private static final String STORE = "dev.distributedlock.store";
+
+	/** How long startup waits for a database that it does not require. */
+	private static final Duration SHORT_WAIT = Duration.ofSeconds(5);
+
+	@Bean("dev.distributedlock.dataSource")
+	@Lazy
+	LockDataSource distributedLockDataSource(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
+			ObjectProvider<DataSourcePoolMetadataProvider> pools, JdbcLockStoreProperties jdbcProperties) {
+		String url = jdbcProperties.url();
+		if (StringUtils.hasText(url)) {
+			if (!url.startsWith("jdbc:")) {
+				throw JdbcDiagnosis.notAJdbcUrl();
+			}
+			return LockDataSource.at(url, jdbcProperties.username(), jdbcProperties.password());
+		}
+		if (StringUtils.hasText(jdbcProperties.username()) || StringUtils.hasText(jdbcProperties.password())) {
+			throw JdbcDiagnosis.credentialsWithoutUrl();
+		}
+		return LockDataSource.of(ApplicationDataSource.of(dataSources, beans, jdbcProperties),
+				jdbcProperties.connections(),
+				new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList()));
+	}
+
+	private static JdbcLockStoreOptions options(DistributedLockProperties properties,
+			JdbcLockStoreProperties jdbcProperties, LockDataSource dataSource) {
+		boolean failFast = jdbcProperties.failFast();
+		String dialect = (jdbcProperties.dialect() != null || failFast) ? jdbcProperties.dialect()
+				: dialectOf(dataSource);
+		// Receiving notifications takes a connection of its own.
+		boolean notifications = jdbcProperties.notifications() && dataSource.most() > 2;
+		JdbcLockStoreOptions.Builder options = JdbcLockStoreOptions.builder()
+			.table(jdbcProperties.qualified(jdbcProperties.table()))
+			.dialect(dialect)
+			.workers(Math.min(jdbcProperties.workers(), dataSource.most() - (notifications ? 1 : 0)))
+			.pollInterval(jdbcProperties.pollInterval())
+			.purgeAfter(jdbcProperties.purgeAfter())
+			.notifications(notifications);
+		Duration commandTimeout = properties.commandTimeout();
+		return ConfiguredValues.use("distributed-lock.jdbc",
+				"table=" + jdbcProperties.table() + ", dialect=" + dialect + ", workers=" + jdbcProperties.workers(),
+				() -> ((commandTimeout != null) ? options.commandTimeout(commandTimeout) : options).build());
+	}
+
+	@Bean(STORE)
+	@Lazy
+	@DependsOnDatabaseInitialization
+	JdbcLockStore distributedLockStore(LockDataSource dataSource, DistributedLockProperties properties,
+			JdbcLockStoreProperties jdbcProperties, Environment environment) {
+		boolean failFast = jdbcProperties.failFast();
+		JdbcLockStoreOptions options = options(properties, jdbcProperties, dataSource);
+		String target = dataSource.description();
+		JdbcLockStore store;
+		try {
+			store = new JdbcLockStore(dataSource.source(), options);
+		}
+		catch (LockStoreException ex) {
+			throw JdbcDiagnosis.unavailable(dataSource, ex);
+		}
+		BiFunction<String, Throwable, StoreStartupException> diagnosis = (address, failure) -> JdbcDiagnosis
+			.unavailable(dataSource, failure);
+		StoreProbe.prepare(store, () -> {
+			if (jdbcProperties.createsTables(dataSource.source())) {
+				store.createTable();
+			}
+		}, target, failFast, diagnosis);
+		StoreProbe.check(store, target, failFast, LockDataSource.FIRST_ANSWER.plus(options.commandTimeout()),
+				diagnosis);
+		LocationCheck location = new LocationCheck(dataSource, options.table(), failFast, environment);
+		// Also without fail-fast, the first call should find an open connection.
+		if (!failFast && StoreProbe.problem(store, SHORT_WAIT) != null) {
+			location.skip("the store is not available yet");
+			return store;
+		}
+		try {
+			location.run();
+			return store;
+		}
+		catch (StoreStartupException ex) {
+			store.close();
+			throw ex;
+		}
+	}
+
+	@Bean("dev.distributedlock.jdbcStoreLifecycle")
+	JdbcStoreLifecycle distributedLockJdbcStoreLifecycle(ConfigurableApplicationContext context) {
+		return new JdbcStoreLifecycle(context, STORE);
+	}
+
+	/** Determined from the JDBC URL, as the database need not be available. */
+	private static @Nullable String dialectOf(LockDataSource dataSource) {
+		DatabaseDriver driver = DatabaseDriver.fromJdbcUrl(dataSource.url());
+		return switch (driver) {
+			case POSTGRESQL, MYSQL, MARIADB, H2, SQLSERVER, ORACLE -> driver.getId();
+			// The connection tells it, for example behind a wrapper.
+			default -> null;
+		};
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(LockDataSource dataSource, JdbcLockStoreProperties jdbcProperties) {
+		return () -> dataSource.description() + ", table '" + jdbcProperties.qualified(jdbcProperties.table()) + "'";
+	}
+
+}

@@ -1,0 +1,41 @@
+package dev.distributedlock.store.kafka.autoconfigure;
+
+import java.util.List;
+import java.util.Map;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Configuration properties for the store on Kafka. The location of Kafka and the
+ * credentials are taken from {@code spring.kafka.*}, unless bootstrap servers are set
+ * here.
+ *
+ * @param bootstrapServers initial brokers, if locks are in another Kafka cluster than the
+ * one in 'spring.kafka'. If set, nothing is taken from 'spring.kafka'.
+ * @param properties additional client properties, such as 'security.protocol'. Properties
+ * that the locks depend on cannot be changed.
+ * @param topic topic that contains the log of all locks. A second topic has the same name
+ * with the suffix '-snapshots'.
+ * @param partitions number of partitions of the topic. Must be the same in all instances
+ * and must not change while the topic exists.
+ * @param createTopics whether to create topics that do not exist
+ * @param replicationFactor number of replicas for created topics. With more than one, two
+ * of them must be in sync.
+ * @param failFast whether the application fails to start if Kafka cannot be used. When
+ * disabled, it starts and reports the store as down, and locks work as soon as Kafka
+ * does.
+ */
+@ConfigurationProperties("distributed-lock.kafka")
+record KafkaLockStoreProperties(@DefaultValue List<String> bootstrapServers,
+		@DefaultValue Map<String, String> properties, @DefaultValue("distributed-locks") String topic,
+		@DefaultValue("3") int partitions, boolean createTopics, @DefaultValue("3") short replicationFactor,
+		@DefaultValue("true") boolean failFast) {
+
+	/** Leaves out the values, as one of them may contain a password. */
+	@Override
+	public String toString() {
+		return "distributed-lock.kafka";
+	}
+
+}

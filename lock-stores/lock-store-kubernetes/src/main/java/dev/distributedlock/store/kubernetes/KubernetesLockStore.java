@@ -1,0 +1,40 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.function.Supplier;
+
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.record.RecordLockStore;
+
+/**
+ * The store on Kubernetes Leases. The package description says what it writes, what it
+ * guarantees and what it does not.
+ * <p>
+ * The default lease is 30 seconds rather than the 10 seconds of other record stores,
+ * because each renewal is a request of its own, and because an API server takes longer to
+ * restart. Thread-safe.
+ */
+public final class KubernetesLockStore extends RecordLockStore {
+
+	/**
+	 * Creates a store. Does not connect.
+	 * @param server the address of the API server, such as {@code https://10.96.0.1:443}
+	 * @param token returns the current bearer token, or an empty string for none. It is
+	 * called before each request, on several threads of the store, and may block briefly
+	 * @param http creates the clients, with an SSL context that trusts the API server
+	 * @param options the options
+	 * @throws IllegalArgumentException if the address is not an HTTP address, or has a
+	 * user or a query
+	 */
+	public KubernetesLockStore(URI server, Supplier<String> token, HttpClient.Builder http,
+			KubernetesLockStoreOptions options) {
+		super("kubernetes",
+				new KubernetesRecords(new ApiServer(server, token, http, options.commandTimeout()),
+						new Leases(options.namespace(), options.prefix())),
+				StoreTraits.builder().with(StoreFeature.KEY_PREFIX).commandTimeout(options.commandTimeout()),
+				options.tokenOffset());
+	}
+
+}

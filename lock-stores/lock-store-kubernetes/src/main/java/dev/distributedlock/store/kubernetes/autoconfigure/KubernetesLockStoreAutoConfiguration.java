@@ -1,0 +1,104 @@
+package dev.distributedlock.store.kubernetes.autoconfigure;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.Objects;
+
+import javax.net.ssl.SSLException;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.store.kubernetes.KubernetesLockStore;
+import dev.distributedlock.store.kubernetes.KubernetesLockStoreOptions;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/**
+ * Auto-configuration of the store on Kubernetes Leases, for
+ * {@code distributed-lock.store=kubernetes}. The store is created when the registry
+ * requests it at startup.
+ */
+@AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, KubernetesLockStore.class })
+@ConditionalOnLockStore("kubernetes")
+@EnableConfigurationProperties({ DistributedLockProperties.class, KubernetesLockStoreProperties.class })
+public final class KubernetesLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	KubernetesLockStore distributedLockStore(ObjectProvider<SslBundles> bundles, DistributedLockProperties properties,
+			KubernetesLockStoreProperties kubernetes, Environment environment) {
+		ClusterAccess access = new ClusterAccess(kubernetes, environment);
+		URI url = access.url();
+		String namespace = access.namespace();
+		Duration timeout = Objects.requireNonNullElse(properties.commandTimeout(),
+				ConfiguredValues
+					.use("distributed-lock.kubernetes.namespace", namespace,
+							() -> KubernetesLockStoreOptions.defaults(namespace))
+					.commandTimeout());
+		HttpClient.Builder http = access.http(bundles::getObject);
+		KubernetesLockStore store = ConfiguredValues.use("distributed-lock.kubernetes", namespace,
+				() -> new KubernetesLockStore(url, access.token(), http, new KubernetesLockStoreOptions(namespace,
+						properties.keyPrefix(), timeout, kubernetes.tokenOffset())));
+		long attempts = 1 + kubernetes.connectTimeout().dividedBy(timeout);
+		StoreProbe.check(store, url.toString(), kubernetes.failFast(), kubernetes.connectTimeout(), attempts,
+				KubernetesLockStoreAutoConfiguration::unavailable);
+		return store;
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(DistributedLockProperties properties,
+			KubernetesLockStoreProperties kubernetes, Environment environment) {
+		ClusterAccess access = new ClusterAccess(kubernetes, environment);
+		return () -> access.url() + ", namespace '" + access.namespace() + "', prefix '" + properties.keyPrefix() + "'";
+	}
+
+	private static StoreStartupException unavailable(String url, Throwable failure) {
+		return new StoreStartupException(
+				"Cannot use the Kubernetes API server at " + url + " as the store for distributed locks."
+						+ System.lineSeparator() + failure.getMessage() + '.',
+				action(failure) + StoreStartupException.wayOut("Kubernetes", "kubernetes"), failure);
+	}
+
+	private static String action(Throwable failure) {
+		if (StoreProbe.mentions(failure, "lacks the verbs")) {
+			return "Add these verbs to a Role in that namespace (apiGroups: [coordination.k8s.io], resources: [leases], "
+					+ "without resourceNames), and bind it to the service account of the pod with a RoleBinding. "
+					+ "docs/stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
+		}
+		if (StoreProbe.find(failure, SSLException.class) != null) {
+			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "
+					+ "and use a host in 'distributed-lock.kubernetes.url' that the server's certificate names.";
+		}
+		if (StoreProbe.mentions(failure, "with 401") || StoreProbe.mentions(failure, "system:anonymous")
+				|| StoreProbe.mentions(failure, "token file") || StoreProbe.mentions(failure, "bearer token")) {
+			return "The token is missing, has expired, or belongs to another cluster. In a pod, set "
+					+ "'automountServiceAccountToken: true'. Otherwise, check 'distributed-lock.kubernetes.token' or "
+					+ "'distributed-lock.kubernetes.token-file'.";
+		}
+		if (StoreProbe.mentions(failure, "with 403") || StoreProbe.mentions(failure, "namespaces \"")) {
+			return "Check that the namespace ('distributed-lock.kubernetes.namespace') exists, and that its Roles, "
+					+ "quotas and admission policies allow the application to create Leases.";
+		}
+		if (StoreProbe.mentions(failure, "Retry-After")) {
+			return "Ask the operators of the cluster which FlowSchema applies to the service account.";
+		}
+		return "Check that the API server is running, that no NetworkPolicy blocks the connection to it, and that "
+				+ "'distributed-lock.kubernetes.url' is its address, if it is set.";
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.distributedlock.store.kubernetes;
+
+import java.time.Duration;
+import java.util.UUID;
+
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.testsupport.KubernetesServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The contract, as a service account with the Role of the guide.
+ */
+@SuppressWarnings("NullAway.Init")
+class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
+
+	private static int port;
+
+	private static Account account;
+
+	private final String prefix = "t-" + UUID.randomUUID();
+
+	@BeforeAll
+	static void createAccount() {
+		KubernetesServer.Cluster cluster = KubernetesServer.SHARED.cluster();
+		port = cluster.port();
+		account = new Account(cluster.serviceAccount("contract", "app", KubernetesServer.VERBS));
+	}
+
+	/** Thousands of renewals are as many requests, which share one time limit. */
+	@Override
+	public Duration patience() {
+		return Duration.ofMinutes(5);
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new KubernetesRecords(account.server(port, patience()), account.leases(this.prefix));
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(port);
+		return proxy.lossy(account.records(proxy.port(), this.prefix), proxy::cut);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return account.records(1, this.prefix);
+	}
+
+	/** Its 7 000 writes take as long as all other tests together. */
+	@Test
+	@Tag("proof")
+	@Override
+	public void everyLockOfALargeBatchIsRenewed() {
+		super.everyLockOfALargeBatchIsRenewed();
+	}
+
+}

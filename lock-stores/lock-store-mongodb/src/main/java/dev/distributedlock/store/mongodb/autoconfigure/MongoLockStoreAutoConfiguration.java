@@ -1,0 +1,92 @@
+package dev.distributedlock.store.mongodb.autoconfigure;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import com.mongodb.client.MongoClient;
+import com.mongodb.connection.ServerDescription;
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.mongodb.MongoLockStore;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.mongodb.autoconfigure.MongoConnectionDetails;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration of the store on MongoDB, for {@code distributed-lock.store=mongodb}.
+ * Uses a client of its own, with the settings of the application's client, and the
+ * database of the application's data.
+ * <p>
+ * Client and store are created when the registry requests them at start-up.
+ */
+@AutoConfiguration(afterName = "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, MongoClient.class, MongoConnectionDetails.class,
+		MongoLockStore.class })
+@ConditionalOnLockStore(MongoLockStore.NAME)
+@EnableConfigurationProperties({ DistributedLockProperties.class, MongoLockStoreProperties.class })
+public final class MongoLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.mongoDatabase")
+	@Lazy
+	ApplicationDatabase distributedLockMongoDatabase(ConfigurableListableBeanFactory beans,
+			MongoLockStoreProperties mongoProperties) {
+		return ApplicationDatabase.find(beans, mongoProperties.database());
+	}
+
+	@Bean("dev.distributedlock.mongoClient")
+	@Lazy
+	LockClient<MongoClient> distributedLockMongoClient(ApplicationDatabase application) {
+		return application.client().forLocks();
+	}
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	MongoLockStore distributedLockStore(LockClient<MongoClient> client, StoreAddress address,
+			ApplicationDatabase application, DistributedLockProperties properties,
+			MongoLockStoreProperties mongoProperties) {
+		String database = application.requiredName();
+		Duration commandTimeout = Objects.requireNonNullElse(properties.commandTimeout(),
+				MongoLockStore.DEFAULT_COMMAND_TIMEOUT);
+		MongoLockStore store = ConfiguredValues.use("distributed-lock.mongodb",
+				"database=" + database + ", collection=" + mongoProperties.collection(),
+				() -> new MongoLockStore(client.client().getDatabase(database), mongoProperties.collection(),
+						commandTimeout));
+		boolean failFast = mongoProperties.failFast();
+		StoreProbe.prepare(store, store::createIndex, address.describe(), failFast, MongoDiagnosis::unavailable);
+		StoreProbe.check(store, address.describe(), failFast, commandTimeout.multipliedBy(2),
+				MongoDiagnosis::unavailable);
+		if (mongoProperties.database() == null && SameDatabaseCheck.findsMismatch(client.client(), application,
+				mongoProperties.collection(), commandTimeout)) {
+			store.close();
+			throw MongoDiagnosis.mismatch(address.describe(), application.describe());
+		}
+		return store;
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(LockClient<MongoClient> client, ApplicationDatabase application,
+			MongoLockStoreProperties mongoProperties) {
+		return () -> client.client()
+			.getClusterDescription()
+			.getServerDescriptions()
+			.stream()
+			.map(ServerDescription::getAddress)
+			.map(Object::toString)
+			.sorted()
+			.collect(Collectors.joining(", ", "",
+					", collection '" + application.requiredName() + '.' + mongoProperties.collection() + "'"));
+	}
+
+}

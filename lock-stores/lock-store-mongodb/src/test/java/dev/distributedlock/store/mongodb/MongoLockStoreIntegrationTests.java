@@ -1,0 +1,197 @@
+package dev.distributedlock.store.mongodb;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
+import com.mongodb.ServerAddress;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
+import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.model.Filters;
+import com.mongodb.event.CommandListener;
+import com.mongodb.event.CommandStartedEvent;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.awaitility.Awaitility;
+import org.bson.BsonBoolean;
+import org.bson.Document;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The contract of stores on a replica set of one server.
+ */
+class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+
+	private static final String COLLECTION = MongoLockStore.DEFAULT_COLLECTION;
+
+	private static MongoClient client;
+
+	private static MongoClient nowhere;
+
+	private final MongoDatabase database = client.getDatabase("contract");
+
+	private final MongoCollection<Document> documents = this.database.getCollection(COLLECTION);
+
+	@BeforeAll
+	static void connect() {
+		MongoServer.SHARED.assumePresent();
+		client = MongoClients.create(MongoServer.SHARED.url());
+		nowhere = MongoClients.create("mongodb://127.0.0.1:1");
+	}
+
+	@AfterAll
+	static void disconnect() {
+		if (client != null) {
+			client.close();
+			nowhere.close();
+		}
+	}
+
+	@AfterEach
+	void removeDocuments() {
+		this.documents.deleteMany(new Document());
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new MongoRecords(this.database, COLLECTION, patience());
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(
+				new ServerAddress(new ConnectionString(MongoServer.SHARED.url()).getHosts().get(0)).getPort());
+		MongoClient retrying = MongoClients
+			.create("mongodb://127.0.0.1:" + proxy.port() + "/?directConnection=true&retryWrites=true");
+		return proxy.lossy(new MongoRecords(retrying.getDatabase("contract"), COLLECTION, patience()), retrying::close);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new MongoRecords(nowhere.getDatabase("contract"), COLLECTION, Duration.ofSeconds(1));
+	}
+
+	@Test
+	void serverRemovesOnlyWhatWasFreeForADay() {
+		try (MongoLockStore store = new MongoLockStore(this.database, COLLECTION, patience())) {
+			store.createIndex();
+			store.createIndex();
+		}
+		assertThat(this.documents.listIndexes()).filteredOn((index) -> index.containsKey("expireAfterSeconds"))
+			.singleElement()
+			.satisfies((index) -> {
+				assertThat(index.get("key", Document.class)).containsOnlyKeys("freeSince");
+				assertThat(index.get("expireAfterSeconds", Number.class).longValue())
+					.isEqualTo(TimeUnit.DAYS.toSeconds(1));
+			});
+		LockKey key = newKey();
+		acquire(key, "first", LONG);
+		await(store().release(key, "first"));
+		assertThat(this.documents.find(Filters.eq(key.value())).first().getDate("freeSince")).isNotNull();
+		acquire(key, "second", LONG);
+		assertThat(this.documents.find(Filters.eq(key.value())).first()).doesNotContainKey("freeSince");
+	}
+
+	/** The first write after the restore is the grant, as for a backup that is old. */
+	@Test
+	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+		LockKey key = newKey();
+		acquire(key, "first", Duration.ofMillis(1_500));
+		Document backup = this.documents.find(Filters.eq(key.value())).first();
+		await(store().release(key, "first"));
+		long last = acquire(key, "second", LONG);
+		await(store().release(key, "second"));
+		this.documents.replaceOne(Filters.eq(key.value()), backup);
+		AcquireResult next = Awaitility.await()
+			.atMost(patience())
+			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
+		assertThat(((Acquired) next).token()).isGreaterThan(last);
+	}
+
+	@Test
+	void thirtyTwoAcquisitionsAreInFlightAndDelayNoRenewalOrRelease() throws InterruptedException {
+		Semaphore inFlight = new Semaphore(0);
+		CompletableFuture<@Nullable Void> responses = new CompletableFuture<>();
+		CommandListener slowAcquisitions = new CommandListener() {
+			@Override
+			public void commandStarted(CommandStartedEvent event) {
+				if (event.getCommand().getBoolean("upsert", BsonBoolean.FALSE).getValue()) {
+					inFlight.release();
+					responses.join();
+				}
+			}
+		};
+		LockKey held = newKey();
+		Stored first = new Stored(1, "first");
+		this.documents.insertOne(new Document("_id", held.value()).append("version", 1L).append("value", "first"));
+		try (MongoClient limited = MongoClients.create(MongoClientSettings.builder()
+			.applyConnectionString(new ConnectionString(MongoServer.SHARED.url()))
+			.applyToConnectionPoolSettings((pool) -> pool.maxSize(MongoLockStore.MAX_CONNECTIONS))
+			.addCommandListener(slowAcquisitions)
+			.build());
+				MongoRecords records = new MongoRecords(limited.getDatabase("contract"), COLLECTION,
+						Duration.ofMinutes(5))) {
+			List<CompletionStage<Outcome>> acquisitions = Stream
+				.generate(() -> records.swap(new Swap(newKey(), Stored.NONE, "value")))
+				.limit(100)
+				.toList();
+			assertThat(inFlight.tryAcquire(32, 1, TimeUnit.MINUTES)).isTrue();
+			Stored renewed = await(records.swapAll(List.of(new Swap(held, first, "renewed")))).get(0);
+			Stored extended = await(records.swap(new Swap(held, renewed, "extended"))).stored();
+			assertThat(await(records.swap(new Swap(held, extended, null))).written()).isTrue();
+			assertThat(inFlight.availablePermits()).as("further acquisitions in flight").isZero();
+			responses.complete(null);
+			acquisitions.forEach((acquisition) -> assertThat(await(acquisition).written()).isTrue());
+		}
+		finally {
+			responses.complete(null);
+		}
+	}
+
+	@Test
+	void standaloneServerCanBeRead() {
+		try (MongoServer.Standalone server = new MongoServer.Standalone();
+				MongoClient alone = MongoClients.create(server.url());
+				MongoRecords records = new MongoRecords(alone.getDatabase("alone"), COLLECTION, patience())) {
+			LockKey key = newKey();
+			Stored written = await(records.swap(new Swap(key, Stored.NONE, "value"))).stored();
+			assertThat(await(records.read(key))).isEqualTo(written);
+			assertThat(await(records.list("", 10))).containsValue(written);
+		}
+	}
+
+	@Test
+	void tokensRiseAlthoughTheServerHasRemovedTheDocument() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		long token = acquire(key, owner, LONG);
+		assertThat(await(store().release(key, owner, token))).isTrue();
+		this.documents.deleteOne(Filters.eq(key.value()));
+		assertThat(acquire(key, newOwner(), LONG)).isGreaterThan(token);
+	}
+
+}

@@ -1,0 +1,65 @@
+package dev.distributedlock.store.rabbitmq;
+
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Options of a {@link RabbitLockStore}.
+ *
+ * @param stream the stream of the log, which all instances share; a second one has the
+ * same name and {@code -snapshots}
+ * @param createStreams whether to create streams that do not exist
+ * @param answerTimeout how long to wait for an answer
+ */
+public record RabbitLockStoreOptions(String stream, boolean createStreams, Duration answerTimeout) {
+
+	public RabbitLockStoreOptions {
+		Objects.requireNonNull(stream, "'stream' must not be null");
+		if (stream.isBlank()) {
+			throw new IllegalArgumentException("'stream' must not be blank");
+		}
+		if (answerTimeout.isNegative() || answerTimeout.isZero()) {
+			throw new IllegalArgumentException("'answerTimeout' must be positive but was " + answerTimeout);
+		}
+	}
+
+	/**
+	 * Returns the default options: the stream {@code distributed-locks}, created if it
+	 * does not exist.
+	 * @return the options
+	 */
+	public static RabbitLockStoreOptions defaults() {
+		return new RabbitLockStoreOptions("distributed-locks", true, Duration.ofSeconds(5));
+	}
+
+	/**
+	 * Returns a copy with another stream.
+	 * @param stream the stream
+	 * @return the copy
+	 */
+	public RabbitLockStoreOptions withStream(String stream) {
+		return new RabbitLockStoreOptions(stream, this.createStreams, this.answerTimeout);
+	}
+
+	/**
+	 * Returns a copy that expects the streams to exist.
+	 * @return the copy
+	 */
+	public RabbitLockStoreOptions withExistingStreams() {
+		return new RabbitLockStoreOptions(this.stream, false, this.answerTimeout);
+	}
+
+	/**
+	 * Returns a copy with another time limit for answers.
+	 * @param answerTimeout how long to wait for an answer
+	 * @return the copy
+	 */
+	public RabbitLockStoreOptions withAnswerTimeout(Duration answerTimeout) {
+		return new RabbitLockStoreOptions(this.stream, this.createStreams, answerTimeout);
+	}
+
+	String snapshotStream() {
+		return this.stream + "-snapshots";
+	}
+
+}

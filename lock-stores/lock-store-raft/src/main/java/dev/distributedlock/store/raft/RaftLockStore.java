@@ -1,0 +1,28 @@
+package dev.distributedlock.store.raft;
+
+import java.time.Duration;
+
+import dev.distributedlock.store.log.LogLockStore;
+
+/**
+ * The store on Raft. This instance is one of the peers that store the locks, from the
+ * creation of the store until it is closed.
+ */
+public final class RaftLockStore extends LogLockStore {
+
+	/** The name of this store in {@code distributed-lock.store}. */
+	public static final String NAME = "raft";
+
+	/**
+	 * Creates a store. Returns immediately; the other peers need not be available yet.
+	 * @param options the options
+	 */
+	public RaftLockStore(RaftLockStoreOptions options) {
+		this(new RaftLog(options), options.answerTimeout());
+	}
+
+	RaftLockStore(RaftLog log, Duration answerTimeout) {
+		super(NAME, log, answerTimeout);
+	}
+
+}

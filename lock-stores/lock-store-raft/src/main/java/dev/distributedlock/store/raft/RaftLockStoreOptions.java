@@ -1,0 +1,179 @@
+package dev.distributedlock.store.raft;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Options of a {@link RaftLockStore}.
+ *
+ * @param id the id of this instance among the peers
+ * @param peers all instances, each as {@code id=host:port}; the list must be the same in
+ * all of them, and must not change while their storage exists
+ * @param storage the directory for the log of this instance; must survive restarts and
+ * must not be shared
+ * @param voters how many instances vote, the first ones of the list; the others only
+ * follow
+ * @param volatileStorage whether the storage may be lost with the machine; for tests only
+ * @param bindAddress the address to listen on; by default all with TLS, and without it
+ * the loopback interface, on which all peers must then be
+ * @param electionTimeout how long a leader may be silent before another one is elected
+ * @param answerTimeout how long to wait for an answer
+ * @param tls secures the connections between the instances; {@code null} for none, so
+ * that everybody who can reach the port can take part
+ */
+public record RaftLockStoreOptions(String id, List<String> peers, Path storage, int voters, boolean volatileStorage,
+		@Nullable String bindAddress, Duration electionTimeout, Duration answerTimeout, @Nullable Tls tls) {
+
+	private static final Duration SHORTEST_ELECTION = Duration.ofMillis(100);
+
+	public RaftLockStoreOptions {
+		peers = List.copyOf(peers);
+		bindAddress = (bindAddress != null && bindAddress.isBlank()) ? null : bindAddress;
+		Objects.requireNonNull(storage, "'storage' must not be null");
+		Peers.parse(peers, voters).get(id);
+		if (electionTimeout.compareTo(SHORTEST_ELECTION) < 0) {
+			throw new IllegalArgumentException("'electionTimeout' must be at least 100ms but was " + electionTimeout);
+		}
+		if (answerTimeout.isNegative() || answerTimeout.isZero()) {
+			throw new IllegalArgumentException("'answerTimeout' must be positive but was " + answerTimeout);
+		}
+	}
+
+	/**
+	 * Returns a builder with the default options: three voters, elections after one
+	 * second, answers within five seconds, no TLS.
+	 * @param id the id of this instance among the peers
+	 * @param peers all instances, each as {@code id=host:port}
+	 * @param storage the directory for the log
+	 * @return a builder
+	 */
+	public static Builder builder(String id, List<String> peers, Path storage) {
+		return new Builder(id, peers, storage);
+	}
+
+	Peers group() {
+		return Peers.parse(this.peers, this.voters);
+	}
+
+	/** Returns the address to listen on, {@code null} for all. */
+	@Nullable String listenAddress() {
+		return (this.bindAddress == null && this.tls == null) ? group().get(this.id).host() : this.bindAddress;
+	}
+
+	/**
+	 * Keys and certificates. Both ends of a connection authenticate themselves, with a
+	 * certificate that names the host of a peer.
+	 *
+	 * @param keys supplies the certificate of this instance
+	 * @param trusted verifies the certificates of all instances
+	 */
+	public record Tls(KeyManager keys, TrustManager trusted) {
+	}
+
+	/** Builds {@link RaftLockStoreOptions}. */
+	public static final class Builder {
+
+		private final String id;
+
+		private final List<String> peers;
+
+		private final Path storage;
+
+		private int voters = 3;
+
+		private boolean volatileStorage;
+
+		private @Nullable String bindAddress;
+
+		private Duration electionTimeout = Duration.ofSeconds(1);
+
+		private Duration answerTimeout = Duration.ofSeconds(5);
+
+		private @Nullable Tls tls;
+
+		private Builder(String id, List<String> peers, Path storage) {
+			this.id = id;
+			this.peers = peers;
+			this.storage = storage;
+		}
+
+		/**
+		 * Sets how many instances vote.
+		 * @param voters the number, preferably odd
+		 * @return this
+		 */
+		public Builder voters(int voters) {
+			this.voters = voters;
+			return this;
+		}
+
+		/**
+		 * Sets whether the storage may be lost with the machine.
+		 * @param volatileStorage whether it may
+		 * @return this
+		 */
+		public Builder volatileStorage(boolean volatileStorage) {
+			this.volatileStorage = volatileStorage;
+			return this;
+		}
+
+		/**
+		 * Sets the address to listen on.
+		 * @param bindAddress the address; {@code null} for all with TLS, and for the
+		 * loopback interface without it
+		 * @return this
+		 */
+		public Builder bindAddress(@Nullable String bindAddress) {
+			this.bindAddress = bindAddress;
+			return this;
+		}
+
+		/**
+		 * Sets how long a leader may be silent.
+		 * @param electionTimeout the time
+		 * @return this
+		 */
+		public Builder electionTimeout(Duration electionTimeout) {
+			this.electionTimeout = electionTimeout;
+			return this;
+		}
+
+		/**
+		 * Sets how long to wait for an answer.
+		 * @param answerTimeout the time
+		 * @return this
+		 */
+		public Builder answerTimeout(Duration answerTimeout) {
+			this.answerTimeout = answerTimeout;
+			return this;
+		}
+
+		/**
+		 * Sets keys and certificates.
+		 * @param tls keys and certificates, {@code null} for unencrypted connections
+		 * @return this
+		 */
+		public Builder tls(@Nullable Tls tls) {
+			this.tls = tls;
+			return this;
+		}
+
+		/**
+		 * Builds the options.
+		 * @return the options
+		 */
+		public RaftLockStoreOptions build() {
+			return new RaftLockStoreOptions(this.id, this.peers, this.storage, this.voters, this.volatileStorage,
+					this.bindAddress, this.electionTimeout, this.answerTimeout, this.tls);
+		}
+
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.distributedlock.store.raft;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.tck.LogLockStoreContract;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The contract on three peers with their logs on disk. All tests share them, and what a
+ * test leaves to its lease is revoked after it.
+ */
+class RaftLockStoreIntegrationTests extends LogLockStoreContract {
+
+	private static final RaftPeers PEERS = RaftPeers.create(3);
+
+	private static final List<RaftLockStore> INSTANCES = new ArrayList<>();
+
+	@BeforeAll
+	static void start() {
+		for (int i = 0; i < 3; i++) {
+			INSTANCES.add(open(i));
+		}
+	}
+
+	/** A pause of this JVM, in which all peers are, must not end in an election. */
+	private static RaftLockStore open(int number) {
+		return new RaftLockStore(PEERS.options(number).electionTimeout(Duration.ofSeconds(5)).build());
+	}
+
+	@AfterAll
+	static void stop() {
+		INSTANCES.forEach(RaftLockStore::close);
+		INSTANCES.clear();
+	}
+
+	@AfterEach
+	void cleanUp() {
+		revokeWhatIsLeft();
+	}
+
+	/** {@inheritDoc} It comes back on its disk, as after a restart. */
+	@Test
+	@Override
+	public void leaseLastsAlthoughItsInstanceHasGone() {
+		super.leaseLastsAlthoughItsInstanceHasGone();
+		// Closing waits for 5 s at most, and a peer that ends later still has its port.
+		eventually("its return").ignoreExceptionsInstanceOf(LockStoreException.class).until(() -> {
+			INSTANCES.get(0).close();
+			INSTANCES.set(0, open(0));
+			return !await(store().probe()).isEmpty();
+		});
+	}
+
+	@Override
+	protected LockStore witness() {
+		return INSTANCES.get(2);
+	}
+
+	@Override
+	public LockStore store() {
+		return INSTANCES.get(0);
+	}
+
+	@Override
+	public LockStore otherInstance() {
+		return INSTANCES.get(1);
+	}
+
+	/** {@inheritDoc} Three logs on one disk take their time. */
+	@Override
+	public Duration shortLease() {
+		return Duration.ofSeconds(1);
+	}
+
+	/** {@inheritDoc} One peer of three is no majority. */
+	@Override
+	public LockStore unreachable() {
+		return new RaftLockStore(RaftPeers.create(3).options(0).answerTimeout(Duration.ofSeconds(2)).build());
+	}
+
+}

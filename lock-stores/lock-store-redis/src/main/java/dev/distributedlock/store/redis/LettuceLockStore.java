@@ -1,0 +1,202 @@
+package dev.distributedlock.store.redis;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.distributedlock.Internal;
+import io.lettuce.core.AbstractRedisClient;
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.ClientOptions.DisconnectedBehavior;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.SocketOptions;
+import io.lettuce.core.TimeoutOptions;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.cluster.ClusterClientOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
+import io.lettuce.core.cluster.ClusterTopologyRefreshOptions.RefreshTrigger;
+import io.lettuce.core.cluster.RedisClusterClient;
+import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
+import io.lettuce.core.codec.StringCodec;
+
+/**
+ * The store on Redis or Valkey, through a Lettuce client: single server, Sentinel, or
+ * cluster. It has three connections of its own, opened when they are first needed. With
+ * Sentinel, it also polls each sentinel, and leaves a master that they have replaced.
+ * <p>
+ * By default Lettuce repeats commands after a reconnect, so an attempt could lock long
+ * after its caller has given up. The client must therefore have the options that
+ * {@link #options} and {@link #clusterOptions} return; the constructors check this. The
+ * store does not close the client.
+ */
+public final class LettuceLockStore extends RedisLockStore {
+
+	private static final Duration TOPOLOGY_AGE = Duration.ofSeconds(10);
+
+	/**
+	 * Creates a store on a server, or on the master that Sentinel names. Does not
+	 * connect.
+	 * @param client the client, with {@linkplain #options options for locks}
+	 * @param uri where the server is; its {@link RedisURI#getTimeout() timeout}, which is
+	 * a minute by default, must be as short as that of commands: no command is sent while
+	 * a new connection waits for its first answer
+	 * @param keyPrefix the prefix of all keys and channels; applications with the same
+	 * prefix share their locks
+	 */
+	public LettuceLockStore(RedisClient client, RedisURI uri, String keyPrefix) {
+		this(checked(client), Objects.requireNonNull(uri, "'uri' must not be null"), new RedisKeys(keyPrefix));
+	}
+
+	private LettuceLockStore(RedisClient client, RedisURI uri, RedisKeys keys) {
+		this(transport(client, uri, keys), keys);
+	}
+
+	/**
+	 * Creates a store on a cluster. Does not connect.
+	 * @param client the client, with {@linkplain #clusterOptions options for locks}; it
+	 * restores lost connections by itself, after up to 30 seconds unless its resources
+	 * have a shorter reconnect delay
+	 * @param keyPrefix the prefix of all keys and channels; applications with the same
+	 * prefix share their locks
+	 */
+	public LettuceLockStore(RedisClusterClient client, String keyPrefix) {
+		this(checked(client), new RedisKeys(keyPrefix));
+	}
+
+	private LettuceLockStore(RedisClusterClient client, RedisKeys keys) {
+		this(transport(client, keys), keys);
+	}
+
+	private LettuceLockStore(RedisTransport transport, RedisKeys keys) {
+		super(transport, keys);
+	}
+
+	/**
+	 * Creates a store that owns its client. Does not connect.
+	 * @param clients creates the client, and another one after each disconnect
+	 * @param shutdown shuts a client down
+	 * @param uri where the server is; ignored for a cluster
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @return the store
+	 */
+	@Internal
+	public static ManagedStore managed(Supplier<AbstractRedisClient> clients, Consumer<AbstractRedisClient> shutdown,
+			RedisURI uri, String keyPrefix) {
+		RedisKeys keys = new RedisKeys(keyPrefix);
+		RestartableTransport<?> transport = new RestartableTransport<>(clients,
+				(client) -> (client instanceof RedisClusterClient cluster) ? transport(checked(cluster), keys)
+						: transport(checked((RedisClient) client), uri, keys),
+				shutdown);
+		return new ManagedStore(new LettuceLockStore(transport, keys), transport, keys);
+	}
+
+	private static RedisTransport transport(RedisClient client, RedisURI uri, RedisKeys keys) {
+		SentinelWatch sentinels = uri.getSentinels().isEmpty() ? null : new SentinelWatch(client, uri);
+		Supplier<CompletionStage<RedisURI>> master = (sentinels != null) ? sentinels::master
+				: () -> CompletableFuture.completedStage(uri);
+		LettuceTransport<StatefulRedisConnection<String, String>> transport = new LettuceTransport<>(
+				() -> master.get().thenCompose((address) -> client.connectAsync(StringCodec.UTF8, address)),
+				StatefulRedisConnection::async,
+				() -> master.get().thenCompose((address) -> client.connectPubSubAsync(StringCodec.UTF8, address)), keys,
+				/* cluster= */ false, /* countsAllListeners= */ sentinels == null);
+		if (sentinels != null) {
+			transport.follow(sentinels);
+		}
+		return transport;
+	}
+
+	private static RedisTransport transport(RedisClusterClient client, RedisKeys keys) {
+		// A connection can only be opened when the nodes of the cluster are known.
+		return new LettuceTransport<>(
+				() -> client.refreshPartitionsAsync().thenCompose((known) -> client.connectAsync(StringCodec.UTF8)),
+				StatefulRedisClusterConnection::async,
+				() -> client.refreshPartitionsAsync()
+					.thenCompose((known) -> client.connectPubSubAsync(StringCodec.UTF8)),
+				keys, /* cluster= */ true, /* countsAllListeners= */ false);
+	}
+
+	/**
+	 * Returns the options that a client for locks needs: nothing is repeated or buffered,
+	 * and commands end in time.
+	 * @param commandTimeout how long to wait for a connection and for an answer
+	 * @return the options, to be {@linkplain ClientOptions#mutate() extended} by those
+	 * for TLS, sockets and so on
+	 */
+	public static ClientOptions options(Duration commandTimeout) {
+		SocketOptions sockets = SocketOptions.builder().connectTimeout(commandTimeout).build();
+		return options(ClientOptions.builder().socketOptions(sockets).build(), commandTimeout);
+	}
+
+	/**
+	 * Returns an application's options with the changes that locks need.
+	 * @param application the options to start from, such as protocol version and TLS
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
+	public static ClientOptions options(ClientOptions application, Duration commandTimeout) {
+		return application.mutate()
+			.autoReconnect(false)
+			.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
+			.timeoutOptions(TimeoutOptions.enabled(commandTimeout))
+			// A limit that suits the application must not reject a release.
+			.requestQueueSize(ClientOptions.DEFAULT_REQUEST_QUEUE_SIZE)
+			.scriptCharset(StandardCharsets.UTF_8)
+			.build();
+	}
+
+	/**
+	 * Returns the options that a client of a cluster for locks needs.
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options, to be extended
+	 */
+	public static ClusterClientOptions clusterOptions(Duration commandTimeout) {
+		return clusterOptions(options(commandTimeout), commandTimeout);
+	}
+
+	/**
+	 * Returns an application's options with the changes that locks on a cluster need.
+	 * @param application the options to start from, such as protocol version and TLS
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
+	// Lettuce 7 has these triggers by default, Lettuce 6 has not.
+	@SuppressWarnings("deprecation")
+	public static ClusterClientOptions clusterOptions(ClientOptions application, Duration commandTimeout) {
+		ClusterClientOptions options = ClusterClientOptions.builder(options(application, commandTimeout)).build();
+		return options.mutate()
+			.autoReconnect(true)
+			.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
+				.dynamicRefreshSources(options.getTopologyRefreshOptions().useDynamicRefreshSources())
+				.enableAdaptiveRefreshTrigger(RefreshTrigger.values())
+				// A master that is gone may not close its connections.
+				.enablePeriodicRefresh(TOPOLOGY_AGE)
+				.build())
+			.build();
+	}
+
+	private static RedisClient checked(RedisClient client) {
+		ClientOptions options = client.getOptions();
+		if (options.isAutoReconnect() || !options.getTimeoutOptions().isTimeoutCommands()) {
+			throw new IllegalArgumentException("A Lettuce client for locks must not reconnect automatically, as it "
+					+ "then repeats commands, and must time out commands: use LettuceLockStore.options(..)");
+		}
+		return client;
+	}
+
+	private static RedisClusterClient checked(RedisClusterClient client) {
+		ClientOptions options = client.getOptions();
+		if (options.getDisconnectedBehavior() != DisconnectedBehavior.REJECT_COMMANDS
+				|| !options.getTimeoutOptions().isTimeoutCommands()) {
+			throw new IllegalArgumentException(
+					"A Lettuce client for locks must reject commands while it is disconnected, "
+							+ "and must time out commands: use LettuceLockStore.clusterOptions(..)");
+		}
+		return client;
+	}
+
+}

@@ -1,0 +1,354 @@
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.redis.Colocation.Scope;
+import dev.distributedlock.store.redis.ScriptCall.Answer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store on Redis or Valkey, independent of the client. The package description says
+ * what it writes, what it guarantees and what it does not. Instances with different
+ * clients exclude each other. Thread-safe.
+ */
+public abstract sealed class RedisLockStore implements LockStore permits RedissonLockStore, LettuceLockStore {
+
+	private static final long CLOSE_TIMEOUT_SECONDS = 2;
+
+	/** The beginning of the reply to an attempt that is denied. */
+	private static final Long DENIED = 0L;
+
+	private final StoreTraits traits;
+
+	private final RedisKeys keys;
+
+	private final RedisTransport transport;
+
+	private final Colocation colocation;
+
+	private final BatchedScripts batched;
+
+	private final Renewals renewals;
+
+	private final LockListing listing;
+
+	private final Places places = new Places(Ticker.system());
+
+	private final RecentReleases releases = new RecentReleases(Ticker.system());
+
+	/** Whether the client follows failovers, as with Sentinel. */
+	private final boolean followsMaster;
+
+	/** Whether such a store has yet to subscribe, which its first attempt does. */
+	private final AtomicBoolean mustSubscribe;
+
+	private final ServerFacts facts = new ServerFacts();
+
+	RedisLockStore(RedisTransport transport, RedisKeys keys) {
+		this.traits = traits(transport);
+		this.keys = keys;
+		this.transport = transport;
+		this.colocation = new Colocation(keys, transport, Ticker.system());
+		this.batched = new BatchedScripts(transport, this.colocation);
+		this.renewals = new Renewals(keys, transport, this.colocation);
+		this.listing = new LockListing(keys, transport);
+		this.followsMaster = !transport.isCluster() && transport.countsListeners().equals("0");
+		this.mustSubscribe = new AtomicBoolean(this.followsMaster);
+	}
+
+	private static StoreTraits traits(RedisTransport transport) {
+		StoreTraits.Builder traits = StoreTraits.builder()
+			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.TOKEN_FLOOR,
+					StoreFeature.KEY_PREFIX, StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
+		// A node tells a revocation to the channels that it knows, and the holder may
+		// listen at another node.
+		boolean mayMissHolder = transport.isCluster() && transport.countsListeners().equals("0");
+		return (mayMissHolder ? traits : traits.with(StoreFeature.REVOCATION)).build();
+	}
+
+	@Override
+	public String name() {
+		return "redis";
+	}
+
+	@Override
+	public StoreTraits traits() {
+		return this.traits;
+	}
+
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		watchMaster();
+		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command)
+				: attempt("", command, RedisLockStore::result);
+	}
+
+	/**
+	 * Subscribes until the store is closed. The engine subscribes only when it has to
+	 * wait, but an instance that never waits must notice a failover as well.
+	 */
+	private void watchMaster() {
+		if (this.mustSubscribe.get() && this.mustSubscribe.getAndSet(false)) {
+			try {
+				Subscription ignored = this.transport.subscribe(this.releases);
+			}
+			catch (RuntimeException ex) {
+				// No client could be created, which the command reports.
+				this.mustSubscribe.set(true);
+			}
+		}
+	}
+
+	private CompletionStage<AcquireResult> take(AcquireCommand command) {
+		String channel = channel(command);
+		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
+				'\n' + instance(command) + "\n1", channel + '\n' + countsListeners() + '\n' + command.key().value() };
+		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
+		Answer answer = Answer.completing(result, (reply) -> (reply.size() == 1 && reply.get(0) instanceof Long token)
+				? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply));
+		this.batched.send(new ScriptCall(LockScript.TAKE, keys(command.key()), arguments,
+				notingDenial(command, channel, answer)));
+		return result;
+	}
+
+	@Override
+	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
+		int epoch = this.releases.epoch();
+		return attempt(grant(previous, token), next, (reply) -> {
+			noteRelease(next.key(), previous, token, epoch);
+			return new Exchange((Long) reply.get(1) == 1, result(reply));
+		});
+	}
+
+	private <T> CompletionStage<T> attempt(String previous, AcquireCommand command, Function<List<Object>, T> reader) {
+		String channel = channel(command);
+		String[] arguments = { command.owner(), millis(command.lease()), instance(command), channel,
+				Integer.toString(command.tokens()), command.key().value(), countsListeners(), previous,
+				Integer.toString(command.maxHolders()), Long.toString(command.tokenFloor()) };
+		CompletableFuture<T> result = new CompletableFuture<>();
+		this.transport.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
+				notingDenial(command, channel, Answer.completing(result, reader))));
+		return result;
+	}
+
+	/**
+	 * Returns a receiver that first records the place that an attempt may have got, and
+	 * the signs of a failover.
+	 */
+	private Answer notingDenial(AcquireCommand command, String channel, Answer next) {
+		return (reply, failure) -> {
+			boolean denied = !reply.isEmpty() && DENIED.equals(reply.get(0));
+			if (command.waiting() && (denied || reply.isEmpty())) {
+				this.places.seen(command.owner(), place(command, channel));
+			}
+			noteReplica(failure);
+			next.accept(reply, failure);
+			if (denied && instance(command).equals(reply.get(2))) {
+				this.releases.deniedBy(command.key(), holder(reply, 2));
+			}
+		};
+	}
+
+	private void noteReplica(@Nullable LockStoreException failure) {
+		if (failure != null && RedisErrors.isReadOnly(String.valueOf(failure.getMessage()))) {
+			this.releases.metReplica();
+		}
+	}
+
+	/** Returns the place in the queue that the script makes for an attempt. */
+	private static String place(AcquireCommand command, String channel) {
+		return String.join("\n", command.owner(), channel, millis(command.lease()), Integer.toString(command.tokens()),
+				"0", Integer.toString(command.maxHolders()), instance(command));
+	}
+
+	private static String instance(AcquireCommand command) {
+		return command.instance().replace('\n', ' ');
+	}
+
+	private String channel(AcquireCommand command) {
+		return command.waiting() ? this.transport.channel() : "";
+	}
+
+	/**
+	 * Behind a proxy, the shard of a lock does not see the subscribers of other shards.
+	 */
+	private String countsListeners() {
+		Scope scope = this.colocation.known();
+		return (scope == Scope.LOCK || scope == Scope.BUCKET) ? "0" : this.transport.countsListeners();
+	}
+
+	private List<String> keys(LockKey key) {
+		return this.keys.all(key);
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return renewAll(List.of(new RenewCommand(key, owner, token, lease))).get(0);
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		int epoch = this.releases.epoch();
+		Answer answer = Answer.completing(result, (reply) -> {
+			noteRelease(key, owner, token, epoch);
+			return (Long) reply.get(0) == 1;
+		});
+		release(key, owner, token, this.places.of(owner), (reply, failure) -> {
+			noteReplica(failure);
+			answer.accept(reply, failure);
+		});
+		return result;
+	}
+
+	private void release(LockKey key, String owner, long token, String place, Answer answer) {
+		String[] arguments = { grant(owner, token), countsListeners() + '\n' + key.value() + '\n' + place };
+		this.batched.send(new ScriptCall(LockScript.RELEASE, keys(key), arguments, answer));
+	}
+
+	/**
+	 * Records a release that was answered, even if the grant was not held: an earlier
+	 * release may have ended it, whose answer was lost.
+	 */
+	private void noteRelease(LockKey key, String owner, long token, int epoch) {
+		// The owner has no place any more. Without a place, the server would search the
+		// whole queue.
+		this.releases.add(key, token, epoch, () -> {
+			CompletableFuture<List<Object>> repeated = new CompletableFuture<>();
+			release(key, owner, token, owner, Answer.completing(repeated, (reply) -> reply));
+			return repeated;
+		});
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		return this.transport.test(LockScript.SHORTEN, List.of(this.keys.lock(key)), owner,
+				millis(rest.plusNanos(999_999)));
+	}
+
+	@Override
+	public CompletionStage<Boolean> raiseTokens(LockKey key, String owner, long token) {
+		return this.transport.test(LockScript.RAISE, List.of(this.keys.lock(key), this.keys.token(key)), owner,
+				Long.toString(token));
+	}
+
+	@Override
+	public Subscription subscribe(StoreListener listener, Ticker ticker) {
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		if (this.followsMaster) {
+			watchMaster();
+			return this.transport.subscribe(listener);
+		}
+		// First, so that the locks are free when the other listener wakes its waiters.
+		Subscription own = this.transport.subscribe(this.releases);
+		Subscription its = this.transport.subscribe(listener);
+		return () -> {
+			its.close();
+			own.close();
+		};
+	}
+
+	@Override
+	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.transport.list(LockScript.HOLDER, List.of(this.keys.lock(key)))
+			.thenApply((reply) -> reply.isEmpty() ? Optional.empty()
+					: Optional.of(holder(reply, 0).among(Math.toIntExact((Long) reply.get(5)))));
+	}
+
+	@Override
+	public CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return this.listing.list(within, limit);
+	}
+
+	@Override
+	public CompletionStage<Boolean> revoke(LockKey key, long token) {
+		return this.transport.test(LockScript.REVOKE, keys(key), Long.toString(token), key.value(), countsListeners());
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.transport.list(LockScript.PROBE, this.keys.probe(), this.facts.wanted() ? "1" : "0")
+			.thenApply(this.facts::read)
+			.thenCompose(
+					(details) -> (this.colocation.known() != Scope.UNKNOWN) ? CompletableFuture.completedStage(details)
+							: this.colocation.scope().thenApply((scope) -> details));
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		return this.renewals.renew(commands);
+	}
+
+	/**
+	 * Ends the subscription to grants, waiting for at most two seconds, and returns or
+	 * closes the connections that were used for locks.
+	 */
+	@Override
+	public void close() {
+		this.mustSubscribe.set(false);
+		try {
+			this.transport.close().toCompletableFuture().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			// the server ends the subscription with the connection
+		}
+	}
+
+	private static AcquireResult result(List<Object> reply) {
+		if ((Long) reply.get(0) == 1) {
+			return new AcquireResult.Acquired(Long.parseLong((String) reply.get(2)),
+					Long.parseLong((String) reply.get(3)), (Long) reply.get(4) == 1);
+		}
+		return new AcquireResult.Denied(holder(reply, 2), Long.parseLong((String) reply.get(7)));
+	}
+
+	/** Reads the holder that five parts of a reply describe. */
+	static LockHolder holder(List<Object> reply, int from) {
+		String instance = (String) reply.get(from);
+		long token = Long.parseLong((String) reply.get(from + 1));
+		long heldForMicros = Math.max(0, (Long) reply.get(from + 2));
+		long remainingMillis = Math.max(0, (Long) reply.get(from + 3));
+		return new LockHolder(instance, token, Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(heldForMicros)),
+				Duration.ofMillis(remainingMillis), Math.toIntExact((Long) reply.get(from + 4)));
+	}
+
+	/** Returns a grant as the scripts expect it. */
+	static String grant(String owner, long token) {
+		return (token != ANY_GRANT) ? owner + '\n' + token + '\n' : owner + '\n';
+	}
+
+	private static String millis(Duration lease) {
+		long millis = lease.toMillis();
+		if (millis < 1) {
+			throw new IllegalArgumentException("'lease' must be at least 1 ms but was " + lease);
+		}
+		return Long.toString(millis);
+	}
+
+}

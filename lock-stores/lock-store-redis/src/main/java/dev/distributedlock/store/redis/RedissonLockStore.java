@@ -1,0 +1,96 @@
+package dev.distributedlock.store.redis;
+
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.distributedlock.Internal;
+import org.redisson.api.RedissonClient;
+
+/**
+ * The store on Redis or Valkey, through a Redisson client: single server, Sentinel,
+ * master with replicas, or cluster, as the client is configured. The package description
+ * says what it writes, what it guarantees and what it does not.
+ * <p>
+ * The client should only be used for locks, and replace a connection that has gone silent
+ * before a lease ends: the default of {@code pingConnectionInterval} is too long.
+ * <p>
+ * Keys get the names that the client's {@code NameMapper} returns on a thread without
+ * thread-local values, whichever thread acquires the lock. The constructors throw an
+ * {@link IllegalStateException} if the mapper fails there, or if Redisson is older than
+ * 3.44.0.
+ * <p>
+ * Every command is sent once, whatever retries the client is configured with; repeating
+ * it is up to the caller. {@linkplain #close() Closing} ends the subscription to grants;
+ * the client stays open. Thread-safe.
+ */
+public final class RedissonLockStore extends RedisLockStore {
+
+	/**
+	 * Creates a store. Does not connect.
+	 * @param client the client to use, with any codec
+	 * @param keyPrefix the prefix of all keys and channels; applications with the same
+	 * prefix share their locks
+	 */
+	public RedissonLockStore(RedissonClient client, String keyPrefix) {
+		this(client, keyPrefix, 0);
+	}
+
+	/**
+	 * Creates a store whose grants count only when replicas have them, so that a failover
+	 * to one of those replicas does not lose them. Only the confirmation of all replicas
+	 * prevents two holders. This costs a round trip to the replicas for each grant and
+	 * renewal.
+	 * @param client the client to use, with any codec; its
+	 * {@link org.redisson.config.Config#setSlavesSyncTimeout slavesSyncTimeout} is how
+	 * long to wait for the replicas
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @param replicas how many replicas must have a grant, zero for none; must be the
+	 * same in all instances
+	 */
+	public RedissonLockStore(RedissonClient client, String keyPrefix, int replicas) {
+		this(Objects.requireNonNull(client, "'client' must not be null"), new RedisKeys(keyPrefix), replicas);
+	}
+
+	private RedissonLockStore(RedissonClient client, RedisKeys keys, int replicas) {
+		this(transport(client, keys, replicas), keys);
+	}
+
+	private RedissonLockStore(RedisTransport transport, RedisKeys keys) {
+		super(transport, keys);
+	}
+
+	private static RedisTransport transport(RedissonClient client, RedisKeys keys, int replicas) {
+		RedissonVersion.check();
+		return new RedissonTransport(client, keys, replicas);
+	}
+
+	/**
+	 * Creates a store that owns its client.
+	 * @param clients creates the client, and a lazy one after each disconnect
+	 * @param shutdown shuts a client down
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @param replicas how many replicas must have a grant
+	 * @return the store
+	 */
+	@Internal
+	public static ManagedStore managed(Supplier<RedissonClient> clients, Consumer<RedissonClient> shutdown,
+			String keyPrefix, int replicas) {
+		RedisKeys keys = new RedisKeys(keyPrefix);
+		RestartableTransport<?> transport = new RestartableTransport<>(clients,
+				(client) -> new RedissonTransport(client, keys, replicas), shutdown);
+		return new ManagedStore(new RedissonLockStore(transport, keys), transport, keys);
+	}
+
+	/**
+	 * Makes a client leave a master that was demoted. Redisson keeps its connections, and
+	 * behind a fixed address, only new ones lead to the new master. This store does the
+	 * same by itself.
+	 * @param client the client, whose command was refused with {@code READONLY}
+	 * @param key a key of that command
+	 */
+	public static void leaveReplica(RedissonClient client, String key) {
+		DemotedMaster.leave(client, key);
+	}
+
+}

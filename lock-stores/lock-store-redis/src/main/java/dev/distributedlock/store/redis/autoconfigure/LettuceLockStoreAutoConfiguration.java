@@ -1,0 +1,38 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.store.redis.LettuceLockStore;
+import io.lettuce.core.RedisClient;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+
+/**
+ * Auto-configuration that makes Lettuce available to the
+ * {@linkplain RedisLockStoreAutoConfiguration store on Redis}, unless
+ * {@code distributed-lock.redis.client} is {@code redisson}.
+ */
+@AutoConfiguration
+@ConditionalOnClass({ DistributedLockProperties.class, LettuceLockStore.class, RedisClient.class,
+		LettuceConnectionFactory.class })
+@ConditionalOnLockStore("redis")
+@EnableConfigurationProperties({ DistributedLockProperties.class, RedisLockStoreProperties.class })
+@ImportRuntimeHints(LettuceTargetFactory.ConfigurationField.class)
+public final class LettuceLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.lettuceConnector")
+	@ConditionalOnProperty(name = "distributed-lock.redis.client", havingValue = "lettuce", matchIfMissing = true)
+	@Lazy
+	LettuceConnector distributedLockLettuceConnector(DistributedLockProperties properties,
+			RedisLockStoreProperties redisProperties) {
+		return new LettuceConnector(properties, redisProperties);
+	}
+
+}

@@ -1,0 +1,170 @@
+package dev.distributedlock.store.redis.autoconfigure;
+
+import java.time.Duration;
+
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.redis.RedisLockStore;
+import org.redisson.api.RedissonClient;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+
+/**
+ * Auto-configuration of the store on Redis. Creates a small client only for locks, with
+ * the connection settings of the application's own client, and verifies that both reach
+ * the same server and database.
+ * <p>
+ * Client and store are created when the registry requests them at start-up. A test that
+ * replaces the registry therefore needs no server.
+ */
+@AutoConfiguration(after = LettuceLockStoreAutoConfiguration.class,
+		afterName = { "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",
+				"org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
+				"org.redisson.spring.starter.RedissonAutoConfigurationV2",
+				"org.redisson.spring.starter.RedissonAutoConfigurationV4" },
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, RedisLockStore.class })
+@ConditionalOnLockStore("redis")
+@EnableConfigurationProperties({ DistributedLockProperties.class, RedisLockStoreProperties.class })
+public final class RedisLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.redisClient")
+	@Conditional(OnConnector.class)
+	@Lazy
+	LockRedisClient distributedLockRedisClient(ObjectProvider<RedissonConnector> redisson,
+			ObjectProvider<LettuceConnector> lettuce, ObjectProvider<ApplicationFactories> factories,
+			ObjectProvider<RedisLocation> locations, RedisLockStoreProperties properties, Environment environment) {
+		return new RedisClientSelection(redisson.getIfAvailable(), lettuce.getIfAvailable(), factories.getIfAvailable(),
+				locations::getObject, properties, environment)
+			.connect();
+	}
+
+	@Bean("dev.distributedlock.store")
+	@Conditional(OnConnector.class)
+	@Lazy
+	RedisLockStore distributedLockStore(LockRedisClient client, RedisClientLifecycle lifecycle,
+			DistributedLockProperties properties, RedisLockStoreProperties redisProperties) {
+		RedisLockStore store = client.managedStore().store();
+		StoreProbe.check(store, client.target(), redisProperties.failFast(), budget(properties, redisProperties),
+				(target, failure) -> RedisDiagnosis.unavailable(target, client.origin(), failure));
+		LocationCheck.run(client, redisProperties.failFast());
+		lifecycle.manage(client.managedStore());
+		return store;
+	}
+
+	@Bean("dev.distributedlock.redisClientLifecycle")
+	@Conditional(OnConnector.class)
+	RedisClientLifecycle distributedLockRedisClientLifecycle(ObjectProvider<LockMonitor> registries,
+			ConfigurableApplicationContext context, DistributedLockProperties properties,
+			RedisLockStoreProperties redisProperties) {
+		return new RedisClientLifecycle(registries, context, budget(properties, redisProperties));
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Conditional(OnConnector.class)
+	@Lazy
+	StoreAddress distributedLockStoreAddress(LockRedisClient client, DistributedLockProperties properties) {
+		return () -> client.target() + ", prefix '" + properties.keyPrefix() + "'";
+	}
+
+	private static Duration budget(DistributedLockProperties properties, RedisLockStoreProperties redisProperties) {
+		return properties.commandTimeoutOrDefault().plus(redisProperties.connectTimeout());
+	}
+
+	/** Matches if one of the client libraries can be used. */
+	static final class OnConnector extends AnyNestedCondition {
+
+		OnConnector() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnBean(name = "dev.distributedlock.redissonConnector")
+		static final class Redisson {
+
+		}
+
+		@ConditionalOnBean(name = "dev.distributedlock.lettuceConnector")
+		static final class Lettuce {
+
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(RedissonClient.class)
+	@ConditionalOnProperty(name = "distributed-lock.redis.client", havingValue = "redisson", matchIfMissing = true)
+	static final class RedissonConfiguration {
+
+		@Bean("dev.distributedlock.redissonConnector")
+		@Lazy
+		RedissonConnector distributedLockRedissonConnector(ConfigurableListableBeanFactory beans,
+				DistributedLockProperties properties, RedisLockStoreProperties redisProperties) {
+			return new RedissonConnector(beans, properties, redisProperties);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(RedisConnectionFactory.class)
+	static final class SpringDataConfiguration {
+
+		@Bean("dev.distributedlock.redisFactories")
+		@Lazy
+		ApplicationFactories distributedLockRedisFactories(ObjectProvider<RedisConnectionFactory> factories,
+				ConfigurableListableBeanFactory beans) {
+			return new ApplicationFactories(factories, beans);
+		}
+
+	}
+
+	/** The application has Spring Boot's module for Redis. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(DataRedisConnectionDetails.class)
+	@ConditionalOnBean(DataRedisConnectionDetails.class)
+	static final class DataRedisConfiguration {
+
+		@Bean("dev.distributedlock.redisLocation")
+		@Lazy
+		RedisLocation distributedLockRedisLocation(DataRedisConnectionDetails details, Environment environment) {
+			return ConnectionDetailsLocation.of(details, environment.getProperty("spring.data.redis.url"));
+		}
+
+	}
+
+	/** The application lacks that module, or does not use it. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(type = { "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
+			"org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails" })
+	@EnableConfigurationProperties(RedisLocationProperties.class)
+	static final class PropertiesConfiguration {
+
+		@Bean("dev.distributedlock.redisLocation")
+		@Lazy
+		RedisLocation distributedLockRedisLocation(RedisLocationProperties properties,
+				ObjectProvider<SslBundles> bundles) {
+			return properties.location(bundles);
+		}
+
+	}
+
+}

@@ -1,0 +1,75 @@
+package dev.distributedlock.store.redis;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockStore.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.tck.SilentWaitersContract;
+import dev.distributedlock.testsupport.RedisServer;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The contract on Redis 6.
+ */
+class RedissonLockStoreIntegrationTests extends RedissonLockStoreContract implements SilentWaitersContract {
+
+	private static RedisStand stand;
+
+	RedissonLockStoreIntegrationTests() {
+		super(stand);
+	}
+
+	@BeforeAll
+	static void connect() {
+		stand = RedisStand.on(RedisServer.shared(), () -> {
+		});
+	}
+
+	@Test
+	void ownersWithoutAChannelInTheirRecordAreToldOfARevocation() {
+		List<String> told = new CopyOnWriteArrayList<>();
+		AtomicBoolean subscribed = new AtomicBoolean();
+		try (Subscription subscription = store().subscribe(new StoreListener() {
+
+			@Override
+			public void revoked(LockKey key, String owner) {
+				told.add(owner);
+			}
+
+			@Override
+			public void resumed() {
+				subscribed.set(true);
+			}
+
+		}, Ticker.system())) {
+			Awaitility.await("the subscription").atMost(patience()).untilTrue(subscribed);
+			for (int maxHolders : new int[] { 1, 2 }) {
+				LockKey key = newKey();
+				String owner = newOwner();
+				Acquired grant = (Acquired) await(store().acquire(
+						new AcquireCommand(key, owner, "instance", LONG, /* waiting= */ false, 1, maxHolders)));
+				assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
+				Awaitility.await("the message").atMost(patience()).until(() -> told.contains(owner));
+			}
+		}
+	}
+
+	@AfterAll
+	static void disconnect() throws Exception {
+		if (stand != null) {
+			stand.close();
+		}
+	}
+
+}

@@ -1,0 +1,292 @@
+package dev.distributedlock.store.redlock;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.TimerThread;
+
+/**
+ * A lock that is held when a majority of independent stores has granted it. It survives
+ * the loss of any minority of the stores. Thread-safe; does not close its stores.
+ *
+ * @see <a href="https://redis.io/docs/latest/develop/use/patterns/distributed-locks/">The
+ * algorithm, as described by its author</a>
+ * @see <a href=
+ * "https://martin.kleppmann.com/2016/02/08/how-to-do-distributed-locking.html">Its
+ * best-known critique</a>
+ */
+public final class RedlockLockStore implements LockStore {
+
+	/*-
+	 * Acquire: see Election. There is no queue, so waiting callers poll.
+	 *
+	 * Renew and release: with n stores, q = n/2 + 1 times yes means yes, more than n - q
+	 * times no means no, anything else means unknown. A store that has not confirmed a
+	 * release gets it again until it has, or until the lease has ended. A store that has
+	 * no vote for a grant is asked for it after each renewal that a majority confirms.
+	 * Nobody else had a majority meanwhile, so this cannot revive a lost grant.
+	 */
+
+	private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private final Quorum quorum;
+
+	private final Runnable end;
+
+	private final StoreTraits traits;
+
+	private final Ballots ballots;
+
+	private final Election election;
+
+	/**
+	 * Creates a store over independent stores.
+	 * @param members the stores, an odd number of at least three
+	 * @param storeTimeout how long a store may take to answer; should be a small part of
+	 * the shortest lease, because the lease runs meanwhile
+	 */
+	public RedlockLockStore(List<Member> members, Duration storeTimeout) {
+		this(members, storeTimeout, InstantSource.system(), new TimerThread("distributed-lock-redlock-timer"));
+	}
+
+	private RedlockLockStore(List<Member> members, Duration storeTimeout, InstantSource clock, TimerThread timer) {
+		this(new Quorum(members, storeTimeout, timer), clock, timer::close);
+	}
+
+	RedlockLockStore(Quorum quorum, InstantSource clock, Runnable end) {
+		this.quorum = quorum;
+		this.end = end;
+		this.traits = traits(quorum.members().stream().map(Member::store).toList());
+		this.ballots = new Ballots(quorum);
+		this.election = new Election(quorum, this.ballots, clock);
+		quorum.time().every(SWEEP_NANOS, this::sweep);
+	}
+
+	private static StoreTraits traits(List<LockStore> stores) {
+		for (LockStore store : stores) {
+			if (!store.traits().has(StoreFeature.TOKEN_FLOOR)) {
+				throw new IllegalArgumentException("The store '" + store.name()
+						+ "' cannot be a member of a quorum: it has no token floor, so tokens would not rise");
+			}
+		}
+		return StoreTraits.common(stores, StoreFeature.SHARED, StoreFeature.KEY_PREFIX, StoreFeature.HOLDER,
+				StoreFeature.PROBE);
+	}
+
+	@Override
+	public String name() {
+		return "redlock";
+	}
+
+	@Override
+	public StoreTraits traits() {
+		return this.traits;
+	}
+
+	/** A repeated attempt has the outcome of the first one, with a new lease. */
+	@Override
+	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
+		Ballot ballot = this.ballots.create(command);
+		Ballot known = this.ballots.addIfAbsent(ballot);
+		if (known == null) {
+			return this.election.decide(ballot);
+		}
+		return known.outcome()
+			.thenCompose((result) -> (result instanceof Acquired grant) ? confirm(command, grant)
+					: CompletableFuture.completedStage(result));
+	}
+
+	private CompletionStage<AcquireResult> confirm(AcquireCommand command, Acquired grant) {
+		return renew(command.key(), command.owner(), grant.token(), command.lease()).thenCompose((renewed) -> renewed
+				? CompletableFuture.completedStage(grant) : Quorum.failed("The grant has ended", null));
+	}
+
+	@Override
+	public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
+		return renewAll(List.of(new RenewCommand(key, owner, token, lease))).get(0);
+	}
+
+	@Override
+	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
+		List<Renewal> renewals = new ArrayList<>(commands.size());
+		for (RenewCommand command : commands) {
+			Ballot grant = this.ballots.of(command.owner(), command.token());
+			if (grant != null) {
+				renewals.add(new Renewal(command, grant, this.quorum.endOf(command.lease())));
+			}
+		}
+		List<List<CompletionStage<Boolean>>> votes = IntStream.range(0, this.quorum.size())
+			.mapToObj((store) -> renewAll(store, renewals))
+			.toList();
+		Map<RenewCommand, CompletionStage<Boolean>> outcomes = new HashMap<>();
+		IntStream.range(0, renewals.size()).forEach((i) -> {
+			Renewal renewal = renewals.get(i);
+			outcomes.put(renewal.command, renew(renewal, (store) -> votes.get(store).get(i)));
+		});
+		return commands.stream()
+			.map((command) -> outcomes.getOrDefault(command, CompletableFuture.completedStage(false)))
+			.toList();
+	}
+
+	private List<CompletionStage<Boolean>> renewAll(int store, List<Renewal> renewals) {
+		try {
+			return this.quorum.store(store).renewAll(renewals.stream().map((renewal) -> renewal.at(store)).toList());
+		}
+		catch (RuntimeException ex) {
+			return Collections.nCopies(renewals.size(), CompletableFuture.failedStage(ex));
+		}
+	}
+
+	private CompletionStage<Boolean> renew(Renewal renewal, IntFunction<CompletionStage<Boolean>> votes) {
+		return this.quorum.vote(votes).thenApply((renewed) -> {
+			if (renewed) {
+				renewal.grant.renewed(renewal.until);
+				IntStream.range(0, this.quorum.size()).forEach((store) -> votes.apply(store).thenAccept((held) -> {
+					if (!held) {
+						this.election.regain(store, renewal.grant, renewal.command.lease());
+					}
+				}));
+			}
+			else if (renewal.command.token() != ANY_GRANT) {
+				// A minority may still hold it, and nobody else would release it there.
+				// What ANY_GRANT names may have been granted only since.
+				this.ballots.giveBack(renewal.grant);
+			}
+			return renewed;
+		});
+	}
+
+	@Override
+	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
+		Ballot ballot = this.ballots.of(owner, ANY_GRANT);
+		return (ballot != null) ? this.quorum.vote((store) -> this.quorum.store(store).shorten(key, ballot.id(), rest))
+				: CompletableFuture.completedStage(false);
+	}
+
+	@Override
+	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
+		Ballot ballot = this.ballots.of(owner, token);
+		if (ballot == null) {
+			return CompletableFuture.completedStage(false);
+		}
+		ballot.end();
+		return this.quorum.vote((store) -> this.ballots.release(store, ballot)).thenApply((released) -> {
+			this.ballots.remove(ballot);
+			return released;
+		});
+	}
+
+	@Override
+	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
+		return this.quorum
+			.<Optional<LockHolder>>ask((store) -> this.quorum.store(store).holder(key), (answers) -> false)
+			.thenCompose((answers) -> {
+				if (answers.count((holder) -> true) < this.quorum.majority()) {
+					return Quorum.failed("No majority of the " + this.quorum.size() + " stores answered",
+							answers.failure());
+				}
+				List<LockHolder> holders = answers.where(Optional::isPresent)
+					.mapToObj((store) -> answers.value(store).orElseThrow())
+					.toList();
+				return CompletableFuture.completedStage(holders.stream()
+					.filter((one) -> holders.stream()
+						.filter((other) -> other.instance().equals(one.instance()))
+						.count() >= this.quorum.majority())
+					.max(Comparator.comparingLong(LockHolder::token)));
+			});
+	}
+
+	@Override
+	public CompletionStage<Map<String, Object>> probe() {
+		return this.quorum.<Map<String, Object>>ask((store) -> this.quorum.store(store).probe(), (answers) -> false)
+			.thenCompose((answers) -> {
+				int voters = answers.where((facts) -> true)
+					.filter((store) -> this.quorum.members().get(store).mayVote())
+					.toArray().length;
+				if (voters < this.quorum.majority()) {
+					return Quorum.failed("Only " + voters + " of " + this.quorum.size() + " stores can vote",
+							answers.failure());
+				}
+				return CompletableFuture.completedStage(Map.of("stores", voters + " of " + this.quorum.size()));
+			});
+	}
+
+	/** Removes what has also expired in the stores. */
+	private void sweep() {
+		this.ballots.sweep(this.quorum.time().nanos() - SWEEP_NANOS);
+	}
+
+	/** Stops the timer. The stores stay open. */
+	@Override
+	public void close() {
+		this.end.run();
+	}
+
+	/** The renewal of a grant, which lasts until then if it succeeds. */
+	private record Renewal(RenewCommand command, Ballot grant, long until) {
+
+		private RenewCommand at(int store) {
+			return new RenewCommand(this.command.key(), this.grant.id(), this.grant.token(store), this.command.lease());
+		}
+
+	}
+
+	/**
+	 * A store of the quorum.
+	 *
+	 * @param store the store, independent of the others
+	 * @param vote whether it may vote now; must return {@code false} for the duration of
+	 * the longest lease after a start in which the store may have lost grants
+	 */
+	public record Member(LockStore store, BooleanSupplier vote) {
+
+		/**
+		 * Checks that both components are present.
+		 */
+		public Member {
+			Objects.requireNonNull(store, "'store' must not be null");
+			Objects.requireNonNull(vote, "'vote' must not be null");
+		}
+
+		/**
+		 * Creates a member that never loses its grants.
+		 * @param store the store
+		 */
+		public Member(LockStore store) {
+			this(store, () -> true);
+		}
+
+		/**
+		 * Returns whether the store may vote now.
+		 * @return whether it may
+		 */
+		public boolean mayVote() {
+			return this.vote.getAsBoolean();
+		}
+
+	}
+
+}

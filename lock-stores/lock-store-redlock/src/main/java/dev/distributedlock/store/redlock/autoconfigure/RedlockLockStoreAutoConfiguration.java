@@ -1,0 +1,111 @@
+package dev.distributedlock.store.redlock.autoconfigure;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.redis.RedissonLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore;
+import io.netty.channel.ConnectTimeoutException;
+import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisTimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Auto-configuration of the store over a quorum of independent Redis servers. Creates a
+ * client for each server, independent of the clients that the application has.
+ */
+@AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, RedlockLockStore.class, RedissonLockStore.class,
+		RedissonClient.class })
+@ConditionalOnLockStore("redlock")
+@EnableConfigurationProperties({ DistributedLockProperties.class, RedlockProperties.class })
+public final class RedlockLockStoreAutoConfiguration {
+
+	private static final Logger logger = LoggerFactory.getLogger(RedlockLockStoreAutoConfiguration.class);
+
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+	/** As long as a connection pool waits for a silent database by default. */
+	private static final long LONGEST_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	@Bean("dev.distributedlock.redlockServers")
+	@Lazy
+	RedlockServers distributedLockRedlockServers(DistributedLockProperties properties, RedlockProperties redlock,
+			ObjectProvider<SslBundles> bundles) {
+		String bundle = redlock.sslBundle();
+		SslBundle found = (bundle == null || bundle.isEmpty()) ? null : bundles.getObject().getBundle(bundle);
+		return new RedlockServers(redlock, properties.keyPrefix(), found);
+	}
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	RedlockLockStore distributedLockStore(RedlockServers servers, RedlockProperties redlock) {
+		RedlockLockStore store = new RedlockLockStore(servers.members(), redlock.storeTimeout());
+		check(store, redlock);
+		return store;
+	}
+
+	/**
+	 * The first probe of a server may run before the server has reported its uptime, so
+	 * probing is repeated for a while. That time begins when the servers are no longer
+	 * silent: this machine may be too busy with the start to process their answers in
+	 * time. The last attempt begins after it, because a pause of this machine looks like
+	 * servers that do not answer.
+	 */
+	private static void check(RedlockLockStore store, RedlockProperties redlock) {
+		Duration patience = redlock.storeTimeout().multipliedBy(10);
+		Ticker clock = Ticker.system();
+		long start = clock.nanos();
+		long end = start + patience.toNanos();
+		long begun;
+		Throwable problem;
+		do {
+			begun = clock.nanos();
+			problem = StoreProbe.problem(store, patience);
+			if (problem == null) {
+				return;
+			}
+			if (redlock.failFast() && isSilence(problem) && begun - start < LONGEST_SILENCE_NANOS) {
+				end = begun + patience.toNanos();
+			}
+			LockSupport.parkNanos(RETRY_NANOS);
+		}
+		while (begun - end < 0);
+		if (redlock.failFast()) {
+			store.close();
+			throw RedlockDiagnosis.unavailable(redlock, problem);
+		}
+		logger.warn("{}. Locks cannot be acquired until a majority can vote", problem.getMessage());
+	}
+
+	private static boolean isSilence(Throwable problem) {
+		return Stream.of(TimeoutException.class, RedisTimeoutException.class, ConnectTimeoutException.class)
+			.anyMatch((type) -> StoreProbe.find(problem, type) != null);
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(RedlockProperties redlock, DistributedLockProperties properties) {
+		return () -> "a quorum of " + String.join(", ", redlock.addresses()) + ", prefix '" + properties.keyPrefix()
+				+ "'";
+	}
+
+}

@@ -1,0 +1,219 @@
+package dev.distributedlock.store.redlock;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
+import dev.distributedlock.store.redlock.RedlockLockStore.Member;
+import dev.distributedlock.store.tck.HolderLookupContract;
+import dev.distributedlock.store.tck.LockStoreContract;
+import dev.distributedlock.store.tck.SharedGrantsContract;
+import dev.distributedlock.store.tck.StoreProbeContract;
+import dev.distributedlock.store.tck.StoreView;
+import dev.distributedlock.testsupport.RedisKeys;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.redisson.api.RedissonClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * The contract on five Redis servers, two of which are down.
+ */
+class RedlockLockStoreIntegrationTests extends LockStoreContract
+		implements SharedGrantsContract, HolderLookupContract, StoreProbeContract {
+
+	private static final List<Integer> RUNNING = List.of(0, 2, 3);
+
+	private static FiveServers servers;
+
+	private static List<RedissonClient> firstClients;
+
+	private static List<RedissonClient> secondClients;
+
+	private final String prefix = "t-" + UUID.randomUUID();
+
+	private final List<AutoCloseable> opened = new ArrayList<>();
+
+	private final LockStore first = open(firstClients);
+
+	private final LockStore second = open(secondClients);
+
+	@BeforeAll
+	static void start() {
+		servers = new FiveServers();
+		firstClients = servers.connect();
+		secondClients = servers.connect();
+		servers.get(1).kill();
+		servers.get(4).kill();
+	}
+
+	@AfterAll
+	static void stop() {
+		if (servers != null) {
+			servers.close();
+		}
+	}
+
+	private LockStore open(List<RedissonClient> clients) {
+		List<RedissonLockStore> stores = FiveServers.stores(clients, this.prefix);
+		LockStore quorum = new RedlockLockStore(stores.stream().map(Member::new).toList(), Duration.ofSeconds(30));
+		this.opened.add(quorum);
+		this.opened.addAll(stores);
+		return quorum;
+	}
+
+	/** All at the same time, because a store waits for its server, which may be down. */
+	@AfterEach
+	void close() {
+		CompletableFuture.allOf(this.opened.stream().map((one) -> CompletableFuture.runAsync(() -> {
+			try {
+				one.close();
+			}
+			catch (Exception ex) {
+				throw new IllegalStateException(ex);
+			}
+		}, (task) -> new Thread(task).start())).toArray(CompletableFuture[]::new)).join();
+	}
+
+	@Override
+	public LockStore store() {
+		return this.first;
+	}
+
+	@Override
+	public LockStore otherInstance() {
+		return this.second;
+	}
+
+	@Override
+	public Duration shortLease() {
+		return Duration.ofSeconds(1);
+	}
+
+	/**
+	 * A lease does not end on all servers at the same moment. In between, the two that
+	 * are down would decide the vote, so a command fails and has to be repeated.
+	 */
+	@Override
+	public ConditionFactory eventually(String condition) {
+		return super.eventually(condition)
+			.ignoreExceptionsMatching((ex) -> ex instanceof LockStoreException failure && failure.isRetryable());
+	}
+
+	@Test
+	void leaseThatHasEndedOnSomeServersIsUndecidedUntilItHasEndedOnAll() {
+		LockKey key = newKey();
+		String owner = newOwner();
+		acquire(key, owner, LONG);
+		endLease(RUNNING.get(0), key);
+		assertThatThrownBy(() -> await(store().shorten(key, owner, LONG)))
+			.isInstanceOfSatisfying(LockStoreException.class, (ex) -> assertThat(ex.isRetryable()).isTrue());
+		Iterator<Integer> running = RUNNING.iterator();
+		eventually("the end of the lease").until(() -> {
+			endLease(running.next(), key);
+			return !await(store().shorten(key, owner, LONG));
+		});
+		assertThat(running).isExhausted();
+	}
+
+	/** With two servers down, an attempt needs the votes of all others. */
+	@Override
+	protected boolean grantsAlwaysToOne() {
+		return false;
+	}
+
+	@Override
+	public LockStore unreachable() {
+		FiveServers lost = new FiveServers();
+		LockStore quorum = open(lost.connect());
+		this.opened.add(lost);
+		lost.kill();
+		return quorum;
+	}
+
+	/** What no server knows, because it was not acquired, needs no answer. */
+	@Test
+	@Override
+	public void commandsFailWithoutBlockingTheCallerWhenTheStoreIsGone() {
+		FiveServers lost = new FiveServers();
+		LockStore quorum = open(lost.connect());
+		this.opened.add(lost);
+		AcquireCommand command = new AcquireCommand(newKey(), newOwner(), "instance-1", LONG, false);
+		assertThat(await(quorum.acquire(command))).isInstanceOf(Acquired.class);
+		lost.kill();
+		long start = System.nanoTime();
+		CompletionStage<Boolean> renewal = quorum.renew(command.key(), command.owner(), LockStore.ANY_GRANT, LONG);
+		CompletionStage<Boolean> release = quorum.release(command.key(), command.owner());
+		assertThat(PAUSES.timeWithout(start, System.nanoTime())).isLessThan(Duration.ofSeconds(1));
+		for (CompletionStage<Boolean> answer : List.of(renewal, release)) {
+			assertThatThrownBy(() -> await(answer)).isInstanceOfSatisfying(LockStoreException.class,
+					(ex) -> assertThat(ex.isRetryable()).as(ex.getMessage()).isTrue());
+		}
+	}
+
+	@Override
+	public StoreView storeView() {
+		return new StoreView() {
+
+			/**
+			 * A lock is held if the three that run have it, and for as long as all do.
+			 */
+			@Override
+			public Optional<Duration> remaining(LockKey key) {
+				List<Long> leases = RUNNING.stream().flatMap((server) -> lease(server, key).stream()).toList();
+				return (leases.size() < RUNNING.size()) ? Optional.empty()
+						: leases.stream().min(Comparator.naturalOrder()).map(Duration::ofMillis);
+			}
+
+			@Override
+			public Set<String> entries() {
+				return RUNNING.stream()
+					.flatMap((server) -> names(server).stream())
+					.filter((name) -> !name.endsWith("}:token"))
+					.collect(Collectors.toSet());
+			}
+
+		};
+	}
+
+	private Optional<Long> lease(int server, LockKey key) {
+		return name(server, key).map((name) -> (Long) Objects.requireNonNull(servers.get(server).send("PTTL", name)));
+	}
+
+	private void endLease(int server, LockKey key) {
+		name(server, key).ifPresent((name) -> servers.get(server).send("DEL", name));
+	}
+
+	private Optional<String> name(int server, LockKey key) {
+		return names(server).stream()
+			.filter((name) -> name.substring(this.prefix.length())
+				.matches(":\\{b..}:lock:" + Pattern.quote(key.value())))
+			.findFirst();
+	}
+
+	private List<String> names(int server) {
+		return new RedisKeys(this.prefix).on(servers.get(server));
+	}
+
+}

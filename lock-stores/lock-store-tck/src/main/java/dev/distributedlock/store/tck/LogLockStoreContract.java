@@ -1,0 +1,125 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.Internal;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The contract for stores on a replicated log. The log cannot be inspected without an
+ * instance, so the state is read through another instance, which reads the whole log
+ * itself.
+ */
+@Internal
+public abstract class LogLockStoreContract extends LockStoreContract implements SharedQueueContract,
+		SilentWaitersContract, LossContract, HolderLookupContract, AdministrationContract, StoreProbeContract {
+
+	private final List<LockKey> keys = new ArrayList<>();
+
+	private final AtomicLong messages = new AtomicLong();
+
+	private Subscription first = () -> {
+	};
+
+	private Subscription second = () -> {
+	};
+
+	/**
+	 * Returns an instance that the tests do not use.
+	 * @return the store, always the same in one test
+	 */
+	protected abstract LockStore witness();
+
+	/**
+	 * Revokes what a test has left to its lease, for a log that all tests share.
+	 */
+	protected final void revokeWhatIsLeft() {
+		eventually("nothing is left").untilAsserted(() -> {
+			if (!storeView().entries().isEmpty()) {
+				this.keys.forEach((key) -> await(witness().holder(key))
+					.ifPresent((holder) -> await(witness().revoke(key, holder.token()))));
+			}
+			assertThat(storeView().entries()).isEmpty();
+		});
+	}
+
+	@Override
+	public LockKey newKey() {
+		LockKey key = super.newKey();
+		this.keys.add(key);
+		return key;
+	}
+
+	@Override
+	public void evict(LockKey key) {
+		await(witness().revoke(key, await(witness().holder(key)).orElseThrow().token()));
+	}
+
+	@BeforeEach
+	void countMessages() {
+		StoreListener counter = new StoreListener() {
+
+			@Override
+			public void granted(Grant grant) {
+				LogLockStoreContract.this.messages.incrementAndGet();
+			}
+
+		};
+		this.first = store().subscribe(counter, Ticker.system());
+		this.second = otherInstance().subscribe(counter, Ticker.system());
+		await(store().probe());
+		await(otherInstance().probe());
+	}
+
+	@AfterEach
+	void stopCounting() {
+		this.first.close();
+		this.second.close();
+	}
+
+	/**
+	 * {@inheritDoc} Each instance answers only after it has received all earlier
+	 * messages.
+	 */
+	@Override
+	public long messagesSent() {
+		await(store().probe());
+		await(otherInstance().probe());
+		return this.messages.get();
+	}
+
+	@Override
+	public StoreView storeView() {
+		return new StoreView() {
+
+			@Override
+			public Optional<Duration> remaining(LockKey key) {
+				return await(witness().holder(key)).map(LockHolder::remaining);
+			}
+
+			@Override
+			public Set<String> entries() {
+				int locks = (Integer) await(witness().probe()).getOrDefault("locks", 0);
+				return IntStream.range(0, locks).mapToObj((number) -> "lock " + number).collect(Collectors.toSet());
+			}
+
+		};
+	}
+
+}

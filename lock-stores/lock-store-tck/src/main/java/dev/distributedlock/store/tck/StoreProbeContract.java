@@ -1,0 +1,57 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.LockStore;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests of a store that can check whether it is able to grant locks.
+ */
+public interface StoreProbeContract extends StoreSubject {
+
+	/** A call does not block while the whole JVM stands still. */
+	Pauses PAUSES = new Pauses();
+
+	/**
+	 * Creates a store whose store is unreachable.
+	 * @return the store, which the test closes
+	 */
+	LockStore unreachable();
+
+	@Test
+	default void probeOfAHealthyStoreSucceedsAndLeavesNothing() {
+		assertThat(await(store().probe())).isNotNull();
+		assertThat(storeView().entries()).isEmpty();
+	}
+
+	@Test
+	default void probeFailsWhenTheStoreIsGone() {
+		try (LockStore store = unreachable()) {
+			assertThatThrownBy(() -> await(store.probe())).isInstanceOfSatisfying(LockStoreException.class,
+					(ex) -> assertThat(ex.isRetryable()).as(ex.getMessage()).isTrue());
+		}
+	}
+
+	@Test
+	default void commandsFailWithoutBlockingTheCallerWhenTheStoreIsGone() {
+		try (LockStore store = unreachable()) {
+			// Loads the classes, which would count on a slow machine.
+			await(store().release(newKey(), newOwner()));
+			await(store().renew(newKey(), newOwner(), LockStore.ANY_GRANT, LONG));
+			long start = System.nanoTime();
+			CompletionStage<Boolean> release = store.release(newKey(), newOwner());
+			CompletionStage<Boolean> renewal = store.renew(newKey(), newOwner(), LockStore.ANY_GRANT, LONG);
+			assertThat(PAUSES.timeWithout(start, System.nanoTime())).isLessThan(Duration.ofSeconds(1));
+			assertThatThrownBy(() -> await(release)).isInstanceOfSatisfying(LockStoreException.class,
+					(ex) -> assertThat(ex.isRetryable()).as(ex.getMessage()).isTrue());
+			assertThatThrownBy(() -> await(renewal)).isInstanceOf(LockStoreException.class);
+		}
+	}
+
+}

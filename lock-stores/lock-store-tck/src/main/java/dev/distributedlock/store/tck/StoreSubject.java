@@ -1,0 +1,184 @@
+package dev.distributedlock.store.tck;
+
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
+import dev.distributedlock.store.Ticker;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The subject of the tests, and the operations that the contracts use.
+ */
+public interface StoreSubject {
+
+	/** A lease that is longer than any test. */
+	Duration LONG = Duration.ofSeconds(60);
+
+	/**
+	 * Returns the store under test, always the same in one test.
+	 * @return the store
+	 */
+	LockStore store();
+
+	/**
+	 * Returns the store of another instance on the same store.
+	 * @return the store, always the same in one test
+	 */
+	LockStore otherInstance();
+
+	/**
+	 * Returns a view of the store that bypasses the store.
+	 * @return the view
+	 */
+	StoreView storeView();
+
+	/**
+	 * Returns a lease that is short enough for a test to wait for, and long enough for a
+	 * command on a loaded machine.
+	 * @return the lease
+	 */
+	default Duration shortLease() {
+		return Duration.ofMillis(400);
+	}
+
+	/**
+	 * Checks that a short lease may have ended. This may happen between two commands on a
+	 * loaded machine, and is then no fault of the store.
+	 * @param askedAt the {@link System#nanoTime()} before the lease was asked for
+	 */
+	default void shortLeaseMayHaveEnded(long askedAt) {
+		assertThat(Duration.ofNanos(System.nanoTime() - askedAt)).as("since a short lease was asked for")
+			.isGreaterThanOrEqualTo(shortLease().minusMillis(50));
+	}
+
+	/**
+	 * Checks that the store keeps a lock for more than a given time.
+	 * @param key the lock
+	 * @param least the time
+	 */
+	default void isKeptForMoreThan(LockKey key, Duration least) {
+		assertThat(storeView().holds(key)).as(key.value()).isTrue();
+		assertThat(storeView().remaining(key).orElseThrow()).as(key.value()).isGreaterThan(least);
+	}
+
+	/**
+	 * Checks that the store keeps a lock for at most a given time.
+	 * @param key the lock
+	 * @param most the time
+	 */
+	default void isKeptForAtMost(LockKey key, Duration most) {
+		assertThat(storeView().holds(key)).as(key.value()).isTrue();
+		assertThat(storeView().remaining(key).orElseThrow()).as(key.value()).isLessThanOrEqualTo(most);
+	}
+
+	/**
+	 * Returns how long to wait for answers and expected events on a loaded machine.
+	 * @return the time
+	 */
+	default Duration patience() {
+		return Duration.ofSeconds(60);
+	}
+
+	/**
+	 * Waits with {@link #patience()} for what must happen soon. Looks often, because a
+	 * contract waits a hundred times.
+	 * @param condition what to wait for
+	 * @return the wait, to be given the condition
+	 */
+	default ConditionFactory eventually(String condition) {
+		return Awaitility.await(condition).atMost(patience()).pollInterval(Duration.ofMillis(10));
+	}
+
+	/**
+	 * Returns a key that no other test uses.
+	 * @return the key
+	 */
+	default LockKey newKey() {
+		return LockKey.of("tck", UUID.randomUUID());
+	}
+
+	/**
+	 * Returns an owner that no other test uses.
+	 * @return the owner
+	 */
+	default String newOwner() {
+		return UUID.randomUUID().toString();
+	}
+
+	/**
+	 * Subscribes and waits until the subscription is active.
+	 * @param store the store of the instance
+	 * @param recorder the listener
+	 * @return the subscription
+	 */
+	default Subscription subscribe(LockStore store, WaitQueueContract.Recorder recorder) {
+		int before = recorder.resumed.get();
+		Subscription subscription = store.subscribe(recorder, Ticker.system());
+		eventually("the subscription").until(() -> recorder.resumed.get() > before);
+		return subscription;
+	}
+
+	/**
+	 * Attempts to acquire a lock.
+	 * @param key the lock
+	 * @param owner the owner
+	 * @param lease the lease
+	 * @return the result
+	 */
+	default AcquireResult attempt(LockKey key, String owner, Duration lease) {
+		return await(store().acquire(new AcquireCommand(key, owner, "instance-1", lease, false)));
+	}
+
+	/**
+	 * Acquires a lock; fails the test if that is not possible.
+	 * @param key the lock
+	 * @param owner the owner
+	 * @param lease the lease
+	 * @return the token
+	 */
+	default long acquire(LockKey key, String owner, Duration lease) {
+		AcquireResult result = attempt(key, owner, lease);
+		if (result instanceof AcquireResult.Acquired acquired) {
+			return acquired.token();
+		}
+		throw new AssertionError("Not acquired: " + result);
+	}
+
+	/**
+	 * Waits for a stage of the store.
+	 * @param stage the stage
+	 * @param <T> the type of its value
+	 * @return the value
+	 */
+	default <T> T await(CompletionStage<T> stage) {
+		try {
+			return stage.toCompletableFuture().get(patience().toMillis(), TimeUnit.MILLISECONDS);
+		}
+		catch (ExecutionException ex) {
+			if (ex.getCause() instanceof RuntimeException cause) {
+				throw cause;
+			}
+			throw new AssertionError(ex);
+		}
+		catch (TimeoutException ex) {
+			throw new AssertionError("The stage does not complete", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new AssertionError(ex);
+		}
+	}
+
+}

@@ -1,0 +1,70 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Options of a {@link ZooKeeperLockStore}.
+ *
+ * @param root the parent of all nodes, in the namespace of the client
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
+ * after a migration from another store or a restore of the ensemble from a snapshot
+ * @param commandTimeout how long to wait for an answer
+ */
+public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration commandTimeout) {
+
+	/** The default root. */
+	public static final String DEFAULT_ROOT = "/distributed-lock";
+
+	public ZooKeeperLockStoreOptions {
+		Objects.requireNonNull(root, "'root' must not be null");
+		Objects.requireNonNull(commandTimeout, "'commandTimeout' must not be null");
+		if (!root.matches("(/[\\w.:%-]+)+") || root.matches(".*/\\.{1,2}(/.*)?")) {
+			throw new IllegalArgumentException(
+					"'root' must be a path of names of letters, digits and . : _ % -, such as '" + DEFAULT_ROOT
+							+ "', but was '" + root + "'");
+		}
+		if (tokenOffset < 0) {
+			throw new IllegalArgumentException("'tokenOffset' must not be negative but was " + tokenOffset);
+		}
+		if (commandTimeout.isNegative() || commandTimeout.isZero()) {
+			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
+		}
+	}
+
+	/**
+	 * Returns the default options.
+	 * @return the options
+	 */
+	public static ZooKeeperLockStoreOptions defaults() {
+		return new ZooKeeperLockStoreOptions(DEFAULT_ROOT, 0, Duration.ofSeconds(2));
+	}
+
+	/**
+	 * Returns options with another root.
+	 * @param root the parent of all nodes
+	 * @return the options
+	 */
+	public ZooKeeperLockStoreOptions withRoot(String root) {
+		return new ZooKeeperLockStoreOptions(root, this.tokenOffset, this.commandTimeout);
+	}
+
+	/**
+	 * Returns options with another token offset.
+	 * @param tokenOffset the offset added to each token
+	 * @return the options
+	 */
+	public ZooKeeperLockStoreOptions withTokenOffset(long tokenOffset) {
+		return new ZooKeeperLockStoreOptions(this.root, tokenOffset, this.commandTimeout);
+	}
+
+	/**
+	 * Returns options with another time limit for answers.
+	 * @param commandTimeout how long to wait for an answer
+	 * @return the options
+	 */
+	public ZooKeeperLockStoreOptions withCommandTimeout(Duration commandTimeout) {
+		return new ZooKeeperLockStoreOptions(this.root, this.tokenOffset, commandTimeout);
+	}
+
+}

@@ -1,0 +1,96 @@
+package dev.distributedlock.store.zookeeper.autoconfigure;
+
+import java.time.Duration;
+import java.util.Objects;
+
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
+import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.record.StoredNames;
+import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
+import dev.distributedlock.store.zookeeper.ZooKeeperLockStoreOptions;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.imps.CuratorFrameworkState;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/**
+ * Auto-configuration of the store on ZooKeeper, for
+ * {@code distributed-lock.store=zookeeper}. Uses the application's own
+ * {@link CuratorFramework} if there is one. Otherwise, a client only for locks is created
+ * from {@code distributed-lock.zookeeper.*}.
+ * <p>
+ * Client and store are created when the registry requests them at start-up.
+ */
+@AutoConfiguration(afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration",
+		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
+@ConditionalOnClass({ DistributedLockProperties.class, CuratorFramework.class, ZooKeeperLockStore.class })
+@ConditionalOnLockStore("zookeeper")
+@EnableConfigurationProperties({ DistributedLockProperties.class, ZooKeeperLockStoreProperties.class })
+public final class ZooKeeperLockStoreAutoConfiguration {
+
+	@Bean("dev.distributedlock.curatorClient")
+	@Lazy
+	LockClient<CuratorFramework> distributedLockCuratorClient(ObjectProvider<CuratorFramework> clients,
+			ZooKeeperLockStoreProperties properties, ObjectProvider<SslBundles> bundles, Environment environment) {
+		LockClient<CuratorFramework> own = LockClient.ofTheApplication(clients,
+				"the ensemble of the application's CuratorFramework bean");
+		if (own == null) {
+			String bundle = properties.sslBundle();
+			SslBundle found = (bundle == null || bundle.isEmpty()) ? null : bundles.getObject().getBundle(bundle);
+			CuratorFramework client = CuratorClients.start(properties, found);
+			return new LockClient<>(client, properties.connectString(), client::close);
+		}
+		if (own.client().getState() != CuratorFrameworkState.STARTED) {
+			throw ZooKeeperDiagnosis.notStarted(own.client().getState());
+		}
+		String namespace = own.client().getNamespace();
+		String target = own.target() + " (" + own.client().getZookeeperClient().getCurrentConnectionString()
+				+ (namespace.isEmpty() ? ")" : ", namespace '" + namespace + "')");
+		LockClient.warnIfReplaced("distributed-lock.zookeeper.connect-string", environment, target);
+		return new LockClient<>(own.client(), target, own.end());
+	}
+
+	@Bean("dev.distributedlock.store")
+	@Lazy
+	ZooKeeperLockStore distributedLockStore(LockClient<CuratorFramework> client, DistributedLockProperties properties,
+			ZooKeeperLockStoreProperties zookeeperProperties) {
+		ZooKeeperLockStoreOptions options = options(properties, zookeeperProperties);
+		ZooKeeperLockStore store = new ZooKeeperLockStore(client.client(), options);
+		Duration budget = zookeeperProperties.connectTimeout();
+		// Loading the client can take longer than the time limit of a command.
+		long attempts = 1 + budget.dividedBy(options.commandTimeout());
+		StoreProbe.check(store, client.target(), zookeeperProperties.failFast(), budget, attempts,
+				ZooKeeperDiagnosis::unavailable);
+		return store;
+	}
+
+	@Bean("dev.distributedlock.storeAddress")
+	@Lazy
+	StoreAddress distributedLockStoreAddress(LockClient<CuratorFramework> client, DistributedLockProperties properties,
+			ZooKeeperLockStoreProperties zookeeperProperties) {
+		return () -> client.target() + ", root '" + options(properties, zookeeperProperties).root() + "'";
+	}
+
+	private static ZooKeeperLockStoreOptions options(DistributedLockProperties properties,
+			ZooKeeperLockStoreProperties zookeeperProperties) {
+		String root = zookeeperProperties.root();
+		String prefix = properties.keyPrefix();
+		return ConfiguredValues.use("distributed-lock.zookeeper.root", root,
+				() -> new ZooKeeperLockStoreOptions(prefix.isEmpty() ? root : root + '/' + StoredNames.escape(prefix),
+						zookeeperProperties.tokenOffset(), Objects.requireNonNullElse(properties.commandTimeout(),
+								ZooKeeperLockStoreOptions.defaults().commandTimeout())));
+	}
+
+}

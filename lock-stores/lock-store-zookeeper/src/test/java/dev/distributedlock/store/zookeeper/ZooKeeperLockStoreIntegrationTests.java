@@ -1,0 +1,95 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.util.UUID;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.record.RecordStore;
+import dev.distributedlock.store.tck.LossyConnection;
+import dev.distributedlock.store.tck.RecordStoreContract;
+import dev.distributedlock.store.tck.WaitingRoomContract;
+import dev.distributedlock.testsupport.TcpProxy;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.test.TestingServer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The contract on a single server.
+ */
+class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
+
+	private static TestingServer server;
+
+	private static CuratorFramework one;
+
+	private static CuratorFramework two;
+
+	private static CuratorFramework orphan;
+
+	private final String prefix = "/t-" + UUID.randomUUID();
+
+	@BeforeAll
+	static void start() throws Exception {
+		server = new TestingServer(true);
+		one = ZooKeeperServers.client(server.getConnectString(), 10_000);
+		two = ZooKeeperServers.client(server.getConnectString(), 10_000);
+		orphan = CuratorFrameworkFactory.newClient("127.0.0.1:1", new RetryOneTime(100));
+		orphan.start();
+	}
+
+	@AfterAll
+	static void stop() throws Exception {
+		one.close();
+		two.close();
+		orphan.close();
+		server.close();
+	}
+
+	@Override
+	protected RecordStore open(int instance) {
+		return new ZooKeeperRecords((instance == 0) ? one : two, this.prefix);
+	}
+
+	@Override
+	protected LossyConnection<RecordStore> openLossy() {
+		TcpProxy proxy = new TcpProxy(server.getPort());
+		CuratorFramework client = ZooKeeperServers.client("127.0.0.1:" + proxy.port(), 10_000);
+		return proxy.lossy(new ZooKeeperRecords(client, this.prefix), client::close);
+	}
+
+	@Override
+	protected RecordStore openUnreachable() {
+		return new ZooKeeperRecords(orphan, this.prefix);
+	}
+
+	@Test
+	void lockOutlivesTheSessionOfItsHolder() throws Exception {
+		LockKey key = newKey();
+		try (CuratorFramework client = ZooKeeperServers.client(server.getConnectString(), 10_000);
+				LockStore store = new ZooKeeperLockStore(client,
+						ZooKeeperLockStoreOptions.defaults().withRoot(this.prefix).withCommandTimeout(patience()))) {
+			await(store
+				.acquire(new AcquireCommand(key, "owner", "instance", LONG, /* waiting= */ false)));
+			client.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();
+			eventually("a renewal in the next session").ignoreExceptions()
+				.until(() -> await(store.renew(key, "owner", LockStore.ANY_GRANT, LONG)));
+			assertThat(attempt(key, newOwner(), LONG)).isInstanceOf(Denied.class);
+		}
+	}
+
+	@Test
+	void rootThatWasRemovedIsCreatedAgain() throws Exception {
+		long before = acquire(newKey(), newOwner(), LONG);
+		two.delete().deletingChildrenIfNeeded().forPath(this.prefix);
+		assertThat(acquire(newKey(), newOwner(), LONG)).isGreaterThan(before);
+	}
+
+}
