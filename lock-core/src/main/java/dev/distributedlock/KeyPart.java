@@ -30,7 +30,7 @@ final class KeyPart {
 		if (value == null) {
 			throw new InvalidLockKeyException("A part of a lock key must not be null");
 		}
-		String text = textOf(value);
+		String text = stringOf(value);
 		if (text.isBlank()) {
 			throw new InvalidLockKeyException("A part of a lock key must not be blank");
 		}
@@ -66,7 +66,7 @@ final class KeyPart {
 		return KeyPartType.of(value.getClass()).unbox(value);
 	}
 
-	private static String textOf(Object value) {
+	private static String stringOf(Object value) {
 		if (value instanceof Long || value instanceof Integer) {
 			return value.toString();
 		}

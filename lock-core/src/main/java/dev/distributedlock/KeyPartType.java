@@ -37,7 +37,7 @@ final class KeyPartType {
 	private KeyPartType(Class<?> type) {
 		this.type = type;
 		this.unboxing = unboxing(type);
-		this.refusal = (this.unboxing == null) ? UnfitTypes.refusal(type) : null;
+		this.refusal = (this.unboxing == null) ? UnstableKeyTypes.refusal(type) : null;
 	}
 
 	static KeyPartType of(Class<?> type) {
@@ -100,8 +100,8 @@ final class KeyPartType {
 
 	private static @Nullable Method unboxing(Class<?> type) {
 		try {
-			boolean wrapper = UnfitTypes.hasGeneratedText(type) && type.getRecordComponents().length == 1
-					&& UnfitTypes.refusal(type.getRecordComponents()[0].getType()) == null;
+			boolean wrapper = UnstableKeyTypes.hasGeneratedText(type) && type.getRecordComponents().length == 1
+					&& UnstableKeyTypes.refusal(type.getRecordComponents()[0].getType()) == null;
 			Method unboxing = wrapper ? type.getRecordComponents()[0].getAccessor()
 					: type.getDeclaredMethod("unbox-impl");
 			return (unboxing.trySetAccessible()) ? unboxing : null;

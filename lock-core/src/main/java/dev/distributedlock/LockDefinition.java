@@ -31,9 +31,9 @@ public record LockDefinition(String name, String location, String key, LockOptio
 	 * @param maxHolders how many may hold the lock at the same time, as in a
 	 * {@link LockRequest}
 	 * @param fair whether calls are served in the order of the cluster
-	 * @param onFailure how to handle a call that does not acquire the lock
+	 * @param whenBusy how to handle a call that does not acquire the lock
 	 */
-	public record Behavior(int maxHolders, boolean fair, String onFailure) {
+	public record Behavior(int maxHolders, boolean fair, String whenBusy) {
 
 		/** An exclusive lock that is always acquired. */
 		public static final Behavior PLAIN = new Behavior(1, false, "THROW");

@@ -48,7 +48,7 @@ public record LockHolder(String instance, long token, @Nullable Duration heldFor
 	 * @param maxHolders how many may hold the lock at a time
 	 * @return the copy
 	 */
-	public LockHolder among(int maxHolders) {
+	public LockHolder withMaxHolders(int maxHolders) {
 		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, this.others, maxHolders);
 	}
 

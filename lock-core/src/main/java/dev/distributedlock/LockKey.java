@@ -103,7 +103,7 @@ public final class LockKey {
 	 * @return its text, the same for equal values
 	 * @throws InvalidLockKeyException if it cannot identify a lock
 	 */
-	public static String textOf(Object part) {
+	public static String stringOf(Object part) {
 		return KeyPart.text(part);
 	}
 

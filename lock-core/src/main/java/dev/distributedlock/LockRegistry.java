@@ -115,7 +115,7 @@ public interface LockRegistry {
 	 * @return the lease, as for {@link #acquire(LockRequest)}
 	 */
 	default LockLease acquire(LockRequest request, Duration waitLimit) {
-		return acquire(request.withOptions(request.options().waitingWithin(waitLimit)));
+		return acquire(request.withOptions(request.options().withWaitLimit(waitLimit)));
 	}
 
 	/**
@@ -126,7 +126,7 @@ public interface LockRegistry {
 	 * @return a stage, as for {@link #acquireAsync(LockRequest)}
 	 */
 	default CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-		return acquireAsync(request.withOptions(request.options().waitingWithin(waitLimit)));
+		return acquireAsync(request.withOptions(request.options().withWaitLimit(waitLimit)));
 	}
 
 	/**

@@ -173,7 +173,7 @@ public final class LockSequence {
 
 	private static LockRequest stronger(LockRequest one, LockRequest other) {
 		LockRequest kept = (other.maxHolders() < one.maxHolders()) ? other : one;
-		return (one.fair() || other.fair()) ? kept.fairly() : kept;
+		return (one.fair() || other.fair()) ? kept.fair(true) : kept;
 	}
 
 	/**

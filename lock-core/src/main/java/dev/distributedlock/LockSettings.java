@@ -33,7 +33,7 @@ public final class LockSettings {
 
 	private final Map<String, LockOptions> overrides;
 
-	private final Map<String, LockOptions> byUniformName = new HashMap<>();
+	private final Map<String, LockOptions> byCanonicalName = new HashMap<>();
 
 	/**
 	 * Creates settings.
@@ -47,7 +47,8 @@ public final class LockSettings {
 		this.given = Objects.requireNonNull(defaults, "'defaults' must not be null");
 		this.defaults = defaults.orElse(BUILT_IN);
 		this.overrides = Collections.unmodifiableMap(new LinkedHashMap<>(overrides));
-		overrides.forEach((name, options) -> this.byUniformName.merge(uniform(name), options, LockOptions::orElse));
+		overrides
+			.forEach((name, options) -> this.byCanonicalName.merge(canonicalName(name), options, LockOptions::orElse));
 	}
 
 	/**
@@ -67,7 +68,7 @@ public final class LockSettings {
 	 * @param lockName the name of a lock
 	 * @return its letters and digits in lower case
 	 */
-	public static String uniform(String lockName) {
+	public static String canonicalName(String lockName) {
 		StringBuilder letters = new StringBuilder(lockName.length());
 		for (char c : lockName.toLowerCase(Locale.ROOT).toCharArray()) {
 			if (Character.isLetterOrDigit(c)) {
@@ -114,8 +115,8 @@ public final class LockSettings {
 	 * @return its options; values that are not configured for the name are {@code null}
 	 */
 	public LockOptions configured(String name) {
-		return (this.byUniformName.isEmpty()) ? LockOptions.NONE
-				: this.byUniformName.getOrDefault(uniform(name), LockOptions.NONE);
+		return (this.byCanonicalName.isEmpty()) ? LockOptions.NONE
+				: this.byCanonicalName.getOrDefault(canonicalName(name), LockOptions.NONE);
 	}
 
 }

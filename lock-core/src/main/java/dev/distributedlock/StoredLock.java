@@ -7,15 +7,15 @@ import java.util.Objects;
  * A lock that any instance holds or waits for, as reported by its store.
  *
  * @param key the lock
- * @param holders its holders, in the order of their grants; at most {@value #MOST}
+ * @param holders its holders, in the order of their grants; at most {@value #MAX_ENTRIES}
  * @param waiters the names of the waiting instances, in the order of the store's queue;
- * at most {@value #MOST}. An instance occurs once for all callers that wait in the same
- * line. Always empty if the store has no queue
+ * at most {@value #MAX_ENTRIES}. An instance occurs once for all callers that wait in the
+ * same line. Always empty if the store has no queue
  */
 public record StoredLock(LockKey key, List<LockHolder> holders, List<String> waiters) {
 
 	/** The maximum number of holders and of waiters that a store returns for a lock. */
-	public static final int MOST = 100;
+	public static final int MAX_ENTRIES = 100;
 
 	public StoredLock {
 		Objects.requireNonNull(key, "'key' must not be null");

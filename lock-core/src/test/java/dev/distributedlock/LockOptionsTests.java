@@ -71,11 +71,11 @@ class LockOptionsTests {
 			.leaseTime(SECOND)
 			.renew(false)
 			.build();
-		assertThat(options.waitingWithin(SECOND))
+		assertThat(options.withWaitLimit(SECOND))
 			.isEqualTo(LockOptions.builder().waitTime(SECOND).leaseTime(SECOND).renew(false).build());
-		assertThat(LockOptions.NONE.waitingWithin(SECOND).waitTime()).isEqualTo(SECOND);
-		assertThat(options.waitingWithin(SECOND.multipliedBy(10))).isSameAs(options);
-		assertThatIllegalArgumentException().isThrownBy(() -> options.waitingWithin(SECOND.negated()))
+		assertThat(LockOptions.NONE.withWaitLimit(SECOND).waitTime()).isEqualTo(SECOND);
+		assertThat(options.withWaitLimit(SECOND.multipliedBy(10))).isSameAs(options);
+		assertThatIllegalArgumentException().isThrownBy(() -> options.withWaitLimit(SECOND.negated()))
 			.withMessageContaining("-1s");
 	}
 

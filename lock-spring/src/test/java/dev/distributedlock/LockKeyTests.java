@@ -197,8 +197,8 @@ class LockKeyTests {
 	@ValueSource(strings = { "alice@example.org", "pat.Lee@cafe", "pat.Lee@cafe.example", "@", "a@", "@babe", "Me@1",
 			"com.example.Item@sha256", "com.example.Worker@3f2a9b8c7d1e", "x[B]@1", "app@host/1" })
 	void textsOfUsersAreNoIdentityHashes(String text) {
-		assertThat(LockKey.textOf(text)).isEqualTo(text);
-		assertThat(LockKey.textOf(new Line(text, text))).contains(text);
+		assertThat(LockKey.stringOf(text)).isEqualTo(text);
+		assertThat(LockKey.stringOf(new Line(text, text))).contains(text);
 	}
 
 	@Test

@@ -303,9 +303,9 @@ class LockSequenceTests {
 
 	@Test
 	void sameLockTwiceIsTakenAsTheStrongerOfBoth() {
-		LockRequest fairRead = A.shared().fairly();
-		assertThat(LockSequence.canonical(List.of(fairRead, A))).containsExactly(A.fairly());
-		assertThat(LockSequence.canonical(List.of(A, fairRead))).containsExactly(A.fairly());
+		LockRequest fairRead = A.shared().fair(true);
+		assertThat(LockSequence.canonical(List.of(fairRead, A))).containsExactly(A.fair(true));
+		assertThat(LockSequence.canonical(List.of(A, fairRead))).containsExactly(A.fair(true));
 		assertThat(LockSequence.canonical(List.of(A, A.shared()))).containsExactly(A);
 	}
 

@@ -19,7 +19,7 @@ import dev.distributedlock.engine.LockRegistryBuilder;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
 import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -187,7 +187,7 @@ public class AdviceBenchmark {
 			};
 			ProxyFactory factory = new ProxyFactory(new Service());
 			factory.setProxyTargetClass(true);
-			LockOperationSource operations = new LockOperationSource(new StandardEnvironment(),
+			LockedMethodSource operations = new LockedMethodSource(new StandardEnvironment(),
 					new StaticListableBeanFactory());
 			factory.addAdvisor(new DistributedLockAdvisor(operations, () -> this.registry, () -> LockTransactions.NONE,
 					() -> ReactiveLockTransactions.NONE, () -> {

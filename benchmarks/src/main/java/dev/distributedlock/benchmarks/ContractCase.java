@@ -82,7 +82,7 @@ enum ContractCase implements Behavior {
 		public String observe(Stage stage) {
 			// The shortest lease that ShedLock renews.
 			boolean brief = stage.library() != Library.SHEDLOCK;
-			Duration lease = brief ? Stage.LEASE : ShedLockInstance.SHORTEST_RENEWED;
+			Duration lease = brief ? Stage.LEASE : ShedLockInstance.MIN_RENEWED;
 			Holding holding = stage.hold(brief ? stage.here() : stage.site(lease), name());
 			String kept = stage.next(stage.there(), name(), Instance::lock, lease.multipliedBy(3).dividedBy(2))
 				.map((next) -> {

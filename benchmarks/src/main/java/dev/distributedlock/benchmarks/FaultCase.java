@@ -189,7 +189,7 @@ enum FaultCase implements Behavior {
 
 	};
 
-	private static final Duration LONG_LEASE = ShedLockInstance.SHORTEST_RENEWED;
+	private static final Duration LONG_LEASE = ShedLockInstance.MIN_RENEWED;
 
 	private final String title;
 

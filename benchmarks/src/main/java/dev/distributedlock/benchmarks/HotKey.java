@@ -41,7 +41,7 @@ final class HotKey {
 
 	private static final String FAILED = "failed";
 
-	private static final String LONGEST_WAIT = "longest wait";
+	private static final String MAX_WAIT = "longest wait";
 
 	private static final String SERVED = "served ";
 
@@ -121,7 +121,7 @@ final class HotKey {
 		figures.put(BYTES, (application.proxy() != null) ? (double) traffic.bytes() / tally.finished() : Double.NaN);
 		figures.put(ROUND_TRIP, traffic.roundTripMicros());
 		figures.put(FAILED, (double) this.failures.reset());
-		figures.put(LONGEST_WAIT, Tally.percentileMicros(tally.waits(), 1) / 1000);
+		figures.put(MAX_WAIT, Tally.percentileMicros(tally.waits(), 1) / 1000);
 		for (int i = 0; i < tally.served().length; i++) {
 			figures.put(SERVED + i, (double) tally.served()[i]);
 		}
@@ -139,7 +139,7 @@ final class HotKey {
 			.with(Column.BYTES_PER_SECTION, Statistics.median(figures.of(BYTES, rival)))
 			.with(Column.FAILED_CALLS, figures.sum(FAILED, rival))
 			.with(Column.LEAST_SERVED, sections.getMin() / sections.getAverage())
-			.with(Column.LONGEST_WAIT_MS, Arrays.stream(figures.of(LONGEST_WAIT, rival)).max().orElseThrow())
+			.with(Column.MAX_WAIT_MS, Arrays.stream(figures.of(MAX_WAIT, rival)).max().orElseThrow())
 			.with(Column.ACTUAL_RTT_US, Statistics.median(figures.of(ROUND_TRIP, rival)));
 	}
 

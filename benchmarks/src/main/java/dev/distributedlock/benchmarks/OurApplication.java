@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LeaseLock;
+import dev.distributedlock.LockAdapter;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
@@ -66,7 +66,7 @@ final class OurApplication implements AutoCloseable {
 	Rival.Lock springIntegration() {
 		LockRegistry registry = registry();
 		return (key) -> {
-			Lock lock = new LeaseLock(registry, LockRequest.of("integration", key));
+			Lock lock = new LockAdapter(registry, LockRequest.of("integration", key));
 			lock.lockInterruptibly();
 			return lock::unlock;
 		};

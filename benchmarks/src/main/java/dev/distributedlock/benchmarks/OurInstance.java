@@ -28,7 +28,7 @@ final class OurInstance implements Instance {
 
 	@Override
 	public @Nullable Held lockFairly(String key, Duration wait) {
-		return lock(LockRequest.of("orders", key).waitTime(wait).fairly());
+		return lock(LockRequest.of("orders", key).waitTime(wait).fair(true));
 	}
 
 	private @Nullable Held lock(LockRequest request) {

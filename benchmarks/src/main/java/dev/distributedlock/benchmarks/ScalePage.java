@@ -103,7 +103,7 @@ final class ScalePage {
 						ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0),
 						ScaleCharts.format(row.number(Column.BYTES_PER_SECTION) / 1000, 1),
 						row.text(Column.FAILED_CALLS), ScaleCharts.format(row.number(Column.LEAST_SERVED), 2),
-						ScaleCharts.format(row.number(Column.LONGEST_WAIT_MS), 0),
+						ScaleCharts.format(row.number(Column.MAX_WAIT_MS), 0),
 						ScaleCharts.format(row.number(Column.ACTUAL_RTT_US) / 1000, 1) + " |\n"));
 			}
 		}

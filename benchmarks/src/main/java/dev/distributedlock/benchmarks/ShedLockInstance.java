@@ -24,7 +24,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 final class ShedLockInstance implements Instance {
 
 	/** The shortest lease that can be renewed. */
-	static final Duration SHORTEST_RENEWED = Duration.ofSeconds(30);
+	static final Duration MIN_RENEWED = Duration.ofSeconds(30);
 
 	/** The setting for an option that is off by default. */
 	static final String SAFE_UPDATE = "shedlock.safe-update";
@@ -47,7 +47,7 @@ final class ShedLockInstance implements Instance {
 		RedisLockProvider onRedis = new RedisLockProvider.Builder(this.connections).environment("behavior")
 			.safeUpdate(Boolean.getBoolean(SAFE_UPDATE))
 			.build();
-		this.provider = (lease.compareTo(SHORTEST_RENEWED) >= 0) ? new KeepAliveLockProvider(onRedis, this.renewals)
+		this.provider = (lease.compareTo(MIN_RENEWED) >= 0) ? new KeepAliveLockProvider(onRedis, this.renewals)
 				: onRedis;
 	}
 

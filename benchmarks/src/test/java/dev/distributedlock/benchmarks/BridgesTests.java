@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LeaseLock;
+import dev.distributedlock.LockAdapter;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.memory.InMemoryLockStore;
@@ -37,7 +37,7 @@ class BridgesTests {
 	}
 
 	static LockRegistry<Lock> integrationLocks(dev.distributedlock.LockRegistry locks) {
-		return (key) -> new LeaseLock(locks, LockRequest.of("integration", key));
+		return (key) -> new LockAdapter(locks, LockRequest.of("integration", key));
 	}
 
 	static LockProvider shedLocks(dev.distributedlock.LockRegistry locks) {

@@ -28,7 +28,7 @@ class DelayProxyTests {
 	private static final Duration ONE_WAY = Duration.ofMillis(20);
 
 	/** The proxy wakes up early by the time that timers are usually late. */
-	private static final long SHORTEST_NANOS = ONE_WAY.toNanos() - DelayProxy.MAX_LATENESS_NANOS;
+	private static final long MIN_NANOS = ONE_WAY.toNanos() - DelayProxy.MAX_LATENESS_NANOS;
 
 	private ServerSocket server;
 
@@ -61,11 +61,11 @@ class DelayProxyTests {
 		long start = System.nanoTime();
 		this.near.getOutputStream().write(1);
 		assertThat(this.far.getInputStream().read()).isEqualTo(1);
-		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORTEST_NANOS);
+		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(MIN_NANOS);
 		start = System.nanoTime();
 		this.far.getOutputStream().write(2);
 		assertThat(this.near.getInputStream().read()).isEqualTo(2);
-		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(SHORTEST_NANOS);
+		assertThat(System.nanoTime() - start).isGreaterThanOrEqualTo(MIN_NANOS);
 	}
 
 	@Test
@@ -77,7 +77,7 @@ class DelayProxyTests {
 		this.near.getInputStream().readNBytes(4);
 		double observedMicros = (System.nanoTime() - start) / 1000.0;
 		assertThat(this.proxy.traffic().bytes()).isEqualTo(7);
-		assertThat(this.proxy.traffic().roundTripMicros()).isBetween(2 * SHORTEST_NANOS / 1000.0, observedMicros);
+		assertThat(this.proxy.traffic().roundTripMicros()).isBetween(2 * MIN_NANOS / 1000.0, observedMicros);
 	}
 
 	@Test

@@ -34,7 +34,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final Engine engine;
 
-	private final Refusals refusals;
+	private final Rejections refusals;
 
 	private final LockSettings settings;
 
@@ -253,7 +253,7 @@ final class Acquirer implements LockBatches.Factory {
 	/** Completes the options of a request, which the store must support. */
 	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
 		LockOptions options = this.settings.resolve(request.name(), request.options());
-		LockCall call = LockCall.of(request, (waitLimit != null) ? options.waitingWithin(waitLimit) : options, thread);
+		LockCall call = LockCall.of(request, (waitLimit != null) ? options.withWaitLimit(waitLimit) : options, thread);
 		StoreTraits traits = this.engine.gateway.traits;
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
@@ -263,8 +263,7 @@ final class Acquirer implements LockBatches.Factory {
 		if (request.fair() && !traits.has(StoreFeature.QUEUE)) {
 			throw this.refusals.unsupported(request, "is fair");
 		}
-		if (call.leaseTime().compareTo(traits.shortestLease()) < 0
-				|| call.firstLease().compareTo(traits.longestLease()) > 0) {
+		if (call.leaseTime().compareTo(traits.minLease()) < 0 || call.firstLease().compareTo(traits.maxLease()) > 0) {
 			throw this.refusals.leaseOutOfRange(request, call.firstLease(), traits);
 		}
 		return call;

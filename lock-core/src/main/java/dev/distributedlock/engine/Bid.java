@@ -68,7 +68,7 @@ final class Bid implements Admission.Turn {
 	private boolean responded;
 
 	/** The longest lease that the store was asked for. */
-	long longestLease;
+	long maxLease;
 
 	boolean denied;
 
@@ -90,7 +90,7 @@ final class Bid implements Admission.Turn {
 		this.command = lock.policy.command(owner, creator);
 		this.startedAt = now;
 		this.creator = creator;
-		this.longestLease = this.command.lease().toNanos();
+		this.maxLease = this.command.lease().toNanos();
 	}
 
 	String owner() {
@@ -176,7 +176,7 @@ final class Bid implements Admission.Turn {
 			this.dueAt = now + caller.patience(now) + Backoff.SHORTEST;
 			return;
 		}
-		Refusals refusals = this.lock.policy.refusals;
+		Rejections refusals = this.lock.policy.refusals;
 		LockStoreException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
 		this.trouble = failure;
 		then.add(() -> engine.gateway.failed(Command.ACQUIRE, failure));

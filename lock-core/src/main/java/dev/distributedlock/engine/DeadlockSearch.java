@@ -47,7 +47,7 @@ final class DeadlockSearch {
 	private static final long ROUND = TimeUnit.MILLISECONDS.toNanos(200);
 
 	/** The pause between two searches of a caller doubles up to this time. */
-	private static final long LONGEST_PAUSE = 8 * ROUND;
+	private static final long MAX_PAUSE = 8 * ROUND;
 
 	/** Limits the notes of a caller, and the length of a cycle. */
 	private static final int MOST = 64;
@@ -109,7 +109,7 @@ final class DeadlockSearch {
 			removeEnded();
 			this.store.renew(now);
 			int inFlight = this.waits.stream().mapToInt((wait) -> wait.commands).sum();
-			this.store.forgetReadings(now, LONGEST_PAUSE);
+			this.store.forgetReadings(now, MAX_PAUSE);
 			this.waits.sort(Comparator.comparingLong((wait) -> wait.dueAt - now));
 			for (Wait wait : this.waits) {
 				if (inFlight < COMMANDS && wait.search == null && wait.dueAt - now <= 0) {
@@ -200,7 +200,7 @@ final class DeadlockSearch {
 
 		private Held hold(String digest, Section section) {
 			WaitNote note = new WaitNote(this.id, section.request().maxHolders() == 1, this.wantsAlone, this.wanted,
-					Texts.member(section));
+					LockMessages.member(section));
 			return new Held(section, DeadlockSearch.this.store.create(digest, note.text()));
 		}
 
@@ -267,7 +267,7 @@ final class DeadlockSearch {
 			this.search = null;
 			this.commands = 0;
 			this.dueAt = now + this.pause - ROUND;
-			this.pause = Math.min(2 * this.pause, LONGEST_PAUSE);
+			this.pause = Math.min(2 * this.pause, MAX_PAUSE);
 			if (cycle.notes.isEmpty() || !isStillPartOf(cycle)) {
 				return;
 			}

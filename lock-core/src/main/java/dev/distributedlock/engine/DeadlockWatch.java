@@ -62,7 +62,7 @@ final class DeadlockWatch {
 		this.mode = mode;
 		this.engine = engine;
 		this.search = new DeadlockSearch(engine,
-				(victim, cycle) -> report(victim, cycle, cycle.stream().map(Texts::describe)));
+				(victim, cycle) -> report(victim, cycle, cycle.stream().map(LockMessages::describe)));
 	}
 
 	/** Watches a caller that holds the given leases, until its wait has ended. */
@@ -108,10 +108,10 @@ final class DeadlockWatch {
 		// Parallel calls under one lock may wait for that lock without a deadlock between
 		// holders, so a cycle needs two different ones.
 		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
-			report(wait.waiter, cycle.stream().map(Texts::member).toList(),
+			report(wait.waiter, cycle.stream().map(LockMessages::member).toList(),
 					cycle.stream()
-						.map((section) -> Texts.describe(section) + ", acquired " + Texts.acquiredBy(section) + " in "
-								+ this.engine.policy.instance));
+						.map((section) -> LockMessages.describe(section) + ", acquired "
+								+ LockMessages.acquiredBy(section) + " in " + this.engine.policy.instance));
 		}
 	}
 

@@ -76,7 +76,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Aut
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
 		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
-		Refusals refusals = new Refusals(builder.keys, builder.storeName, timeout);
+		Rejections refusals = new Rejections(builder.keys, builder.storeName, timeout);
 		// They run code of callers, which may block or wait for another lock. The common
 		// pool has too few threads for that.
 		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");

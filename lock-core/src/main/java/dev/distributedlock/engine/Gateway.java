@@ -53,7 +53,7 @@ final class Gateway {
 
 	private final Duration timeout;
 
-	private final Refusals refusals;
+	private final Rejections refusals;
 
 	private final Listeners listeners;
 
@@ -65,7 +65,7 @@ final class Gateway {
 
 	private volatile boolean closed;
 
-	Gateway(LockStore store, String name, Timeline time, Duration timeout, Refusals refusals, Listeners listeners) {
+	Gateway(LockStore store, String name, Timeline time, Duration timeout, Rejections refusals, Listeners listeners) {
 		this.store = store;
 		this.traits = store.traits();
 		this.name = name;

@@ -88,7 +88,7 @@ final class Grant implements Admission.Turn {
 
 	/** Records the lease of a renewal that is about to be sent. */
 	void requested(long lease) {
-		this.bid.longestLease = Math.max(this.bid.longestLease, lease);
+		this.bid.maxLease = Math.max(this.bid.maxLease, lease);
 	}
 
 	/**
@@ -132,7 +132,7 @@ final class Grant implements Admission.Turn {
 		}
 		Section section = this.last;
 		if (section != null && failure != null) {
-			then.add(() -> lock.engine.listeners.later(() -> Texts.unconfirmed(section, failure)));
+			then.add(() -> lock.engine.listeners.later(() -> LockMessages.unconfirmed(section, failure)));
 			section.conclude(Outcome.UNCONFIRMED, then);
 		}
 		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {

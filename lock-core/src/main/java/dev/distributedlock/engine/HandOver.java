@@ -21,7 +21,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	/** Returns whether a grant may be handed over to a call. */
 	boolean allows(Grant grant, LockCall next, long now) {
 		// With a longer lease, others would wait too long if the next holder dies.
-		return goesOn(grant, now) && grant.bid.longestLease <= next.firstLease().toNanos()
+		return goesOn(grant, now) && grant.bid.maxLease <= next.firstLease().toNanos()
 				&& grant.validUntil - now >= Math.max(enough(grant, next), next.holdAtLeast().toNanos());
 	}
 
@@ -32,7 +32,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	}
 
 	private static long enough(Grant grant, LockCall next) {
-		if (grant.lease < grant.bid.longestLease) {
+		if (grant.lease < grant.bid.maxLease) {
 			// The grant comes from the store's queue, and is not claimed yet.
 			return grant.lease / 2;
 		}

@@ -27,7 +27,7 @@ final class Heartbeat {
 
 	static final long PERIOD = TimeUnit.SECONDS.toNanos(1);
 
-	private static final long LONGEST_REST = TimeUnit.MILLISECONDS.toNanos(20);
+	private static final long MAX_REST = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private static final long NONE = Long.MAX_VALUE;
 
@@ -138,7 +138,7 @@ final class Heartbeat {
 		this.engine.perform(then);
 		lookWithin(this.engine.admission.pause(start), start);
 		this.engine.pendingReleases.sendDue();
-		this.rest = Math.min(LONGEST_REST, 4 * (this.engine.now() - start));
+		this.rest = Math.min(MAX_REST, 4 * (this.engine.now() - start));
 	}
 
 	private void look(LocalLock lock, List<Renewal> renewals, boolean early) {

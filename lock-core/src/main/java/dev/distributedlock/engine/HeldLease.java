@@ -171,7 +171,7 @@ final class HeldLease implements LockLease {
 	private void requireKept() {
 		if (!this.section.isValid(this.engine.now())) {
 			expire();
-			throw Texts.lostException(this.section, this.engine.now());
+			throw LockMessages.lostException(this.section, this.engine.now());
 		}
 	}
 
@@ -189,7 +189,7 @@ final class HeldLease implements LockLease {
 		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
 		// LockOptions checks the bounds.
 		LockOptions.builder().leaseTime(leaseTime).build();
-		Duration longest = this.engine.gateway.traits.longestLease();
+		Duration longest = this.engine.gateway.traits.maxLease();
 		if (leaseTime.compareTo(longest) > 0) {
 			throw this.engine.policy.refusals.leaseTooLong(leaseTime, longest);
 		}
@@ -201,13 +201,14 @@ final class HeldLease implements LockLease {
 	void extendNow(Duration lease) {
 		CompletableFuture<Void> extended = this.section.extend(lease);
 		if (!Deadline.await(extended, this.engine.policy.timeout, this.engine.time)) {
-			throw Texts.notExtended(this.section, this.engine.gateway.timedOut(Command.RENEW));
+			throw LockMessages.notExtended(this.section, this.engine.gateway.timedOut(Command.RENEW));
 		}
 		try {
 			extended.join();
 		}
 		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof LockStoreException failure) ? Texts.notExtended(this.section, failure) : ex;
+			throw (ex.getCause() instanceof LockStoreException failure)
+					? LockMessages.notExtended(this.section, failure) : ex;
 		}
 		requireKept();
 	}
@@ -220,7 +221,7 @@ final class HeldLease implements LockLease {
 		return extended.handleAsync((done, failure) -> {
 			timer.run();
 			if (failure instanceof LockStoreException known) {
-				throw Texts.notExtended(this.section, known);
+				throw LockMessages.notExtended(this.section, known);
 			}
 			requireKept();
 			return null;
@@ -277,7 +278,7 @@ final class HeldLease implements LockLease {
 				this.section.tellEnd(/* here= */ true);
 			}
 			if (this.section.loss != null) {
-				throw Texts.lostException(this.section, this.engine.now());
+				throw LockMessages.lostException(this.section, this.engine.now());
 			}
 		}
 	}
@@ -320,7 +321,7 @@ final class HeldLease implements LockLease {
 			this.section.tellEnd(/* here= */ true);
 		}
 		if (this.section.loss != null) {
-			result.completeExceptionally(Texts.lostException(this.section, this.engine.now()));
+			result.completeExceptionally(LockMessages.lostException(this.section, this.engine.now()));
 		}
 		result.complete(null);
 	}

@@ -147,7 +147,7 @@ final class Listeners {
 		}
 		if (!this.events.await(atMost)) {
 			logger.warn("A lock listener has not returned within {}: the shutdown continues without it",
-					Texts.duration(atMost));
+					LockMessages.duration(atMost));
 		}
 	}
 

@@ -174,12 +174,12 @@ final class LocalLock {
 
 	/** Returns the refusal for a caller whose time is up. */
 	Refused timeout(Waiter waiter, long now) {
-		Refusals refusals = this.policy.refusals;
+		Rejections refusals = this.policy.refusals;
 		Section user = this.section;
 		HeldPool drained = (waiter.pool != null && this.policy.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
 		if (user != null) {
-			return refusals.busy(waiter.call, Texts.holder(user, this.policy.instance, now), Texts.thread(user),
-					drained);
+			return refusals.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
+					LockMessages.thread(user), drained);
 		}
 		Bid bid = this.asking;
 		// For a caller that has waited behind others, the lock was busy, unless the store

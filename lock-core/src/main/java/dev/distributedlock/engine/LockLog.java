@@ -59,7 +59,7 @@ final class LockLog implements LockListener {
 
 	private static final Logger logger = LoggerFactory.getLogger(NAME);
 
-	private static final int MOST_NAMES = 1_000;
+	private static final int MAX_NAMES = 1_000;
 
 	private final LockKeyDisplay keys;
 
@@ -79,8 +79,8 @@ final class LockLog implements LockListener {
 	@Override
 	public void acquired(LockLease lease, Duration waited) {
 		if (logger.isDebugEnabled()) {
-			logger.debug(ACQUIRED, "Acquired lock {} after {}, with token {}", describe(lease), Texts.duration(waited),
-					lease.token());
+			logger.debug(ACQUIRED, "Acquired lock {} after {}, with token {}", describe(lease),
+					LockMessages.duration(waited), lease.token());
 		}
 	}
 
@@ -88,11 +88,11 @@ final class LockLog implements LockListener {
 	public void notAcquired(LockRequest request, DistributedLockException failure, Duration waited) {
 		if (logger.isTraceEnabled()) {
 			String holder = Arrays.stream(failure.getSuppressed())
-				.filter(Refusals.HeldBy.class::isInstance)
+				.filter(Rejections.HeldBy.class::isInstance)
 				.map((heldBy) -> ". " + heldBy.getMessage())
 				.collect(Collectors.joining());
-			logger.trace(NOT_ACQUIRED, "Lock {} not acquired after {}: {}{}", describe(request), Texts.duration(waited),
-					failure.getMessage(), holder);
+			logger.trace(NOT_ACQUIRED, "Lock {} not acquired after {}: {}{}", describe(request),
+					LockMessages.duration(waited), failure.getMessage(), holder);
 		}
 	}
 
@@ -100,7 +100,7 @@ final class LockLog implements LockListener {
 	public void renewed(LockLease lease) {
 		if (logger.isTraceEnabled()) {
 			logger.trace(RENEWED, "Renewed lock {}, valid for another {}", describe(lease),
-					Texts.duration(lease.remaining()));
+					LockMessages.duration(lease.remaining()));
 		}
 	}
 
@@ -111,13 +111,13 @@ final class LockLog implements LockListener {
 				case RELEASED -> "Released";
 				case LOST -> "Closed lost";
 				case UNCONFIRMED -> "Released (unconfirmed)";
-			}, describe(lease), Texts.duration(held), lease.token());
+			}, describe(lease), LockMessages.duration(held), lease.token());
 		}
 	}
 
 	@Override
 	public void closedElsewhere(LockLease lease, String acquirer, String closer) {
-		if (this.closedElsewhere.size() < MOST_NAMES && this.closedElsewhere.add(lease.name())) {
+		if (this.closedElsewhere.size() < MAX_NAMES && this.closedElsewhere.add(lease.name())) {
 			logger.warn("Lock '{}' was acquired by thread '{}' and its lease closed by thread '{}', without "
 					+ "LockLease.detach(). It is released, but until then another acquisition of the same key by "
 					+ "thread '{}' would have been nested. Call detach() on the lease before handing it to another "

@@ -46,7 +46,7 @@ final class PendingReleases {
 	private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
 	/** How long an attempt without a response may still reach the store. */
-	private static final long LONGEST_OUTAGE = TimeUnit.MINUTES.toNanos(10);
+	private static final long MAX_OUTAGE = TimeUnit.MINUTES.toNanos(10);
 
 	private static final int MAX_IN_FLIGHT = 4;
 
@@ -88,7 +88,7 @@ final class PendingReleases {
 
 	/** Releases a bid. */
 	void add(Bid bid, long now, Queue<Runnable> then) {
-		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.longestLease, bid.unanswered);
+		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.maxLease, bid.unanswered);
 		if (!bid.isKnownToBeStored()) {
 			release.need = Need.POSSIBLE;
 			release.cleanup = true;
@@ -100,7 +100,7 @@ final class PendingReleases {
 	void add(Grant grant, long notBefore, long now, Queue<Runnable> then) {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
-		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.longestLease, bid.unanswered);
+		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.maxLease, bid.unanswered);
 		release.toShorten = notBefore - now > 0;
 		add(release, now, then);
 	}
@@ -261,7 +261,7 @@ final class PendingReleases {
 
 		/** An attempt may still be executed when a silent store continues. */
 		private boolean isObsolete(long now) {
-			return this.leaseEnd + (this.twice ? LONGEST_OUTAGE : 0) - now <= 0;
+			return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;
 		}
 
 		/** Returns whether a shutdown has no reason to wait for it. */

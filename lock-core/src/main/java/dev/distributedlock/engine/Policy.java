@@ -18,7 +18,7 @@ final class Policy {
 
 	final HandOver handOver;
 
-	final Refusals refusals;
+	final Rejections refusals;
 
 	/** Counts the callers that wait. */
 	final WaitLimits waitLimits;
@@ -39,7 +39,7 @@ final class Policy {
 	/** Whether the registry is closed and grants no more locks. */
 	volatile boolean closed;
 
-	Policy(String instance, HandOver handOver, Refusals refusals, long timeout, StoreTraits traits,
+	Policy(String instance, HandOver handOver, Rejections refusals, long timeout, StoreTraits traits,
 			LongUnaryOperator random, @Nullable LockKeyDisplay mdc, WaitLimits waitLimits) {
 		this.instance = instance;
 		this.handOver = handOver;

@@ -42,7 +42,7 @@ final class Reentry {
 				nested.extendNow(Duration.ofNanos(longer));
 			}
 			catch (LockLostException ex) {
-				throw Texts.notReentered(section, this.engine.now());
+				throw LockMessages.notReentered(section, this.engine.now());
 			}
 		}
 		return nested.attached().nest(call.holdAtLeast()) ? nested : null;
@@ -81,8 +81,8 @@ final class Reentry {
 			}
 			if (failure != null) {
 				Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-				result.completeExceptionally(
-						(cause instanceof LockLostException) ? Texts.notReentered(section, this.engine.now()) : cause);
+				result.completeExceptionally((cause instanceof LockLostException)
+						? LockMessages.notReentered(section, this.engine.now()) : cause);
 			}
 		});
 		return result;
@@ -104,7 +104,7 @@ final class Reentry {
 		if (!section.isValid(this.engine.now())) {
 			held.expire();
 			if (section.loss != null && section.leases().stream().anyMatch(LockContext::inSection)) {
-				throw Texts.notReentered(section, this.engine.now());
+				throw LockMessages.notReentered(section, this.engine.now());
 			}
 			// The lock was released, or it was acquired by hand, lost and perhaps
 			// forgotten.

@@ -29,11 +29,11 @@ final class Renewer {
 
 	private static final long CLAIM_RETRY = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final long SHORTEST_LEASE = TimeUnit.MILLISECONDS.toNanos(1);
+	private static final long MIN_LEASE = TimeUnit.MILLISECONDS.toNanos(1);
 
-	private static final long SHORTEST_GAP = TimeUnit.MILLISECONDS.toNanos(5);
+	private static final long MIN_GAP = TimeUnit.MILLISECONDS.toNanos(5);
 
-	private static final long LONGEST_GAP = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_GAP = TimeUnit.SECONDS.toNanos(1);
 
 	private final Section section;
 
@@ -120,7 +120,7 @@ final class Renewer {
 	private void planAt(long regular, long now) {
 		long left = Math.max(0, this.section.remaining(now));
 		// A renewal must leave time for another one, in case it fails.
-		long gap = Math.max(SHORTEST_GAP, Math.min(LONGEST_GAP, covered() / 50));
+		long gap = Math.max(MIN_GAP, Math.min(MAX_GAP, covered() / 50));
 		long latest = Math.max(left / 2, Math.min(left, gap));
 		this.grant.dueAt = now + ((isUnclaimed() || renews(now)) ? Math.min(regular - now, latest) : left);
 	}
@@ -144,7 +144,7 @@ final class Renewer {
 			return;
 		}
 		long wanted = claims ? this.firstLease : Math.min(this.leaseTime, allowed(now));
-		long lease = Math.max(wanted, Math.max(SHORTEST_LEASE, this.section.keptUntil - now));
+		long lease = Math.max(wanted, Math.max(MIN_LEASE, this.section.keptUntil - now));
 		this.grant.requested(lease);
 		renewals.add(new Renewal(this.grant, lease, now, this.grant.validUntil, claims));
 		planAt(now + (claims ? CLAIM_RETRY : this.leaseTime / 6), now);
@@ -159,14 +159,14 @@ final class Renewer {
 		}
 		if (!this.ownerGoneLogged) {
 			this.ownerGoneLogged = true;
-			log(() -> Texts.ownerGone(this.section, thread), then);
+			log(() -> LockMessages.ownerGone(this.section, thread), then);
 		}
 		return false;
 	}
 
 	private void confirmed(Renewal renewal, boolean again, long now, Queue<Runnable> then) {
 		if (again) {
-			log(() -> Texts.renewedAgain(this.section), then);
+			log(() -> LockMessages.renewedAgain(this.section), then);
 		}
 		if (!renewal.claim) {
 			this.section.tell((listener) -> listener.renewed(this.section.first), then);
@@ -176,7 +176,7 @@ final class Renewer {
 
 	private void failed(LockStoreException failure, long now, Queue<Runnable> then) {
 		if (!this.grant.suspect) {
-			log(() -> Texts.renewalFailed(this.section, failure, now), then);
+			log(() -> LockMessages.renewalFailed(this.section, failure, now), then);
 		}
 		this.section.tell((listener) -> listener.renewalFailed(this.section.first, failure), then);
 	}

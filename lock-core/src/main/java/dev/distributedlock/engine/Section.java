@@ -286,7 +286,7 @@ final class Section {
 		if (tellsAll) {
 			long now = this.lock.engine.now();
 			report(here, () -> {
-				Texts.logLoss(this, now);
+				LockMessages.logLoss(this, now);
 				listeners.tellHere((listener) -> listener.lost(event));
 			});
 		}

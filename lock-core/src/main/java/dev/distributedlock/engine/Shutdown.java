@@ -37,7 +37,7 @@ final class Shutdown {
 
 	private static final long LOOK_AGAIN = Duration.ofMillis(20).toNanos();
 
-	private static final int MOST_NAMED = 5;
+	private static final int MAX_NAMED = 5;
 
 	private final Engine engine;
 
@@ -134,18 +134,19 @@ final class Shutdown {
 	}
 
 	private void warn(List<Section> used) {
-		String named = used.stream().limit(MOST_NAMED).map(this::name).collect(Collectors.joining(", "));
-		String more = (used.size() > MOST_NAMED) ? " and " + (used.size() - MOST_NAMED) + " more" : "";
+		String named = used.stream().limit(MAX_NAMED).map(this::name).collect(Collectors.joining(", "));
+		String more = (used.size() > MAX_NAMED) ? " and " + (used.size() - MAX_NAMED) + " more" : "";
 		logger.warn(LockLog.SHUTDOWN,
 				"{} lock(s) are still held {} after the shutdown began and are taken away now: {}{}. "
 						+ "Next step: end this work earlier, or raise the time-out of the shutdown",
-				used.size(), Texts.duration(this.grace), named, more);
+				used.size(), LockMessages.duration(this.grace), named, more);
 	}
 
 	private String name(Section section) {
 		Thread thread = section.thread();
 		String by = (thread != null) ? " by thread '" + thread.getName() + "'" : "";
-		return Texts.describe(section) + by + " for " + Texts.duration(section.heldFor(this.engine.now()));
+		return LockMessages.describe(section) + by + " for "
+				+ LockMessages.duration(section.heldFor(this.engine.now()));
 	}
 
 	/** Polls, because the timer's thread may be the one that closes the registry. */

@@ -161,7 +161,7 @@ final class StoreState {
 
 		String describe() {
 			return (this.failures == 1) ? "1 failed command" : this.failures + " failed commands within "
-					+ Texts.duration(Duration.ofNanos(this.last - this.since));
+					+ LockMessages.duration(Duration.ofNanos(this.last - this.since));
 		}
 
 	}

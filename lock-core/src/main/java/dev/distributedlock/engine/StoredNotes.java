@@ -51,8 +51,7 @@ final class StoredNotes {
 	StoredNotes(Engine engine) {
 		StoreTraits traits = engine.gateway.traits;
 		this.engine = engine;
-		this.lease = Collections
-			.min(List.of(Collections.max(List.of(LEASE, traits.shortestLease())), traits.longestLease()));
+		this.lease = Collections.min(List.of(Collections.max(List.of(LEASE, traits.minLease())), traits.maxLease()));
 	}
 
 	/** Returns whether a key is that of a note, also of an application with a prefix. */

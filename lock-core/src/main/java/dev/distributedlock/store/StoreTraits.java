@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * The features and limits of a store. They are constant.
  *
  * @param features the supported features
- * @param shortestLease the shortest lease that can be acquired
- * @param longestLease the longest lease that can be acquired or renewed
+ * @param minLease the shortest lease that can be acquired
+ * @param maxLease the longest lease that can be acquired or renewed
  * @param defaultLease the lease of locks that specify none, {@code null} for that of the
  * library
  * @param commandTimeout the maximum time the store needs for an answer, {@code null} if
  * it specifies none; the application may override it
  */
-public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Duration longestLease,
+public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duration maxLease,
 		@Nullable Duration defaultLease, @Nullable Duration commandTimeout) {
 
 	/** Longer than any other duration. */
@@ -30,9 +30,9 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 
 	public StoreTraits {
 		features = features.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(features));
-		if (shortestLease.isNegative() || shortestLease.isZero() || shortestLease.compareTo(longestLease) > 0) {
+		if (minLease.isNegative() || minLease.isZero() || minLease.compareTo(maxLease) > 0) {
 			throw new IllegalArgumentException("The shortest lease must be positive and at most the longest but was "
-					+ shortestLease + " with a longest lease of " + longestLease);
+					+ minLease + " with a longest lease of " + maxLease);
 		}
 		if (commandTimeout != null && (commandTimeout.isNegative() || commandTimeout.isZero())) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);
@@ -63,9 +63,8 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 		for (LockStore part : parts) {
 			StoreTraits its = part.traits();
 			common.features.retainAll(its.features);
-			common.shortestLease = max(common.shortestLease, its.shortestLease);
-			common.longestLease = (its.longestLease.compareTo(common.longestLease) < 0) ? its.longestLease
-					: common.longestLease;
+			common.minLease = max(common.minLease, its.minLease);
+			common.maxLease = (its.maxLease.compareTo(common.maxLease) < 0) ? its.maxLease : common.maxLease;
 			if (its.commandTimeout != null) {
 				common.commandTimeout = (common.commandTimeout != null) ? max(common.commandTimeout, its.commandTimeout)
 						: its.commandTimeout;
@@ -100,9 +99,9 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 
 		private final Set<StoreFeature> features = EnumSet.noneOf(StoreFeature.class);
 
-		private Duration shortestLease = Duration.ofMillis(1);
+		private Duration minLease = Duration.ofMillis(1);
 
-		private Duration longestLease = UNLIMITED;
+		private Duration maxLease = UNLIMITED;
 
 		private @Nullable Duration defaultLease;
 
@@ -128,8 +127,8 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 		 * @return this
 		 */
 		public Builder leases(Duration shortest, Duration longest) {
-			this.shortestLease = shortest;
-			this.longestLease = longest;
+			this.minLease = shortest;
+			this.maxLease = longest;
 			return this;
 		}
 
@@ -160,8 +159,7 @@ public record StoreTraits(Set<StoreFeature> features, Duration shortestLease, Du
 		 * @return the traits
 		 */
 		public StoreTraits build() {
-			return new StoreTraits(this.features, this.shortestLease, this.longestLease, this.defaultLease,
-					this.commandTimeout);
+			return new StoreTraits(this.features, this.minLease, this.maxLease, this.defaultLease, this.commandTimeout);
 		}
 
 	}

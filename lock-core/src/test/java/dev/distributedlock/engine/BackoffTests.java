@@ -46,7 +46,7 @@ class BackoffTests {
 		LockHolder holder = new LockHolder("there", 1, null, null);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(500),
 				Duration.ofSeconds(1));
-		assertThat(Texts.held(holder, false)).isEqualTo(", held by another caller");
+		assertThat(LockMessages.held(holder, false)).isEqualTo(", held by another caller");
 	}
 
 }

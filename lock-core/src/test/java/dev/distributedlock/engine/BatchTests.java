@@ -58,7 +58,7 @@ class BatchTests {
 	void uncontendedLocksTakeOneRoundTripToAcquireAndOneToRelease(Call call) {
 		List<LockRequest> requests = new ArrayList<>(requests(100));
 		requests.set(10, requests.get(10).shared());
-		requests.set(20, requests.get(20).fairly());
+		requests.set(20, requests.get(20).fair(true));
 		requests.set(30, requests.get(30).permits(3));
 		this.line.always(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		this.line.always(Operation.RELEASE, Fault.REPLY_HELD_BACK);

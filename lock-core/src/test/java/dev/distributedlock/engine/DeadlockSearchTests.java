@@ -167,7 +167,7 @@ class DeadlockSearchTests {
 		call(two, lock("a").shared());
 		Call writer = call(two, lock("b"));
 		reader.wants(lock("b").shared());
-		writer.wants(lock("a").fairly());
+		writer.wants(lock("a").fair(true));
 		Call many = call(one, IntStream.range(0, 50).mapToObj((i) -> lock("many", i)).toArray(LockRequest[]::new));
 		call(two, lock("c")).wants(lock("many", 49));
 		many.wants(lock("c"));

@@ -169,7 +169,7 @@ class EngineStressTests {
 				// conflict.
 				int mode = (this.shared) ? random.nextInt(4) : 0;
 				request = (mode == 1) ? request.shared() : (mode == 2) ? request.permits(2) : request;
-				request = (this.shared && random.nextBoolean()) ? request.fairly() : request;
+				request = (this.shared && random.nextBoolean()) ? request.fair(true) : request;
 				try (LockLease lease = node.acquire(request)) {
 					section(key, lease, request.maxHolders(), random);
 				}

@@ -271,7 +271,7 @@ class FirstAnswerTests {
 			return switch (this) {
 				case PLAIN -> request;
 				case TRIED_ONCE -> request.waitTime(Duration.ZERO);
-				case FAIR -> request.fairly();
+				case FAIR -> request.fair(true);
 				case SHARED -> request.shared();
 				case PERMITS -> request.permits(1);
 			};

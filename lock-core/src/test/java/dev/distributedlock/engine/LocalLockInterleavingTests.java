@@ -131,7 +131,7 @@ class LocalLockInterleavingTests {
 		private final List<Waiter> callers = IntStream.range(0, 3).mapToObj((number) -> waiter()).toList();
 
 		private static Engine engine(LockStore store) {
-			Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "one", TIMEOUT);
+			Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
 			Timeline never = new Never();
 			Listeners listeners = new Listeners(List.of(), new EventQueue(never), Runnable::run);
 			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, refusals, listeners);

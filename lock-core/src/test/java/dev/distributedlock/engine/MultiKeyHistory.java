@@ -144,7 +144,7 @@ final class MultiKeyHistory {
 		return pick(1 + this.random.nextInt(6)).stream()
 			.map((key) -> request(key, waitTime))
 			.map((plain) -> switch (this.random.nextInt(12)) {
-				case 0 -> plain.fairly();
+				case 0 -> plain.fair(true);
 				case 1 -> plain.shared();
 				case 2 -> plain.permits(2);
 				case 3 -> plain.holdAtLeast(Duration.ofMillis(30));

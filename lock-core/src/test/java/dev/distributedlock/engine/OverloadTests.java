@@ -77,7 +77,7 @@ class OverloadTests {
 	private int keys;
 
 	private Engine engine() {
-		Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
+		Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
 		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
 		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, refusals, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), refusals, TIMEOUT.toNanos(),
@@ -180,7 +180,7 @@ class OverloadTests {
 		List<Integer> order = new ArrayList<>();
 		for (int i = 0; i < 400; i++) {
 			int number = i;
-			acquire(LockRequest.of("orders").fairly().waitTime(Duration.ofHours(1))).thenAccept((lease) -> {
+			acquire(LockRequest.of("orders").fair(true).waitTime(Duration.ofHours(1))).thenAccept((lease) -> {
 				order.add(number);
 				lease.closeAsync();
 			});

@@ -34,7 +34,7 @@ class PlantedBugsTests {
 	}
 
 	/** Fewer than can be simulated in a minute. */
-	private static final int MOST_HISTORIES = 5000;
+	private static final int MAX_HISTORIES = 5000;
 
 	static Stream<Bug> quick() {
 		return Stream.of(
@@ -67,7 +67,7 @@ class PlantedBugsTests {
 				new Bug("the attempt of somebody who has left is forgotten", "Bid",
 						"this.lock.engine.pendingReleases.add(this, now, then);", ""),
 				new Bug("a pending release is forgotten too early", "PendingReleases",
-						"return this.leaseEnd + (this.twice ? LONGEST_OUTAGE : 0) - now <= 0;", "return true;"),
+						"return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;", "return true;"),
 				new Bug("a stale message is believed", "Bid", "&& message.acquired().token() > this.deniedToken", ""),
 				new Bug("a grant for nobody is kept", "Bid", "this.lock.release(granted, now, then);",
 						"this.stored = false;"),
@@ -115,7 +115,7 @@ class PlantedBugsTests {
 		ChangedEngine engine = ChangedEngine.of(bug.type, bug.original, bug.replacement);
 		List<?> violations = List.of();
 		int histories = 0;
-		while (violations.isEmpty() && histories < MOST_HISTORIES) {
+		while (violations.isEmpty() && histories < MAX_HISTORIES) {
 			violations = engine.run(histories++, /* errors= */ false);
 		}
 		assertThat(violations).as("after %d histories", histories).isNotEmpty();

@@ -114,7 +114,7 @@ class PoolWatchTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void oneWaiterFailsIfTheHolderCannotGetAConnection(boolean fair) {
-		LockRequest order = fair ? ORDER.fairly() : ORDER;
+		LockRequest order = fair ? ORDER.fair(true) : ORDER;
 		hold(order, this::getConnection);
 		await(order);
 		await(order);

@@ -186,10 +186,10 @@ class SharedLocksTests {
 	@Test
 	void fairCallersAreServedInTheOrderOfTheWholeCluster() {
 		List<CompletableFuture<LockLease>> order = new ArrayList<>();
-		LockLease first = Registries.granted(acquire(this.here, WRITE.fairly()));
+		LockLease first = Registries.granted(acquire(this.here, WRITE.fair(true)));
 		for (int i = 0; i < 12; i++) {
 			// Two requests of one instance, then one of the other.
-			order.add(acquire((i % 3 == 2) ? this.there : this.here, WRITE.fairly()));
+			order.add(acquire((i % 3 == 2) ? this.there : this.here, WRITE.fair(true)));
 			this.time.advance(Duration.ofMillis(1));
 		}
 		first.close();
@@ -258,7 +258,7 @@ class SharedLocksTests {
 
 		};
 		DefaultLockRegistry node = this.registries.create(simple, (builder) -> builder);
-		for (LockRequest request : List.of(READ, WRITE.permits(2), WRITE.fairly())) {
+		for (LockRequest request : List.of(READ, WRITE.permits(2), WRITE.fair(true))) {
 			assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(() -> node.acquire(request))
 				.withMessageContaining("'orders'")
 				.withMessageContaining("'simple'");

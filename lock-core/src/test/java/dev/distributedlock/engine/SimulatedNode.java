@@ -30,7 +30,7 @@ final class SimulatedNode implements Timeline {
 
 	private static final long MS = VirtualTime.MS;
 
-	private static final int MOST_CALLERS = 5;
+	private static final int MAX_CALLERS = 5;
 
 	private final VirtualTime time;
 
@@ -86,7 +86,7 @@ final class SimulatedNode implements Timeline {
 		this.callers = 0;
 		this.line = new SimulatedLine(this.time, this.store, this, this.checks);
 		Duration timeout = Duration.ofNanos(SimulatedLine.TIMEOUT);
-		Refusals refusals = new Refusals(LockKeyDisplay.PLAIN, "simulated", timeout);
+		Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
 		Listeners listeners = new Listeners(List.of(new Ear()), new EventQueue(this), this::later);
 		Gateway gateway = new Gateway(this.line, "simulated", this, timeout, refusals, listeners);
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
@@ -215,7 +215,7 @@ final class SimulatedNode implements Timeline {
 	void work() {
 		if (this.checks.load()) {
 			this.time.after(this, (1 + this.time.random.nextInt(40)) * MS, this::work);
-			if (this.callers < MOST_CALLERS) {
+			if (this.callers < MAX_CALLERS) {
 				call(this.time.random);
 			}
 		}
@@ -234,7 +234,7 @@ final class SimulatedNode implements Timeline {
 			.build();
 		LockRequest plain = new LockRequest("k", key, options);
 		LockRequest request = switch (random.nextInt(12)) {
-			case 0 -> plain.fairly();
+			case 0 -> plain.fair(true);
 			case 1 -> plain.shared();
 			case 2 -> plain.permits(2);
 			default -> plain;

@@ -218,7 +218,7 @@ class StoreTraitsInTheEngineTests {
 		this.store.traits(StoreTraits.of(StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		registry.requireSupport(ORDER.shared());
-		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fairly())) {
+		for (LockRequest request : List.of(ORDER.permits(3), ORDER.fair(true))) {
 			assertThatExceptionOfType(UnsupportedOperationException.class)
 				.isThrownBy(() -> registry.requireSupport(request));
 		}

@@ -136,7 +136,7 @@ class WaitLimitsTests {
 	/** How the lock is requested. */
 	enum Mode {
 
-		EXCLUSIVE((request) -> request), FAIR(LockRequest::fairly), SHARED(LockRequest::shared),
+		EXCLUSIVE((request) -> request), FAIR((request) -> request.fair(true)), SHARED(LockRequest::shared),
 		PERMITS((request) -> request.permits(2));
 
 		private final UnaryOperator<LockRequest> of;

@@ -12,7 +12,7 @@ class StoreTraitsTests {
 	@Test
 	void plainStoreKeepsALeaseAndCanDoNothingElse() {
 		assertThat(StoreTraits.PLAIN.features()).isEmpty();
-		assertThat(StoreTraits.PLAIN.longestLease()).isGreaterThan(Duration.ofDays(365_000));
+		assertThat(StoreTraits.PLAIN.maxLease()).isGreaterThan(Duration.ofDays(365_000));
 		assertThat(StoreTraits.PLAIN.commandTimeout()).isNull();
 	}
 

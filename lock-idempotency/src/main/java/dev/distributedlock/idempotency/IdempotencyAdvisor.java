@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +34,13 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	/** A row that was changed after the snapshot of the transaction. */
 	private static final int MARIADB_CHANGED = 1020;
 
-	private final transient LockOperationSource operations;
+	private final transient LockedMethodSource operations;
 
 	private final transient PropertyResolver properties;
 
 	private final transient Supplier<IdempotentCalls> calls;
 
-	IdempotencyAdvisor(LockOperationSource operations, PropertyResolver properties, Supplier<IdempotentCalls> calls) {
+	IdempotencyAdvisor(LockedMethodSource operations, PropertyResolver properties, Supplier<IdempotentCalls> calls) {
 		this.operations = operations;
 		this.properties = properties;
 		this.calls = calls;
@@ -55,7 +55,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 		return found.isPresent();
 	}
 
-	private Optional<IdempotentMethod> idempotent(LockOperation operation) {
+	private Optional<IdempotentMethod> idempotent(LockedMethod operation) {
 		return IdempotentMethod.of(operation, this.properties);
 	}
 

@@ -42,7 +42,7 @@ import org.springframework.util.ClassUtils;
 final class ObjectGraph {
 
 	/** A type may contain itself, as often as a client likes. */
-	private static final int LONGEST_PATH = 200;
+	private static final int MAX_PATH = 200;
 
 	/** As in Jackson, and well below what overflows the stack. */
 	private static final int MAX_DEPTH = 500;
@@ -274,7 +274,7 @@ final class ObjectGraph {
 		DataFields data = DataFields.of(type);
 		data.initialize(value);
 		for (Field field : data.fields()) {
-			String further = (path.length() < LONGEST_PATH) ? path + "." + field.getName() : path;
+			String further = (path.length() < MAX_PATH) ? path + "." + field.getName() : path;
 			field.setAccessible(true);
 			// hashCode() is called first, which fills such a cache.
 			if (DataFields.mayCacheHashCode(field) && Integer.valueOf(value.hashCode()).equals(field.get(value))) {

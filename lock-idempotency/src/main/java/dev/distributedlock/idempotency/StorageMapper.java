@@ -59,7 +59,7 @@ import tools.jackson.databind.ser.std.ToStringSerializerBase;
  * Derives the mapper for stored answers from that of the application, whose modules it
  * needs. Settings for HTTP responses lose data, often only for some values: a date format
  * drops fractions of a second, and a small {@code Long} in a map becomes an
- * {@code Integer}. {@link AnswerJson} would refuse those answers after the method has
+ * {@code Integer}. {@link ResultJson} would refuse those answers after the method has
  * run, so this mapper avoids the common losses.
  */
 final class StorageMapper {

@@ -106,7 +106,7 @@ class GeneratedTypesTests {
 
 	private void assertResults(boolean mayBeRefused) throws Exception {
 		for (JsonMapper mapper : MAPPERS) {
-			AnswerJson json = new AnswerJson(mapper);
+			ResultJson json = new ResultJson(mapper);
 			assertForAllTypes((type, seed) -> {
 				IdempotentMethod method = new IdempotentMethod("generated", null, Duration.ofDays(1), type(type),
 						new DefaultTransactionAttribute());

@@ -450,10 +450,10 @@ class IdempotencyIntegrationTests {
 		String id = UUID.randomUUID().toString();
 		assertThatIllegalStateException().isThrownBy(() -> this.payments.unreadable(id))
 			.withMessageContainingAll("'unreadable'", "Drawing", "record");
-		assertThatIllegalStateException().isThrownBy(() -> this.payments.large(id, AnswerTable.LARGEST))
+		assertThatIllegalStateException().isThrownBy(() -> this.payments.large(id, ResultTable.LARGEST))
 			.withMessageContainingAll("'large'", "such as an id");
 		assertThat(this.payments.count(id)).isZero();
-		int largest = AnswerTable.LARGEST - 2;
+		int largest = ResultTable.LARGEST - 2;
 		assertThat(this.payments.large(id, largest)).isEqualTo(this.payments.large(id, largest)).hasSize(largest);
 	}
 

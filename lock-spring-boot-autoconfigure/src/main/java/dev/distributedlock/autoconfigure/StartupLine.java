@@ -76,7 +76,9 @@ final class StartupLine {
 		// Others may be used in code.
 		this.configured.stream()
 			// As an environment variable has the name.
-			.filter((name) -> names.stream().map(LockSettings::uniform).noneMatch(LockSettings.uniform(name)::equals))
+			.filter((name) -> names.stream()
+				.map(LockSettings::canonicalName)
+				.noneMatch(LockSettings.canonicalName(name)::equals))
 			.forEach((name) -> SimilarNames.find(name, names)
 				.ifPresent((meant) -> logger.warn(
 						"No lock is named '{}', so distributed-lock.locks.{} has no effect (did you mean '{}'?)", name,

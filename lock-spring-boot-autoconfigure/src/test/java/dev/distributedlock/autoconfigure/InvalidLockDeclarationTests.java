@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 import io.reactivex.rxjava3.core.Single;
 import org.apache.commons.logging.LogFactory;
@@ -202,7 +202,7 @@ class InvalidLockDeclarationTests {
 
 	@Test
 	void skippingWhatCannotBeEmptyIsRefused() {
-		explains(SkippedSingle.class, "run()", "onFailure = \"SKIP\"", "Single cannot be empty", "LockBusyException");
+		explains(SkippedSingle.class, "run()", "whenBusy = \"SKIP\"", "Single cannot be empty", "LockBusyException");
 	}
 
 	@Test
@@ -288,7 +288,7 @@ class InvalidLockDeclarationTests {
 		public void lazily() {
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "several", key = "#x")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "several", key = "#x")
 		public void key(String id) {
 		}
 
@@ -742,7 +742,7 @@ class InvalidLockDeclarationTests {
 
 	static class SkippedSingle {
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public Single<String> run() {
 			return Single.just("x");
 		}

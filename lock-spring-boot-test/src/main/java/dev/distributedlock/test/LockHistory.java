@@ -21,7 +21,7 @@ final class LockHistory implements LockListener {
 	@GuardedBy("this")
 	private final List<Entry> entries = new ArrayList<>();
 
-	private final List<LockRefusal> refusals = new CopyOnWriteArrayList<>();
+	private final List<LockRejection> rejections = new CopyOnWriteArrayList<>();
 
 	private final List<LockRequest> waiting = new CopyOnWriteArrayList<>();
 
@@ -44,7 +44,7 @@ final class LockHistory implements LockListener {
 
 	@Override
 	public void notAcquired(LockRequest request, DistributedLockException failure, Duration waited) {
-		this.refusals.add(new LockRefusal(request.name(), request.key(), failure, waited));
+		this.rejections.add(new LockRejection(request.name(), request.key(), failure, waited));
 	}
 
 	@Override
@@ -67,8 +67,8 @@ final class LockHistory implements LockListener {
 		return this.entries.stream().map(Entry::use).toList();
 	}
 
-	List<LockRefusal> refusals() {
-		return List.copyOf(this.refusals);
+	List<LockRejection> rejections() {
+		return List.copyOf(this.rejections);
 	}
 
 	List<LockRequest> waiting() {
@@ -97,7 +97,7 @@ final class LockHistory implements LockListener {
 	/** Removes the finished uses. */
 	synchronized void clear() {
 		this.entries.removeIf((entry) -> !entry.isHeld());
-		this.refusals.clear();
+		this.rejections.clear();
 		this.closedElsewhere.clear();
 	}
 

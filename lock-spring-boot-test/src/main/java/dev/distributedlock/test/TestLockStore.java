@@ -23,13 +23,13 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
  */
 final class TestLockStore extends DelegatingLockStore {
 
-	private final StoreTrouble trouble;
+	private final StoreFaults trouble;
 
 	private final StoreGrants grants = new StoreGrants();
 
 	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
 
-	TestLockStore(InMemoryLockStore store, StoreTrouble trouble) {
+	TestLockStore(InMemoryLockStore store, StoreFaults trouble) {
 		super(store);
 		this.trouble = trouble;
 	}

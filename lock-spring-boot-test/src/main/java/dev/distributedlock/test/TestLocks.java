@@ -27,7 +27,7 @@ import org.assertj.core.api.AssertProvider;
  * &#64;Test
  * void tellsTheCustomerThatTheOrderIsBeingPaid() {
  *     this.locks.skipWaits();
- *     try (ElsewhereHold other = this.locks.holdElsewhere("orders", "42")) {
+ *     try (RemoteHolder other = this.locks.holdElsewhere("orders", "42")) {
  *         assertThatExceptionOfType(LockBusyException.class)
  *             .isThrownBy(() -&gt; this.payments.pay(new Order("42")));
  *     }
@@ -46,13 +46,13 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	private final InMemoryLockStore memory = new InMemoryLockStore(this.time);
 
-	private final StoreTrouble trouble = new StoreTrouble();
+	private final StoreFaults trouble = new StoreFaults();
 
 	private final TestLockStore store = new TestLockStore(this.memory, this.trouble);
 
 	private final LockHistory history = new LockHistory();
 
-	private final List<ElsewhereHold> elsewhere = new CopyOnWriteArrayList<>();
+	private final List<RemoteHolder> elsewhere = new CopyOnWriteArrayList<>();
 
 	private final Evictions evictions = new Evictions(this.store, this.history);
 
@@ -100,13 +100,13 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Lets another instance hold a lock. The other instance renews the lock until it
-	 * releases it, {@linkplain ElsewhereHold#crash() dies}, or the test ends.
+	 * releases it, {@linkplain RemoteHolder#crash() dies}, or the test ends.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key, none if there is one lock of that name
 	 * @return the hold
 	 * @throws IllegalStateException if the lock is held
 	 */
-	public ElsewhereHold holdElsewhere(String name, Object... keyParts) {
+	public RemoteHolder holdElsewhere(String name, Object... keyParts) {
 		return holdElsewhere(LockRequest.of(name, keyParts));
 	}
 
@@ -117,8 +117,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @return the hold
 	 * @throws IllegalStateException if the current holders do not allow another one
 	 */
-	public ElsewhereHold holdElsewhere(LockRequest request) {
-		ElsewhereHold hold = new ElsewhereHold(this.memory, this.time, request);
+	public RemoteHolder holdElsewhere(LockRequest request) {
+		RemoteHolder hold = new RemoteHolder(this.memory, this.time, request);
 		this.elsewhere.add(hold);
 		return hold;
 	}
@@ -161,7 +161,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @param times how many of them
 	 */
 	public void failNext(StoreOperation operation, int times) {
-		this.trouble.next(operation, StoreTrouble.Kind.REFUSED, times);
+		this.trouble.next(operation, StoreFaults.Kind.REFUSED, times);
 	}
 
 	/**
@@ -170,7 +170,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @param operation the operation whose answer is lost
 	 */
 	public void loseReply(StoreOperation operation) {
-		this.trouble.next(operation, StoreTrouble.Kind.REPLY_LOST, 1);
+		this.trouble.next(operation, StoreFaults.Kind.REPLY_LOST, 1);
 	}
 
 	/**
@@ -232,8 +232,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * began.
 	 * @return the refusals, in order
 	 */
-	public List<LockRefusal> refusals() {
-		return this.history.refusals();
+	public List<LockRejection> rejections() {
+		return this.history.rejections();
 	}
 
 	/**
@@ -266,7 +266,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 		this.trouble.clear();
 		this.store.reachableAgain();
 		this.time.skipWaits(false);
-		this.elsewhere.forEach(ElsewhereHold::release);
+		this.elsewhere.forEach(RemoteHolder::release);
 		this.elsewhere.clear();
 		this.evictions.evictForgotten();
 		// Reports the end of those holds.
@@ -290,7 +290,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	/** Completes the releases that the library repeats for a while. */
 	void settle() {
 		reset();
-		this.time.advance(ElsewhereHold.LEASE);
+		this.time.advance(RemoteHolder.LEASE);
 	}
 
 	/** Resets everything, and closes the registry and the clock. */

@@ -37,7 +37,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 			failWithMessage(
 					"%nExpecting the application to have acquired the lock%n  '%s'%nbut it acquired%n  %s%n"
 							+ "and was refused%n  %s",
-					key.value(), orNone(this.actual.uses()), orNone(this.actual.refusals()));
+					key.value(), orNone(this.actual.uses()), orNone(this.actual.rejections()));
 		}
 		return new LockUsesAssert(key, uses);
 	}
@@ -66,14 +66,14 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	 * @param keyParts the value of its key
 	 * @return this
 	 */
-	public TestLocksAssert wasRefused(String name, Object... keyParts) {
+	public TestLocksAssert wasRejected(String name, Object... keyParts) {
 		isNotNull();
 		LockKey key = LockKey.of(name, keyParts);
-		if (this.actual.refusals().stream().noneMatch((refusal) -> refusal.key().equals(key))) {
+		if (this.actual.rejections().stream().noneMatch((refusal) -> refusal.key().equals(key))) {
 			failWithMessage(
 					"%nExpecting the application to have been refused the lock%n  '%s'%nbut it was refused%n"
 							+ "  %s%nand acquired%n  %s",
-					key.value(), orNone(this.actual.refusals()), orNone(this.actual.uses()));
+					key.value(), orNone(this.actual.rejections()), orNone(this.actual.uses()));
 		}
 		return this;
 	}

@@ -50,7 +50,7 @@ class AutoConfigureTestLocksTests {
 	@Test
 	void methodDoesNotRunWhileTheLockIsHeldElsewhere() {
 		this.locks.skipWaits();
-		try (ElsewhereHold other = this.locks.holdElsewhere("orders", "42")) {
+		try (RemoteHolder other = this.locks.holdElsewhere("orders", "42")) {
 			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.shop.pay("42"));
 			assertThat(this.shop.tryPay(other.key().value().substring("orders:".length()))).isEmpty();
 		}
@@ -84,7 +84,7 @@ class AutoConfigureTestLocksTests {
 
 	@Test
 	void waitingCallGetsTheLockWhenItsHolderIsDone() {
-		ElsewhereHold other = this.locks.holdElsewhere("orders", "42");
+		RemoteHolder other = this.locks.holdElsewhere("orders", "42");
 		CompletableFuture<Integer> call = CompletableFuture.supplyAsync(() -> this.shop.pay("42"));
 		Awaitility.await("the call to wait").untilAsserted(() -> assertThat(this.locks).isWaitedFor("orders", "42"));
 		other.release();
@@ -94,7 +94,7 @@ class AutoConfigureTestLocksTests {
 	@RepeatedTest(2)
 	void testsDoNotSeeWhatOthersHaveDone() {
 		assertThat(this.locks.uses()).isEmpty();
-		assertThat(this.locks.refusals()).isEmpty();
+		assertThat(this.locks.rejections()).isEmpty();
 		this.shop.pay("42");
 		this.locks.holdElsewhere("orders", "42");
 		this.locks.partition();

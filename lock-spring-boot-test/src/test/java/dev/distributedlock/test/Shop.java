@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import reactor.core.publisher.Mono;
 
 /**
@@ -34,7 +34,7 @@ class Shop {
 		this.paid.add(order);
 	}
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#order")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#order")
 	public Optional<String> tryPay(String order) {
 		return Optional.of(order);
 	}

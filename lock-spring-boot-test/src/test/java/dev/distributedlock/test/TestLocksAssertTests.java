@@ -61,10 +61,10 @@ class TestLocksAssertTests {
 
 	@Test
 	void lockThatWasRefused() {
-		fails(() -> assertThat(this.locks).wasRefused("orders", 42), "'orders:42'", "refused");
+		fails(() -> assertThat(this.locks).wasRejected("orders", 42), "'orders:42'", "refused");
 		this.locks.holdElsewhere("orders", 42);
 		assertThat(this.locks.registry().tryAcquire(LockRequest.of("orders", 42).waitTime(Duration.ZERO))).isEmpty();
-		assertThat(this.locks).wasRefused("orders", 42);
+		assertThat(this.locks).wasRejected("orders", 42);
 		fails(() -> assertThat(this.locks).acquired("orders", 42), "refused", "'orders:42' (LockBusyException)");
 		fails(() -> assertThat(this.locks).isWaitedFor("orders", 42), "'orders:42'",
 				"waits for%n  nothing".formatted());

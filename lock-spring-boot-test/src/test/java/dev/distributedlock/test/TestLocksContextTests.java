@@ -65,7 +65,7 @@ class TestLocksContextTests {
 	void endOfAChildContextResetsNothing() {
 		ApplicationContext context = context(First.class);
 		TestLocks locks = context.getBean(TestLocks.class);
-		try (ElsewhereHold other = locks.holdElsewhere("orders", "42")) {
+		try (RemoteHolder other = locks.holdElsewhere("orders", "42")) {
 			GenericApplicationContext child = new GenericApplicationContext(context);
 			child.refresh();
 			child.close();

@@ -35,7 +35,7 @@ class TestLocksInSlicesTests {
 	void busyOrderIsAnsweredByTheController() {
 		this.locks.holdElsewhere("web", "42");
 		assertThat(this.mvc.post().uri("/orders/42")).bodyText().isEqualTo("busy");
-		assertThat(this.locks).wasRefused("web", "42").neverAcquired("web", "42");
+		assertThat(this.locks).wasRejected("web", "42").neverAcquired("web", "42");
 	}
 
 }

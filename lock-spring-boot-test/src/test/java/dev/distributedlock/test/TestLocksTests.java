@@ -36,7 +36,7 @@ class TestLocksTests {
 
 	@Test
 	void lockThatIsHeldElsewhereIsWaitedForUntilItIsReleased() {
-		ElsewhereHold other = this.locks.holdElsewhere("orders", 42);
+		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
 		CompletableFuture<Long> waiting = acquireInBackground();
 		Awaitility.await("the caller to wait").untilAsserted(() -> assertThat(this.locks).isWaitedFor("orders", 42));
 		assertThat(waiting).isNotDone();
@@ -56,12 +56,12 @@ class TestLocksTests {
 
 	@Test
 	void lockOfInstanceThatDiesIsFreeWhenItsLeaseEnds() {
-		ElsewhereHold other = this.locks.holdElsewhere("orders", 42);
-		this.locks.advance(ElsewhereHold.LEASE.multipliedBy(10));
+		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
+		this.locks.advance(RemoteHolder.LEASE.multipliedBy(10));
 		other.crash();
-		this.locks.advance(ElsewhereHold.LEASE.dividedBy(2));
+		this.locks.advance(RemoteHolder.LEASE.dividedBy(2));
 		assertThat(this.locks.holder(LockKey.of("orders", 42))).isPresent();
-		this.locks.advance(ElsewhereHold.LEASE);
+		this.locks.advance(RemoteHolder.LEASE);
 		assertThat(this.locks).isFree("orders", 42);
 		this.locks.operations().execute(ORDER.waitTime(Duration.ZERO), LockLease::token);
 	}
@@ -95,8 +95,8 @@ class TestLocksTests {
 		this.locks.skipWaits();
 		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.locks.registry().acquire(ORDER))
 			.withMessageContaining("within 5m");
-		assertThat(this.locks).wasRefused("orders", 42).neverAcquired("orders", 42);
-		assertThat(this.locks.refusals()).singleElement()
+		assertThat(this.locks).wasRejected("orders", 42).neverAcquired("orders", 42);
+		assertThat(this.locks.rejections()).singleElement()
 			.satisfies((refusal) -> assertThat(refusal.waited()).isGreaterThanOrEqualTo(Duration.ofMinutes(5)));
 	}
 
@@ -139,7 +139,7 @@ class TestLocksTests {
 	@Test
 	void operatorCanTakeALockAwayFromEveryInstance() {
 		LockMonitor operator = (LockMonitor) this.locks.registry();
-		ElsewhereHold other = this.locks.holdElsewhere("orders", 42);
+		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
 		assertThat(operator.revokeGrant(other.key(), other.token())).isTrue();
 		LockLease lease = this.locks.registry().acquire(ORDER.leaseTime(Duration.ofSeconds(10)));
 		this.locks.advance(Duration.ofMinutes(1));
@@ -204,7 +204,7 @@ class TestLocksTests {
 
 	@Test
 	void callerThatWaitsDuringAnOutageGetsTheLockAfterIt() {
-		ElsewhereHold other = this.locks.holdElsewhere("orders", 42);
+		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
 		CompletableFuture<Long> waiting = acquireInBackground();
 		Awaitility.await("the caller to wait").untilAsserted(() -> assertThat(this.locks).isWaitedFor("orders", 42));
 		Outage outage = this.locks.partition();

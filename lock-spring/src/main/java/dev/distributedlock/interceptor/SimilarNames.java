@@ -9,7 +9,7 @@ import java.util.Optional;
  */
 public final class SimilarNames {
 
-	private static final int MOST_EDITS = 2;
+	private static final int MAX_EDITS = 2;
 
 	private SimilarNames() {
 	}
@@ -33,7 +33,7 @@ public final class SimilarNames {
 	 */
 	public static Optional<String> find(String name, Collection<String> known) {
 		String closest = null;
-		int fewest = MOST_EDITS + 1;
+		int fewest = MAX_EDITS + 1;
 		for (String other : known) {
 			int edits = edits(name, other);
 			if (edits < fewest) {

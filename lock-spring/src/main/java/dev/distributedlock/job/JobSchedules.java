@@ -38,10 +38,10 @@ import org.springframework.util.ReflectionUtils;
  * @param tasks provides what Spring has scheduled
  * @param clock the clock of the schedules
  * @param pause the time between two attempts to reach the store
- * @param longestLease provides the longest lease that the store allows
+ * @param maxLease provides the longest lease that the store allows
  */
 public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, InstantSource clock, Duration pause,
-		Supplier<Duration> longestLease) {
+		Supplier<Duration> maxLease) {
 
 	/** The time within which all instances of a deployment start. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
@@ -133,7 +133,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 
 	/** Limits a time to the longest lease of the store. */
 	Duration allowed(Duration time) {
-		return shorter(time, shorter(this.longestLease.get(), LockOptions.MAX_LEASE));
+		return shorter(time, shorter(this.maxLease.get(), LockOptions.MAX_LEASE));
 	}
 
 	private Optional<Duration> timeToNext(DeclarationSite job, Instant started, Instant now) {

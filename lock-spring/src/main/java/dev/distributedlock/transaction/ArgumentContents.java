@@ -32,9 +32,9 @@ import org.springframework.util.ReflectionUtils;
 // cycles. It calls no getters, which could load lazy associations.
 final class ArgumentContents {
 
-	private static final int MOST_OBJECTS = 64;
+	private static final int MAX_OBJECTS = 64;
 
-	private static final int MOST_ELEMENTS = 8;
+	private static final int MAX_ELEMENTS = 8;
 
 	/** Requests, sessions and contexts lead to entities that the call does not use. */
 	private static final Pattern FRAMEWORK = Pattern.compile("(javax?|jakarta|jdk|sun|kotlinx|kotlin\\.coroutines"
@@ -137,13 +137,13 @@ final class ArgumentContents {
 
 	private void addSome(Collection<?> elements) {
 		Iterator<?> each = elements.iterator();
-		for (int i = 0; i < MOST_ELEMENTS && each.hasNext(); i++) {
+		for (int i = 0; i < MAX_ELEMENTS && each.hasNext(); i++) {
 			add(each.next());
 		}
 	}
 
 	private void add(@Nullable Object object) {
-		if (object != null && this.objects.size() < MOST_OBJECTS && !(object instanceof CharSequence
+		if (object != null && this.objects.size() < MAX_OBJECTS && !(object instanceof CharSequence
 				|| object instanceof Number || object instanceof Boolean || object instanceof Enum)) {
 			this.objects.add(object);
 		}

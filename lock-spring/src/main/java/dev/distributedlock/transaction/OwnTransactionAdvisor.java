@@ -2,7 +2,7 @@ package dev.distributedlock.transaction;
 
 import java.lang.reflect.Method;
 
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -18,7 +18,7 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 
 	private static final long serialVersionUID = 1L;
 
-	private final transient LockOperationSource operations;
+	private final transient LockedMethodSource operations;
 
 	private final transient OwnTransactions own = new OwnTransactions();
 
@@ -26,7 +26,7 @@ public final class OwnTransactionAdvisor extends StaticMethodMatcherPointcutAdvi
 	 * Creates an advisor.
 	 * @param operations which methods are locked
 	 */
-	public OwnTransactionAdvisor(LockOperationSource operations) {
+	public OwnTransactionAdvisor(LockedMethodSource operations) {
 		this.operations = operations;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
 		setClassFilter((type) -> !operations.of(type).isEmpty());

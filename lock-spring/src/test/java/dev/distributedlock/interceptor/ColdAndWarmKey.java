@@ -5,8 +5,8 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ final class ColdAndWarmKey {
 
 	private final Method method;
 
-	private final LockOperation warm;
+	private final LockedMethod warm;
 
 	ColdAndWarmKey(Object bean, String method) {
 		this.bean = bean;
@@ -40,8 +40,8 @@ final class ColdAndWarmKey {
 		this.warm = started();
 	}
 
-	private LockOperation started() {
-		return new LockOperationSource(new StandardEnvironment(), new StaticListableBeanFactory())
+	private LockedMethod started() {
+		return new LockedMethodSource(new StandardEnvironment(), new StaticListableBeanFactory())
 			.find(this.method, this.bean.getClass())
 			.orElseThrow();
 	}
@@ -54,7 +54,7 @@ final class ColdAndWarmKey {
 		return key(started(), arguments);
 	}
 
-	private LockKey key(LockOperation operation, @Nullable Object... arguments) {
+	private LockKey key(LockedMethod operation, @Nullable Object... arguments) {
 		return operation.requestsFor(new Call(this.bean, this.method, arguments)).get(0).key();
 	}
 

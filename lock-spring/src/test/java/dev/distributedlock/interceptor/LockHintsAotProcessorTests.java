@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.aot.generate.DefaultGenerationContext;
@@ -203,7 +203,7 @@ class LockHintsAotProcessorTests {
 		public void pay(Order order) {
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, key = "#account.number()")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, key = "#account.number()")
 		public void tryPay(Account account) {
 		}
 

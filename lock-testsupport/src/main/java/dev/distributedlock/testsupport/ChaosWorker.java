@@ -46,14 +46,14 @@ public final class ChaosWorker {
 
 	private static final int EXCLUSIVE_KEYS = 3;
 
-	private static final int MOST_LEASE_MILLIS = 3_000;
+	private static final int MAX_LEASE_MILLIS = 3_000;
 
 	/** A store may only just have started, like all other processes. */
 	private static final Duration FIRST_ANSWER = Duration.ofMinutes(2);
 
 	private static final Duration SLOW_MACHINE = Duration.ofSeconds(1);
 
-	private static final long LOOK_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+	private static final long POLL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
 	private final DefaultLockRegistry locks;
 
@@ -219,7 +219,7 @@ public final class ChaosWorker {
 
 	private void step(ThreadLocalRandom random) {
 		LockRequest request = request(random).waitTime(Duration.ofMillis(random.nextInt(0, 1500)))
-			.leaseTime(Duration.ofMillis(random.nextInt(300, MOST_LEASE_MILLIS)))
+			.leaseTime(Duration.ofMillis(random.nextInt(300, MAX_LEASE_MILLIS)))
 			.renew(random.nextBoolean());
 		switch (random.nextInt(20)) {
 			// Each level would otherwise extend the lease, which takes a round trip.
@@ -239,7 +239,7 @@ public final class ChaosWorker {
 			case 2 -> LockRequest.of("rw");
 			default -> LockRequest.of("x", random.nextInt(EXCLUSIVE_KEYS));
 		};
-		return (random.nextInt(5) == 0) ? request.fairly() : request;
+		return (random.nextInt(5) == 0) ? request.fair(true) : request;
 	}
 
 	private void section(LockLease lease, LockRequest request) {
@@ -305,12 +305,12 @@ public final class ChaosWorker {
 		// A broken holder sometimes ignores the end of its lease.
 		boolean overstays = this.broken && ThreadLocalRandom.current().nextInt(10) == 0;
 		long until = start + TimeUnit.MILLISECONDS
-			.toNanos(overstays ? MOST_LEASE_MILLIS + 500 : ThreadLocalRandom.current().nextInt(1, 60));
+			.toNanos(overstays ? MAX_LEASE_MILLIS + 500 : ThreadLocalRandom.current().nextInt(1, 60));
 		boolean valid = false;
 		for (long now = start; now < until && (lease.isValid() || overstays); now = System.nanoTime()) {
 			valid = true;
 			end = now;
-			LockSupport.parkNanos(LOOK_NANOS);
+			LockSupport.parkNanos(POLL_NANOS);
 		}
 		// Handed to this thread after its end, it was no section.
 		if (valid) {

@@ -44,7 +44,7 @@ public abstract class ClusterChaosContract {
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
 	/** An attempt that the old leader took with it fails after 5 s, and is repeated. */
-	private static final Duration MOST_AFTER_ELECTION = Duration.ofSeconds(10);
+	private static final Duration MAX_AFTER_ELECTION = Duration.ofSeconds(10);
 
 	private final List<JavaProcess> all = new ArrayList<>();
 
@@ -295,7 +295,7 @@ public abstract class ClusterChaosContract {
 			long millis = grant.get();
 			this.elections.add(millis);
 			say("leader " + leader + " was killed and replaced within " + election + " ms", millis);
-			assertThat(Duration.ofMillis(millis - election)).isLessThan(MOST_AFTER_ELECTION);
+			assertThat(Duration.ofMillis(millis - election)).isLessThan(MAX_AFTER_ELECTION);
 			restart(leader);
 		}
 

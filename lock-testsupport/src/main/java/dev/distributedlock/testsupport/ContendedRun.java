@@ -63,7 +63,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 	public static ContendedRun of(LockStore one, LockStore two, Callable<?> faults) throws Exception {
 		try (DefaultLockRegistry first = registry(one, "a"); DefaultLockRegistry second = registry(two, "b")) {
 			Sections sections = new Sections();
-			LockLease held = first.acquire(kept(one.traits().longestLease()));
+			LockLease held = first.acquire(kept(one.traits().maxLease()));
 			ExecutorService executor = Executors.newFixedThreadPool(THREADS);
 			AtomicBoolean over = new AtomicBoolean();
 			CountDownLatch ended = new CountDownLatch(THREADS);
@@ -118,10 +118,10 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 		return DefaultLockRegistry.builder(store).instance(instance).build();
 	}
 
-	private static LockRequest kept(Duration longestLease) {
+	private static LockRequest kept(Duration maxLease) {
 		return LockRequest.of("kept")
 			.waitTime(Duration.ofSeconds(120))
-			.leaseTime((KEPT.compareTo(longestLease) < 0) ? KEPT : longestLease);
+			.leaseTime((KEPT.compareTo(maxLease) < 0) ? KEPT : maxLease);
 	}
 
 	private static LockRequest request(int key) {

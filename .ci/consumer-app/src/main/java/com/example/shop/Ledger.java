@@ -2,7 +2,7 @@ package com.example.shop;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.annotation.ScheduledLock;
 
 import org.springframework.scheduling.annotation.Scheduled;
@@ -31,7 +31,7 @@ public class Ledger {
 		this.closings++;
 	}
 
-	@DistributedLock(name = "reminders", waitTime = "0", onFailure = OnFailure.SKIP, holdAtLeast = "1h")
+	@DistributedLock(name = "reminders", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "1h")
 	public boolean remind() {
 		return true;
 	}

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 
 import org.springframework.stereotype.Service;
 
@@ -46,7 +46,7 @@ public class OrderService {
 		work.run();
 	}
 
-	@DistributedLock(name = "orders", key = "#order.id", waitTime = "0", onFailure = OnFailure.SKIP)
+	@DistributedLock(name = "orders", key = "#order.id", waitTime = "0", whenBusy = WhenBusy.SKIP)
 	public Optional<String> payUnlessBusy(Order order) {
 		return Optional.of("paid");
 	}
@@ -91,7 +91,7 @@ public class OrderService {
 		return LockContext.current().token();
 	}
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#order.id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#order.id")
 	public Optional<String> tryPay(Order order) {
 		return Optional.of("paid");
 	}

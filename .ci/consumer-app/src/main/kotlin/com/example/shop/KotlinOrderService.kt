@@ -4,7 +4,7 @@ import dev.distributedlock.LockContext
 import dev.distributedlock.LockOperations
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.annotation.OnFailure
+import dev.distributedlock.annotation.WhenBusy
 import dev.distributedlock.annotation.DistributedLock
 import dev.distributedlock.kotlin.withLock
 import kotlinx.coroutines.delay
@@ -25,7 +25,7 @@ class KotlinOrderService(private val locks: LockOperations, private val registry
 	@DistributedLock(name = "customers", key = "#cart.customer.number", waitTime = "0")
 	fun remind(cart: Cart): Long = LockContext.current().token()
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "carts", key = "#cart.id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "carts", key = "#cart.id")
 	fun tryCheckOut(cart: Cart): Long? = LockContext.current().token()
 
 	@DistributedLock(name = "carts", key = "#cart.id", waitTime = "0")

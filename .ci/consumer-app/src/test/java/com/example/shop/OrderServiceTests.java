@@ -7,7 +7,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.test.AutoConfigureTestLocks;
-import dev.distributedlock.test.ElsewhereHold;
+import dev.distributedlock.test.RemoteHolder;
 import dev.distributedlock.test.LockRace;
 import dev.distributedlock.test.TestLocks;
 import org.awaitility.Awaitility;
@@ -90,7 +90,7 @@ class OrderServiceTests {
 	}
 
 	@Test
-	void onFailure() {
+	void whenBusy() {
 		assertThat(this.orders.payUnlessBusy(ORDER)).contains("paid");
 		this.locks.holdElsewhere("orders", "42");
 		assertThat(this.orders.payUnlessBusy(ORDER)).isEmpty();
@@ -122,7 +122,7 @@ class OrderServiceTests {
 
 	@Test
 	void mode() throws InterruptedException {
-		try (ElsewhereHold reader = this.locks.holdElsewhere(LockRequest.of("orders", "42").shared())) {
+		try (RemoteHolder reader = this.locks.holdElsewhere(LockRequest.of("orders", "42").shared())) {
 			this.orders.print(ORDER, () -> assertThat(this.locks).isHeld("orders", "42"));
 			assertThat(reader.token()).isPositive();
 		}
@@ -132,7 +132,7 @@ class OrderServiceTests {
 
 	@Test
 	void readAndWriteLock() throws InterruptedException {
-		try (ElsewhereHold reader = this.locks.holdElsewhere(LockRequest.of("orders", "42").shared())) {
+		try (RemoteHolder reader = this.locks.holdElsewhere(LockRequest.of("orders", "42").shared())) {
 			this.orders.read(ORDER, () -> assertThat(this.locks).isHeld("orders", "42"));
 			assertThatExceptionOfType(LockBusyException.class)
 				.isThrownBy(() -> this.orders.write(ORDER, Work.NONE));

@@ -8,8 +8,8 @@ import java.util.Optional;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.testsupport.RecordingLockRegistry.State;
 import org.junit.jupiter.api.Test;
 
@@ -93,8 +93,8 @@ class ComposedLockTests {
 		@AliasFor(annotation = DistributedLock.class)
 		String waitTime() default "${shop.wait}";
 
-		@AliasFor(annotation = DistributedLock.class, attribute = "onFailure")
-		OnFailure ifBusy() default OnFailure.THROW;
+		@AliasFor(annotation = DistributedLock.class, attribute = "whenBusy")
+		WhenBusy ifBusy() default WhenBusy.THROW;
 
 		/** For other code of the application. */
 		String value() default "";
@@ -102,7 +102,7 @@ class ComposedLockTests {
 	}
 
 	@Retention(RetentionPolicy.RUNTIME)
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "twice")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "twice")
 	@interface Twice {
 
 	}
@@ -115,12 +115,12 @@ class ComposedLockTests {
 			return this.runs;
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "imports", key = "#id")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "imports", key = "#id")
 		public Optional<String> tried(String id) {
 			return Optional.of(id);
 		}
 
-		@DistributedLock(key = "#id", waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(key = "#id", waitTime = "0", whenBusy = WhenBusy.SKIP)
 		public int triedByValue(String id) {
 			return Integer.parseInt(id);
 		}
@@ -135,7 +135,7 @@ class ComposedLockTests {
 			return id;
 		}
 
-		@OrderLock(waitTime = "0", ifBusy = OnFailure.SKIP)
+		@OrderLock(waitTime = "0", ifBusy = WhenBusy.SKIP)
 		public String orderedAtOnce(String id) {
 			return id;
 		}

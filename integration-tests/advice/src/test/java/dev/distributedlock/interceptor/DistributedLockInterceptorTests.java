@@ -8,7 +8,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.testsupport.RecordingLockRegistry.State;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -121,48 +121,48 @@ class DistributedLockInterceptorTests {
 			throw new IOException("body");
 		}
 
-		@DistributedLock(onFailure = OnFailure.THROW)
+		@DistributedLock(whenBusy = WhenBusy.THROW)
 		public void throwing() {
 			this.runs++;
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public Optional<String> skippedOptional() {
 			this.runs++;
 			return Optional.of("ran");
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public OptionalInt skippedOptionalInt() {
 			this.runs++;
 			return OptionalInt.of(1);
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public @Nullable String skippedObject() {
 			this.runs++;
 			return "ran";
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public int skippedInt() {
 			this.runs++;
 			return 1;
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public boolean skippedBoolean() {
 			this.runs++;
 			return true;
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public char skippedChar() {
 			this.runs++;
 			return 'x';
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public void skippedVoid() {
 			this.runs++;
 		}

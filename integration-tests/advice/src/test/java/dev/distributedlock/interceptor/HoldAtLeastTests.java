@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import org.assertj.core.util.Throwables;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -104,7 +104,7 @@ class HoldAtLeastTests {
 			return this.runs.get();
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "throttled", holdAtLeast = "1h")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "throttled", holdAtLeast = "1h")
 		public void throttled() {
 			this.runs.incrementAndGet();
 		}
@@ -114,17 +114,17 @@ class HoldAtLeastTests {
 			this.runs.incrementAndGet();
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "stage", holdAtLeast = "1m")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "stage", holdAtLeast = "1m")
 		public CompletableFuture<Integer> stage() {
 			return CompletableFuture.completedFuture(this.runs.incrementAndGet());
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "subscription", holdAtLeast = "1m")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "subscription", holdAtLeast = "1m")
 		public Mono<Integer> subscription() {
 			return Mono.fromCallable(this.runs::incrementAndGet);
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "a", holdAtLeast = "1m")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "a", holdAtLeast = "1m")
 		@DistributedLock(name = "b", waitTime = "0")
 		public void both() {
 			this.runs.incrementAndGet();

@@ -17,8 +17,8 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.testsupport.RecordingLockRegistry.State;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -219,17 +219,17 @@ class KnownComplaintsTests {
 			order.id = "other";
 		}
 
-		@DistributedLock(onFailure = OnFailure.SKIP)
+		@DistributedLock(whenBusy = WhenBusy.SKIP)
 		public long count() {
 			return 7;
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		public Mono<String> reactive() {
 			return Mono.just("x");
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		public CompletableFuture<String> future() {
 			return CompletableFuture.completedFuture("x");
 		}

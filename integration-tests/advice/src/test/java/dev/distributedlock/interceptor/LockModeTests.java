@@ -40,7 +40,7 @@ class LockModeTests {
 			});
 			assertThat(locks.last()).isEqualTo(LockRequest.of("exports").permits(2));
 			catalog.fair();
-			assertThat(locks.last()).isEqualTo(LockRequest.of("tickets").fairly());
+			assertThat(locks.last()).isEqualTo(LockRequest.of("tickets").fair(true));
 			catalog.fairRead();
 			assertThat(locks.last().fair()).isTrue();
 			assertThat(locks.last().maxHolders()).isEqualTo(LockRequest.SHARED);
@@ -60,7 +60,7 @@ class LockModeTests {
 	void sameLockTwiceIsTakenFairlyIfOneOfThemIsFair() {
 		LockedBeans.with(Catalog.class, (catalog, locks) -> {
 			catalog.fairReadAndWrite();
-			assertThat(locks.requests()).containsExactly(LockRequest.of("tickets").fairly());
+			assertThat(locks.requests()).containsExactly(LockRequest.of("tickets").fair(true));
 		});
 	}
 

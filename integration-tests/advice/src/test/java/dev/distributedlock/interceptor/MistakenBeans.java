@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import io.grpc.stub.StreamObserver;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.http.HttpServletRequest;
@@ -782,7 +782,7 @@ public final class MistakenBeans {
 	static class SkipsEvents {
 
 		@EventListener
-		@DistributedLock(name = "o", onFailure = OnFailure.SKIP)
+		@DistributedLock(name = "o", whenBusy = WhenBusy.SKIP)
 		public void on(Order paid) {
 			work();
 		}
@@ -792,7 +792,7 @@ public final class MistakenBeans {
 	static class SkipsMessages {
 
 		@JmsListener(destination = "orders")
-		@DistributedLock(name = "o", onFailure = OnFailure.SKIP)
+		@DistributedLock(name = "o", whenBusy = WhenBusy.SKIP)
 		public void on(String message) {
 			work();
 		}
@@ -802,7 +802,7 @@ public final class MistakenBeans {
 	static class SkipsStartup {
 
 		@EventListener
-		@DistributedLock(name = "o", onFailure = OnFailure.SKIP)
+		@DistributedLock(name = "o", whenBusy = WhenBusy.SKIP)
 		public void on(ContextRefreshedEvent event) {
 			work();
 		}

@@ -21,7 +21,7 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import io.reactivex.rxjava3.core.Completable;
 import io.reactivex.rxjava3.core.Single;
 import org.awaitility.Awaitility;
@@ -495,17 +495,17 @@ class PublisherCallTests {
 			return run(body);
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 		public Mono<String> skipped(String id) {
 			return run(Mono.just(id));
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 		public Flux<String> skippedLines(String id) {
 			return run(Flux.just(id));
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders")
 		public Mono<String> failing() {
 			return Mono.error(new LockBusyException("of the method"));
 		}

@@ -14,7 +14,7 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +96,7 @@ class ReturnTypesTests {
 			return work(work);
 		}
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "base")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "base")
 		public R tried(P work) {
 			return work(work);
 		}

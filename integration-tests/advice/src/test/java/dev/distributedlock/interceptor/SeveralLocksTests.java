@@ -5,7 +5,7 @@ import java.util.List;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,7 +78,7 @@ class SeveralLocksTests {
 		}
 
 		@DistributedLock(name = "ledger")
-		@DistributedLock(name = "accounts", key = "2", onFailure = OnFailure.SKIP)
+		@DistributedLock(name = "accounts", key = "2", whenBusy = WhenBusy.SKIP)
 		@DistributedLock(name = "accounts", key = "#id")
 		public String repeated(String id) {
 			this.runs++;

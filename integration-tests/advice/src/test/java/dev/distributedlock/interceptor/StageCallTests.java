@@ -21,7 +21,7 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -303,7 +303,7 @@ class StageCallTests {
 		}
 
 		@Override
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 		public CompletableFuture<Optional<String>> skipped(String id) {
 			return run().thenApply(Optional::of);
 		}

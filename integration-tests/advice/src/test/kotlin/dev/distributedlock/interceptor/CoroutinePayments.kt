@@ -1,7 +1,7 @@
 package dev.distributedlock.interceptor
 
 import dev.distributedlock.LockContext
-import dev.distributedlock.annotation.OnFailure
+import dev.distributedlock.annotation.WhenBusy
 import dev.distributedlock.annotation.DistributedLock
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.delay
@@ -58,18 +58,18 @@ open class CoroutinePayments {
 	@DistributedLock(name = "orders", key = "#root.args.length + '-' + #p0")
 	open suspend fun arguments(id: String): String = LockContext.current().key().toString()
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 	open suspend fun skipped(id: String): String? = "ran $id"
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 	open suspend fun skippedCount(id: String): Int = runs.incrementAndGet()
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 	open suspend fun skippedUnit(id: String) {
 		runs.incrementAndGet()
 	}
 
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "orders", key = "#id")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "orders", key = "#id")
 	open fun skippedLines(id: String): Flow<String> = flowOf("ran $id")
 
 	@DistributedLock(name = "orders", key = "#id")

@@ -2,7 +2,7 @@ package dev.distributedlock.interceptor
 
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.annotation.OnFailure
+import dev.distributedlock.annotation.WhenBusy
 import dev.distributedlock.annotation.DistributedLock
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.Deferred
@@ -27,8 +27,8 @@ internal class KotlinDeclarationTests {
 
 	@Test
 	fun skippingWhatIsNeverNullIsRefused() {
-		refuses(SkippedText::class.java, "SkippedText.run(String): onFailure = \"SKIP\"", "String cannot be empty")
-		refuses(SkippedPlainText::class.java, "SkippedPlainText.run(): onFailure = \"SKIP\"", "String cannot be empty")
+		refuses(SkippedText::class.java, "SkippedText.run(String): whenBusy = \"SKIP\"", "String cannot be empty")
+		refuses(SkippedPlainText::class.java, "SkippedPlainText.run(): whenBusy = \"SKIP\"", "String cannot be empty")
 	}
 
 	@Test
@@ -93,33 +93,33 @@ internal class KotlinDeclarationTests {
 
 	open class SkippedText {
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open suspend fun run(id: String): String = id
 
 	}
 
 	open class SkippedPlainText {
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open fun run(): String = ""
 
 	}
 
 	open class SkippedOthers {
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open suspend fun count(): Int = 1
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open suspend fun unit() = delay(1)
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open suspend fun nullable(): String? = ""
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open suspend fun optional(): Optional<String> = Optional.of("")
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP)
 		open fun plain(): String? = ""
 
 	}
@@ -167,7 +167,7 @@ internal class KotlinDeclarationTests {
 
 	abstract class SkippedBase<R> {
 
-		@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "generic")
+		@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "generic")
 		open suspend fun tried(): R = work()
 
 		abstract suspend fun work(): R

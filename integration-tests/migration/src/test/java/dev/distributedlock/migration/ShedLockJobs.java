@@ -9,8 +9,8 @@ import javax.sql.DataSource;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
 import dev.distributedlock.annotation.ScheduledLock;
+import dev.distributedlock.annotation.WhenBusy;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -134,7 +134,7 @@ final class ShedLockJobs {
 
 		@Override
 		// tag::unscheduled[]
-		@DistributedLock(name = "import", waitTime = "0", onFailure = OnFailure.SKIP, holdAtLeast = "PT30M")
+		@DistributedLock(name = "import", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "PT30M")
 		@SchedulerLock(name = "import", lockAtLeastFor = "PT30M") // remove in release 2
 		void importData() {
 			this.reports.importAll();
@@ -174,7 +174,7 @@ final class ShedLockJobs {
 		// end::after[]
 
 		@Override
-		@DistributedLock(name = "import", waitTime = "0", onFailure = OnFailure.SKIP, holdAtLeast = "PT30M")
+		@DistributedLock(name = "import", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "PT30M")
 		void importData() {
 			this.reports.importAll();
 		}

@@ -44,15 +44,15 @@ abstract class BoundsContract {
 	private static final int BLOCKED_THREADS = 2_000;
 
 	/** A single map entry takes more than thirty. */
-	private static final long MOST_BYTES_KEPT_OF_A_KEY = 20;
+	private static final long MAX_BYTES_KEPT_OF_A_KEY = 20;
 
 	/** The limit for each class of the library. */
-	private static final long MOST_INSTANCES_KEPT = 300;
+	private static final long MAX_INSTANCES_KEPT = 300;
 
 	/**
 	 * About a thousand bytes are used, including the future of the caller and its timer.
 	 */
-	private static final long MOST_BYTES_PER_WAITER = 2_000;
+	private static final long MAX_BYTES_PER_WAITER = 2_000;
 
 	private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -107,9 +107,9 @@ abstract class BoundsContract {
 		assertNothingLeft();
 		LiveHeap after = LiveHeap.now();
 		assertThat(after.bytes() - before.bytes()).as("bytes kept of %s keys", keys)
-			.isLessThan(MOST_BYTES_KEPT_OF_A_KEY * keys);
+			.isLessThan(MAX_BYTES_KEPT_OF_A_KEY * keys);
 		assertThat(after.ours()).as("instances kept of %s keys", keys)
-			.allSatisfy((type, instances) -> assertThat(instances).as(type).isLessThan(MOST_INSTANCES_KEPT));
+			.allSatisfy((type, instances) -> assertThat(instances).as(type).isLessThan(MAX_INSTANCES_KEPT));
 		assertThat(this.meters.getMeters()).as("meters").hasSize(series);
 	}
 
@@ -132,7 +132,7 @@ abstract class BoundsContract {
 		List<CompletableFuture<LockLease>> waiters = waiters(registry, WAITERS, keys, Duration.ofSeconds(60));
 		awaitWaiters(registry, WAITERS);
 		assertThat(LiveHeap.now().bytes() - before.bytes()).as("bytes of %s waiters", WAITERS)
-			.isLessThan(MOST_BYTES_PER_WAITER * WAITERS);
+			.isLessThan(MAX_BYTES_PER_WAITER * WAITERS);
 		assertThat(THREADS.getThreadCount()).as("threads while they wait").isLessThan(threads + 4);
 		THREADS.resetPeakThreadCount();
 		ExecutorService callers = Executors.newFixedThreadPool(16);

@@ -44,7 +44,7 @@ final class LogCodec {
 	static final int VERSION = 1;
 
 	/** A longer lease is stored as this one, so that times cannot overflow. */
-	static final Duration LONGEST_LEASE = Duration.ofDays(36_500);
+	static final Duration MAX_LEASE = Duration.ofDays(36_500);
 
 	private static final byte ATTEMPTS = 1;
 
@@ -122,7 +122,7 @@ final class LogCodec {
 
 	/** Writes milliseconds, rounded up, because the owner relies on the whole lease. */
 	private static BytesOut put(BytesOut out, Duration lease) {
-		Duration bounded = (lease.compareTo(LONGEST_LEASE) < 0) ? lease : LONGEST_LEASE;
+		Duration bounded = (lease.compareTo(MAX_LEASE) < 0) ? lease : MAX_LEASE;
 		return out.put(bounded.plusNanos(999_999).toMillis());
 	}
 
@@ -182,7 +182,7 @@ final class LogCodec {
 
 	private static Duration lease(BytesIn in) {
 		Duration lease = Duration.ofMillis(in.integer64());
-		if (lease.isNegative() || lease.compareTo(LONGEST_LEASE) > 0) {
+		if (lease.isNegative() || lease.compareTo(MAX_LEASE) > 0) {
 			throw new IllegalArgumentException("No instance sends such a lease");
 		}
 		return lease;

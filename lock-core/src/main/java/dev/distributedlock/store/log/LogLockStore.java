@@ -68,9 +68,9 @@ public class LogLockStore implements LockStore {
 
 	private final List<LogPartition> partitions;
 
-	private final List<Repeats> repeats;
+	private final List<RetryBatcher> repeats;
 
-	private final Greeting greeting;
+	private final PartitionCountCheck greeting;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -86,7 +86,7 @@ public class LogLockStore implements LockStore {
 		this.traits = StoreTraits.builder()
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.REVOCATION,
 					StoreFeature.LOSSES, StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
-			.leases(Duration.ofMillis(1), LogCodec.LONGEST_LEASE)
+			.leases(Duration.ofMillis(1), LogCodec.MAX_LEASE)
 			.commandTimeout(answerTimeout)
 			.build();
 		this.messages = new Messages("distributed-lock-" + name);
@@ -94,12 +94,12 @@ public class LogLockStore implements LockStore {
 		UUID session = UUID.randomUUID();
 		List<LogPartition> all = new ArrayList<>();
 		this.partitions = all;
-		this.greeting = new Greeting(all);
+		this.greeting = new PartitionCountCheck(all);
 		for (int number = 0; number < log.partitions(); number++) {
 			all.add(new LogPartition(number, session, log, this.messages,
-					new PendingAnswers(this.messages, this.timer, answerTimeout), this.greeting));
+					new PendingResponses(this.messages, this.timer, answerTimeout), this.greeting));
 		}
-		this.repeats = all.stream().map((partition) -> new Repeats(partition, this.timer)).toList();
+		this.repeats = all.stream().map((partition) -> new RetryBatcher(partition, this.timer)).toList();
 		all.forEach((partition) -> log.follow(partition.number(), partition));
 		this.timer.every(SILENCE_NANOS, () -> all.forEach(LogPartition::writeIfNeeded));
 	}
@@ -244,7 +244,7 @@ public class LogLockStore implements LockStore {
 			LockStoreException failure = new LockStoreException("The store was closed", null,
 					/* retryable= */ true);
 			this.partitions.forEach((partition) -> partition.stop(failure));
-			this.repeats.forEach(Repeats::send);
+			this.repeats.forEach(RetryBatcher::send);
 			this.log.close();
 			this.timer.close();
 			this.messages.close();

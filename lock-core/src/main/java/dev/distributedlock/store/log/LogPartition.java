@@ -32,7 +32,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	private static final Logger logger = LoggerFactory.getLogger(LogPartition.class);
 
 	/** Less than a session is remembered for, see {@link Sessions#FORGET_MILLIS}. */
-	static final int MOST_IDLE = 100;
+	static final int MAX_IDLE = 100;
 
 	private final int number;
 
@@ -42,9 +42,9 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private final Messages messages;
 
-	private final PendingAnswers pending;
+	private final PendingResponses pending;
 
-	private final Greeting greeting;
+	private final PartitionCountCheck greeting;
 
 	/** The owners of this session that were denied and are waiting. */
 	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
@@ -96,8 +96,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 	/** How many snapshots in a row were not stored. Used only by the messages' thread. */
 	private int unkept;
 
-	LogPartition(int number, UUID session, ReplicatedLog log, Messages messages, PendingAnswers pending,
-			Greeting greeting) {
+	LogPartition(int number, UUID session, ReplicatedLog log, Messages messages, PendingResponses pending,
+			PartitionCountCheck greeting) {
 		this.number = number;
 		this.session = session;
 		this.log = log;
@@ -184,7 +184,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	void writeIfNeeded() {
 		boolean idle;
 		synchronized (this.order) {
-			idle = ++this.idle > MOST_IDLE;
+			idle = ++this.idle > MAX_IDLE;
 		}
 		if (idle || !this.doubtful.isEmpty() || (this.silent && this.size > 0)) {
 			CompletionStage<?> ignored = send(ListLocks.NONE);

@@ -26,7 +26,7 @@ public final class LogReader implements AutoCloseable {
 
 	private final String log;
 
-	private final RecordSender<?> sender;
+	private final EntrySender<?> sender;
 
 	private final Source source;
 
@@ -44,7 +44,7 @@ public final class LogReader implements AutoCloseable {
 	 * @param sender sends records while the log can be read
 	 * @param source reads the log
 	 */
-	public LogReader(String log, RecordSender<?> sender, Source source) {
+	public LogReader(String log, EntrySender<?> sender, Source source) {
 		this.log = log;
 		this.sender = sender;
 		this.source = source;

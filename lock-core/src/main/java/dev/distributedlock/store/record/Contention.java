@@ -20,7 +20,7 @@ final class Contention {
 	 * time.
 	 */
 
-	private static final long SHORTEST_STREAK = TimeUnit.MILLISECONDS.toNanos(50);
+	private static final long MIN_STREAK = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final int ROUND_TRIPS_OF_A_STREAK = 8;
 
@@ -44,7 +44,7 @@ final class Contention {
 
 	/** Returns the pause before the first write of a round, zero or less for none. */
 	long pauseBeforeRound(long now) {
-		long streak = Math.max(SHORTEST_STREAK, ROUND_TRIPS_OF_A_STREAK * this.roundTrip);
+		long streak = Math.max(MIN_STREAK, ROUND_TRIPS_OF_A_STREAK * this.roundTrip);
 		return (this.answeredAt - this.streakSince < streak) ? 0 : this.answeredAt + gap() - now;
 	}
 

@@ -267,7 +267,7 @@ public final class LockRecord {
 		this.holders.endExpired(now);
 		return holders().stream()
 			.min(Comparator.comparingLong(RecordHolder::until))
-			.map((first) -> describe(first, now).among(this.holders.limit()))
+			.map((first) -> describe(first, now).withMaxHolders(this.holders.limit()))
 			.orElse(null);
 	}
 
@@ -288,10 +288,10 @@ public final class LockRecord {
 		isFree(now);
 		return new StoredLock(key,
 				holders().stream()
-					.limit(StoredLock.MOST)
-					.map((holder) -> describe(holder, now).among(holder.maxHolders()))
+					.limit(StoredLock.MAX_ENTRIES)
+					.map((holder) -> describe(holder, now).withMaxHolders(holder.maxHolders()))
 					.toList(),
-				waiters().stream().limit(StoredLock.MOST).map(RecordWaiter::instance).toList());
+				waiters().stream().limit(StoredLock.MAX_ENTRIES).map(RecordWaiter::instance).toList());
 	}
 
 	private @Nullable RecordHolder prolong(String owner, long token, long until) {

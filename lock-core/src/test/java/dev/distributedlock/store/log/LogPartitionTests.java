@@ -25,7 +25,7 @@ class LogPartitionTests {
 		Written log = new Written();
 		try (Messages messages = new Messages("test")) {
 			LogPartition partition = partition(log, messages);
-			for (int i = 0; i < 3 * LogPartition.MOST_IDLE; i++) {
+			for (int i = 0; i < 3 * LogPartition.MAX_IDLE; i++) {
 				partition.writeIfNeeded();
 			}
 		}
@@ -48,7 +48,7 @@ class LogPartitionTests {
 
 	private static LogPartition partition(ReplicatedLog log, Messages messages) {
 		return new LogPartition(0, UUID.randomUUID(), log, messages,
-				new PendingAnswers(messages, new Never(), Duration.ofSeconds(5)), new Greeting(List.of()));
+				new PendingResponses(messages, new Never(), Duration.ofSeconds(5)), new PartitionCountCheck(List.of()));
 	}
 
 	/** A log that only takes records. */

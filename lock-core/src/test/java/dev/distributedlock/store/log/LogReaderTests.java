@@ -20,7 +20,7 @@ class LogReaderTests {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-	private final RecordSender<String> sender = new RecordSender<>("Test", new Moody(), Ticker.system(), PATIENCE);
+	private final EntrySender<String> sender = new EntrySender<>("Test", new Moody(), Ticker.system(), PATIENCE);
 
 	@Test
 	void readerStartsOverAfterAnError() {
@@ -67,7 +67,7 @@ class LogReaderTests {
 		this.sender.close();
 	}
 
-	private static final class Moody implements RecordSender.Client<String> {
+	private static final class Moody implements EntrySender.Client<String> {
 
 		@Override
 		public CompletionStage<?> send(String message) {

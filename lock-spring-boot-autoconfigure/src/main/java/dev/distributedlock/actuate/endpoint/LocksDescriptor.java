@@ -50,18 +50,18 @@ record LocksDescriptor(String store, @Nullable String instance, List<DefinitionD
 	 * @param key the expression of its key, empty if the lock has no key
 	 * @param mode {@code exclusive}, {@code shared} or {@code permits=n}
 	 * @param fair whether waiters are served in order across the cluster
-	 * @param onFailure how a call that does not get the lock is handled
+	 * @param whenBusy how a call that does not get the lock is handled
 	 * @param options the options in effect
 	 * @param configured those of them that {@code distributed-lock.locks.<name>} sets
 	 * @param declared the options of the annotation; the defaults apply to others
 	 */
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
-			@Nullable String onFailure, LockOptions options, LockOptions configured, LockOptions declared) {
+			@Nullable String whenBusy, LockOptions options, LockOptions configured, LockOptions declared) {
 
 		static DefinitionDescriptor of(LockDefinition definition, LockSettings settings) {
 			LockDefinition.Behavior behavior = definition.behavior();
 			return new DefinitionDescriptor(definition.name(), definition.location(), definition.key(), behavior.mode(),
-					behavior.fair(), textOrNull(behavior.onFailure()),
+					behavior.fair(), textOrNull(behavior.whenBusy()),
 					settings.resolve(definition.name(), definition.options()), settings.configured(definition.name()),
 					definition.options());
 		}

@@ -8,7 +8,7 @@ import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTemplate;
-import dev.distributedlock.interceptor.declaration.LockOperation;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,7 @@ final class BlockingCall {
 	private BlockingCall() {
 	}
 
-	static @Nullable Object run(Supplier<LockTemplate> template, LockOperation operation, MethodInvocation invocation)
+	static @Nullable Object run(Supplier<LockTemplate> template, LockedMethod operation, MethodInvocation invocation)
 			throws Throwable {
 		List<LockRequest> requests = operation.requestsFor(invocation);
 		if (requests.isEmpty()) {

@@ -6,8 +6,8 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.LockTransactions;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.job.JobLocks;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -19,7 +19,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Runs the methods that a {@link LockOperationSource} finds under their locks.
+ * Runs the methods that a {@link LockedMethodSource} finds under their locks.
  */
 public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
@@ -28,7 +28,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	private static final boolean REACTOR_IS_PRESENT = ClassUtils.isPresent("reactor.core.scheduler.Schedulers",
 			DistributedLockAdvisor.class.getClassLoader());
 
-	private final transient LockOperationSource operations;
+	private final transient LockedMethodSource operations;
 
 	private final transient Supplier<LockRegistry> registry;
 
@@ -53,7 +53,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * inside
 	 * @param order the order among other advisors; a smaller value is further outside
 	 */
-	public DistributedLockAdvisor(LockOperationSource operations, Supplier<LockRegistry> registry,
+	public DistributedLockAdvisor(LockedMethodSource operations, Supplier<LockRegistry> registry,
 			Supplier<LockTransactions> transactions, Supplier<ReactiveLockTransactions> reactiveTransactions,
 			Supplier<JobLocks> jobs, TransactionLockAdvisor locksInTransaction, int order) {
 		this.operations = operations;
@@ -73,7 +73,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	}
 
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		LockOperation operation = this.operations.of(invocation);
+		LockedMethod operation = this.operations.of(invocation);
 		if (operation.inTransaction()) {
 			return this.locksInTransaction.runInLine(operation, invocation, this.transactions.get());
 		}

@@ -8,8 +8,8 @@ import java.util.Optional;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.interceptor.DeclarationSite;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.job.ScheduledRun;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -33,13 +33,13 @@ public final class JobCalls implements BeanPostProcessor {
 
 	private static final String RUN = ScheduledRun.class.getName();
 
-	private final LockOperationSource operations;
+	private final LockedMethodSource operations;
 
 	/**
 	 * Creates the post-processor.
 	 * @param operations which methods are jobs
 	 */
-	public JobCalls(LockOperationSource operations) {
+	public JobCalls(LockedMethodSource operations) {
 		this.operations = operations;
 	}
 
@@ -50,7 +50,7 @@ public final class JobCalls implements BeanPostProcessor {
 
 				@Override
 				public boolean matches(Method method, Class<?> targetClass) {
-					return JobCalls.this.operations.find(method, targetClass).filter(LockOperation::job).isPresent();
+					return JobCalls.this.operations.find(method, targetClass).filter(LockedMethod::job).isPresent();
 				}
 
 			});
@@ -61,7 +61,7 @@ public final class JobCalls implements BeanPostProcessor {
 	private boolean hasJobs(Advised proxy) {
 		Class<?> type = proxy.getTargetClass();
 		return type != null && Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance)
-				&& this.operations.of(type).values().stream().anyMatch(LockOperation::job);
+				&& this.operations.of(type).values().stream().anyMatch(LockedMethod::job);
 	}
 
 	private @Nullable Object noteCaller(MethodInvocation invocation) throws Throwable {
@@ -70,7 +70,7 @@ public final class JobCalls implements BeanPostProcessor {
 		return invocation.proceed();
 	}
 
-	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockOperation operation,
+	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockedMethod operation,
 			MethodInvocation invocation) throws Throwable {
 		DeclarationSite job = site(operation);
 		ScheduledRun run = (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof Optional<?> noted)
@@ -85,7 +85,7 @@ public final class JobCalls implements BeanPostProcessor {
 		}
 	}
 
-	private static DeclarationSite site(LockOperation operation) {
+	private static DeclarationSite site(LockedMethod operation) {
 		return operation.locks().get(0).declaration();
 	}
 

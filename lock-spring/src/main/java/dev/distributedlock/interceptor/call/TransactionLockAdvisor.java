@@ -20,8 +20,8 @@ import dev.distributedlock.LockTracer;
 import dev.distributedlock.LockTransactions;
 import dev.distributedlock.RequestThreads;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private static final String CALL = Call.class.getName();
 
-	private final transient LockOperationSource operations;
+	private final transient LockedMethodSource operations;
 
 	private final transient Supplier<TransactionLocking> locking;
 
@@ -69,7 +69,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param keys how keys are displayed
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
-	public TransactionLockAdvisor(LockOperationSource operations, Supplier<TransactionLocking> locking,
+	public TransactionLockAdvisor(LockedMethodSource operations, Supplier<TransactionLocking> locking,
 			Supplier<LockSettings> settings, Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer,
 			LockKeyDisplay keys, LongSupplier nanos) {
 		this.operations = operations;
@@ -85,11 +85,11 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
-		return this.operations.find(method, targetClass).filter(LockOperation::inTransaction).isPresent();
+		return this.operations.find(method, targetClass).filter(LockedMethod::inTransaction).isPresent();
 	}
 
 	/** Runs a call, which waits in the line unless it has a transaction already. */
-	@Nullable Object runInLine(LockOperation operation, MethodInvocation invocation, LockTransactions transactions)
+	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation, LockTransactions transactions)
 			throws Throwable {
 		// The first in the line may wait for the end of that transaction.
 		if (TransactionSynchronizationManager.isActualTransactionActive()) {
@@ -130,7 +130,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	}
 
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		LockOperation operation = this.operations.of(invocation);
+		LockedMethod operation = this.operations.of(invocation);
 		Object waited = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL);
 		Wait wait = (waited instanceof Wait inLine) ? inLine : startWait(call(operation, invocation));
 		try {
@@ -149,7 +149,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		return operation.requireFinished(invocation.proceed());
 	}
 
-	private Call call(LockOperation operation, MethodInvocation invocation) {
+	private Call call(LockedMethod operation, MethodInvocation invocation) {
 		List<LockRequest> requests = operation.requestsFor(invocation);
 		List<LockOptions> options = requests.stream()
 			.map((request) -> this.settings.get().resolve(request.name(), request.options()))

@@ -11,7 +11,7 @@
  *                              through PublisherCall; LeasesOfCoroutine
  *   TransactionLockAdvisor     until its transaction has ended; TransactionLine
  * DetachedCall                 a call that continues after its proxy has returned
- * ArgumentsFirst               puts the validation of arguments before the lock
+ * ArgumentValidation               puts the validation of arguments before the lock
  * </pre>
  *
  * The LockSequence of the registry acquires the locks of a call. A blocking call uses it

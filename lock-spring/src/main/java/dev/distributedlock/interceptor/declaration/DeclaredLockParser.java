@@ -22,11 +22,11 @@ import org.springframework.beans.factory.BeanFactory;
  */
 final class DeclaredLockParser {
 
-	private final DeclaredText text;
+	private final DeclaredStrings text;
 
 	private final BeanFactory beans;
 
-	DeclaredLockParser(DeclaredText text, BeanFactory beans) {
+	DeclaredLockParser(DeclaredStrings text, BeanFactory beans) {
 		this.text = text;
 		this.beans = beans;
 	}
@@ -42,7 +42,7 @@ final class DeclaredLockParser {
 		int maxHolders = maxHolders(lock, declaration);
 		LockDefinition definition = new LockDefinition(label, declaration.location(), lock.key(),
 				this.text.options(lock, declaration),
-				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.onFailure().name()));
+				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.whenBusy().name()));
 		return new DeclaredLock(declaration, definition, name != null, maxHolders, lock.fair(),
 				job ? LockKeys.constant(jobKey(name, declaration)) : keys(name, lock, declaration),
 				lock.inTransaction());

@@ -46,7 +46,7 @@ final class JobCheck {
 		if (schedules(method).isEmpty() && annotations.get(0).holdAtLeast().isEmpty()) {
 			throw declaration.invalid("has no @Scheduled, so the time of its next run is not known",
 					"Add @Scheduled, or specify a holdAtLeast that is shorter than the time between two runs. If it "
-							+ "is not a job, use @DistributedLock(waitTime = \"0\", onFailure = OnFailure.SKIP).");
+							+ "is not a job, use @DistributedLock(waitTime = \"0\", whenBusy = WhenBusy.SKIP).");
 		}
 		return true;
 	}

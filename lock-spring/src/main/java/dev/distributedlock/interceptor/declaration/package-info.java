@@ -3,10 +3,10 @@
  * read once per class and rejected if they cannot work.
  *
  * <pre>
- * LockOperationSource      the locked methods of a class, cached by method and class
+ * LockedMethodSource      the locked methods of a class, cached by method and class
  * LockAnnotations          finds the annotations of a method
- * LockOperationParser      converts all annotations of a method to a LockOperation
- *   DeclaredLockParser     converts one annotation to a DeclaredLock; DeclaredText
+ * LockedMethodParser      converts all annotations of a method to a LockedMethod
+ *   DeclaredLockParser     converts one annotation to a DeclaredLock; DeclaredStrings
  *   JobCheck               what a scheduled job must be
  *   ReturnStyle            when a call ends, determined by its return type
  * UnfinishedWork           results whose work would continue without the lock

@@ -65,10 +65,10 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 	}
 
 	/** Returns the text of a value that is a part of a longer key. */
-	String textOf(@Nullable Object value) {
+	String stringOf(@Nullable Object value) {
 		Object given = present(value);
 		try {
-			return LockKey.textOf(given);
+			return LockKey.stringOf(given);
 		}
 		catch (InvalidLockKeyException ex) {
 			throw refused(given, String.valueOf(ex.getMessage()));

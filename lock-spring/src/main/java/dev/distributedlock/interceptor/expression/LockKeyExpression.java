@@ -46,7 +46,7 @@ public final class LockKeyExpression implements LockKeys {
 		this.variables = variables;
 		this.conversion = conversion;
 		this.shared.setBeanResolver(new BeanFactoryResolver(beans));
-		this.shared.setTypeConverter(new KeyTexts());
+		this.shared.setTypeConverter(new KeyStrings());
 		this.shared.setPropertyAccessors(List.of(new KotlinProperties()));
 		this.shared.setMethodResolvers(List.of(new StableMethods()));
 		this.shared.setTypeComparator(new EnumComparator());
@@ -102,7 +102,7 @@ public final class LockKeyExpression implements LockKeys {
 		List<String> texts = new ArrayList<>();
 		for (Expression part : this.parts) {
 			texts.add((part instanceof LiteralExpression literal) ? literal.getExpressionString()
-					: this.conversion.textOf(value(part, context)));
+					: this.conversion.stringOf(value(part, context)));
 		}
 		return this.conversion.keysOf(String.join("", texts));
 	}

@@ -6,7 +6,7 @@
  * LockVariables        the parameters of the method; Root: what #root has
  * ExpressionCheck      finds misspelt parameters and constants without quotes before the first call
  * StableMethods        rejects texts and hashes that depend on the identity of an object; EnumComparator
- * LockKeyConversion    converts the value of an expression to keys; KeyTexts: within an expression
+ * LockKeyConversion    converts the value of an expression to keys; KeyStrings: within an expression
  * </pre>
  */
 @Internal

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.distributedlock.interceptor.TypeHierarchy;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +21,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * Warns about locks that do not suit the framework that calls their method. Frameworks
  * are recognized by the names of their types, because applications have few of them.
  */
-record CallersReport(LockOperationSource operations) implements StartupCheck {
+record CallersReport(LockedMethodSource operations) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallersReport.class);
 
@@ -34,7 +34,7 @@ record CallersReport(LockOperationSource operations) implements StartupCheck {
 			"org.springframework.batch.item.ItemWriter", "org.springframework.batch.infrastructure.item.ItemWriter");
 
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		Set<String> skipping = new TreeSet<>();
 		Set<String> responding = new TreeSet<>();
 		this.operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
@@ -50,7 +50,7 @@ record CallersReport(LockOperationSource operations) implements StartupCheck {
 		if (!skipping.isEmpty()) {
 			logger.warn("These methods are skipped when their lock is busy: {}. Their caller treats a call that "
 					+ "returns as done, so the message, the event or the step is lost. Let them wait for the lock "
-					+ "(waitTime) and throw (onFailure = THROW).", skipping);
+					+ "(waitTime) and throw (whenBusy = THROW).", skipping);
 		}
 		if (!responding.isEmpty()) {
 			logger.warn("These locked methods respond through a StreamObserver: {}. The client gets the response "
@@ -59,7 +59,7 @@ record CallersReport(LockOperationSource operations) implements StartupCheck {
 		}
 	}
 
-	private static boolean respondsThroughObserver(Method method, LockOperation operation) {
+	private static boolean respondsThroughObserver(Method method, LockedMethod operation) {
 		return !operation.job() && Arrays.stream(method.getParameterTypes())
 			.flatMap((parameter) -> TypeHierarchy.of(parameter).stream())
 			.anyMatch((parameter) -> parameter.getName().equals("io.grpc.stub.StreamObserver"));

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,16 +25,16 @@ import org.springframework.util.ClassUtils;
  * Rejects jobs with the same name, and the same job of several beans: each would skip the
  * runs of the others. Reports jobs that nothing schedules.
  */
-record JobsCheck(LockOperationSource operations, ListableBeanFactory beans) implements StartupCheck {
+record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobsCheck.class);
 
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		Map<String, Set<String>> methods = new TreeMap<>();
 		Map<String, DeclarationSite> sites = new HashMap<>();
 		this.operations
-			.forEachClass((type, locked) -> locked.values().stream().filter(LockOperation::job).forEach((operation) -> {
+			.forEachClass((type, locked) -> locked.values().stream().filter(LockedMethod::job).forEach((operation) -> {
 				DeclaredLock job = operation.locks().get(0);
 				sites.put(job.definition().name(), job.declaration());
 				methods.computeIfAbsent(job.definition().name(), (name) -> new TreeSet<>())

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * Rejects locks whose times contradict each other when annotation and configuration are
  * combined. Warns about leases that are too short to be reliable.
  */
-record LockTimesCheck(LockOperationSource operations, Supplier<LockSettings> settings) implements StartupCheck {
+record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> settings) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockTimesCheck.class);
 
 	private static final Duration SHORT = Duration.ofMillis(100);
 
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		LockSettings settings = this.settings.get();
 		mistakes.collect(this.operations.locks(), (lock) -> check(lock, settings));
 	}

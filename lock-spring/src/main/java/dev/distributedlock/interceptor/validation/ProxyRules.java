@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.declaration.LockAnnotations;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,9 +30,9 @@ import org.springframework.util.ObjectUtils;
 
 /**
  * Rejects what the class and the definition of a bean reveal, before any of its methods
- * has run. {@link ReachCheck} examines the finished bean for the rest.
+ * has run. {@link InterceptionCheck} examines the finished bean for the rest.
  */
-record ProxyRules(LockOperationSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
+record ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ProxyRules.class);
 
@@ -42,7 +42,7 @@ record ProxyRules(LockOperationSource operations, ConfigurableListableBeanFactor
 
 	/** Checks all bean definitions, including lazy beans and prototypes. */
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			try {
 				if (!this.beans.getMergedBeanDefinition(name).isAbstract()) {
@@ -57,7 +57,7 @@ record ProxyRules(LockOperationSource operations, ConfigurableListableBeanFactor
 		}
 	}
 
-	private void checkDeclared(String name, Mistakes mistakes) {
+	private void checkDeclared(String name, DeclarationErrors mistakes) {
 		Class<?> type = this.beans.getType(name, /* allowFactoryBeanInit= */ false);
 		// Otherwise, the class is not known until the bean is created.
 		if (type != null && !Modifier.isAbstract(type.getModifiers())) {
@@ -65,7 +65,7 @@ record ProxyRules(LockOperationSource operations, ConfigurableListableBeanFactor
 		}
 	}
 
-	void check(String name, Class<?> beanClass, Mistakes mistakes) {
+	void check(String name, Class<?> beanClass, DeclarationErrors mistakes) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
 		for (Method method : this.operations.inspect(type, mistakes::add).keySet()) {
 			mistakes.collect(() -> {

@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.distributedlock.interceptor.KotlinFunctions;
-import dev.distributedlock.interceptor.declaration.LockOperation;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +34,7 @@ final class ReadOnlyTransactions {
 	private ReadOnlyTransactions() {
 	}
 
-	static void report(LockOperationSource operations, BeanFactory beans) {
+	static void report(LockedMethodSource operations, BeanFactory beans) {
 		Set<String> methods = new TreeSet<>();
 		beans.getBeanProvider(TransactionAttributeSource.class)
 			.forEach((attributes) -> operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
@@ -58,7 +58,7 @@ final class ReadOnlyTransactions {
 	}
 
 	/** A query or a job that declares it for itself, and does not just inherit it. */
-	private static boolean isMeantToRead(Method method, Class<?> type, LockOperation operation) {
+	private static boolean isMeantToRead(Method method, Class<?> type, LockedMethod operation) {
 		ResolvableType returned = KotlinFunctions.genericReturnType(method, type);
 		boolean result = !NO_RESULT.contains(returned.toClass().getName())
 				&& !NO_RESULT.contains(returned.getGeneric(0).toClass().getName());

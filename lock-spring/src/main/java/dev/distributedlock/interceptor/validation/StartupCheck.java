@@ -10,6 +10,6 @@ interface StartupCheck {
 	 * Logs warnings and collects the mistakes that make the application fail.
 	 * @param mistakes the mistakes of all checks
 	 */
-	void check(Mistakes mistakes);
+	void check(DeclarationErrors mistakes);
 
 }

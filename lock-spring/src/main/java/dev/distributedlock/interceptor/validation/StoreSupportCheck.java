@@ -7,7 +7,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -17,12 +17,12 @@ import org.springframework.core.env.PropertyResolver;
  * Rejects locks that require features which the store does not support, or a store that
  * the application does not have. Without this check, the first call would fail.
  */
-record StoreSupportCheck(LockOperationSource operations, ObjectProvider<LockRegistry> registry,
+record StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegistry> registry,
 		ObjectProvider<TransactionLocking> transactions, ConfigurableListableBeanFactory beans,
 		PropertyResolver properties) implements StartupCheck {
 
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		// Nearly every store supports plain locks, so a lazy registry is not created just
 		// to check them.
 		String[] registries = this.beans.getBeanNamesForType(LockRegistry.class, true,

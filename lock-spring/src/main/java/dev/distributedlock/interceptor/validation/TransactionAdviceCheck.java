@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
-import dev.distributedlock.interceptor.declaration.LockOperationSource;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,7 @@ import org.springframework.core.Ordered;
  */
 // The two advisors have the same order, and Spring lists those of a context before those
 // of its parent. Boot does not configure transactions again in a child context.
-record TransactionAdviceCheck(LockOperationSource operations,
+record TransactionAdviceCheck(LockedMethodSource operations,
 		ConfigurableListableBeanFactory beans) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionAdviceCheck.class);
@@ -32,7 +32,7 @@ record TransactionAdviceCheck(LockOperationSource operations,
 	private static final String ADVISOR = "org.springframework.transaction.config.internalTransactionAdvisor";
 
 	@Override
-	public void check(Mistakes mistakes) {
+	public void check(DeclarationErrors mistakes) {
 		if (!this.beans.containsLocalBean(ADVISOR) && this.beans.containsBean(ADVISOR)) {
 			mistakes.collect(this.operations.locks().filter(DeclaredLock::inTransaction), this::check);
 		}

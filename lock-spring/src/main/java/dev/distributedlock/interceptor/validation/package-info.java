@@ -4,7 +4,7 @@
  * <pre>
  * LockStartupChecks         the bean: runs all checks and throws the mistakes that they collected
  *   ProxyRules              rejects classes and bean definitions that no proxy can lock
- *   ReachCheck              rejects methods whose calls do not reach the lock
+ *   InterceptionCheck              rejects methods whose calls do not reach the lock
  *   StoreSupportCheck       rejects locks that the store does not support
  *   TransactionAdviceCheck  rejects locks in transactions that would begin too late, and warns of names that are in two places
  *   LockTimesCheck          rejects times that contradict each other

@@ -200,7 +200,7 @@ class ReplicasIntegrationTests {
 
 	private static void sections(LockRegistry locks) {
 		for (int i = 0; i < 100; i++) {
-			locks.acquire(ORDER.fairly().waitTime(Duration.ofSeconds(20))).close();
+			locks.acquire(ORDER.fair(true).waitTime(Duration.ofSeconds(20))).close();
 		}
 	}
 

@@ -2,7 +2,7 @@ package com.example.shop.recipes;
 
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LeaseLock;
+import dev.distributedlock.LockAdapter;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 
@@ -14,7 +14,7 @@ class IntegrationConfiguration {
 
 	@Bean
 	org.springframework.integration.support.locks.LockRegistry<Lock> integrationLocks(LockRegistry locks) {
-		return (key) -> new LeaseLock(locks, LockRequest.of("integration", key));
+		return (key) -> new LockAdapter(locks, LockRequest.of("integration", key));
 	}
 
 }

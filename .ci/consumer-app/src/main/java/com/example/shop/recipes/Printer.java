@@ -2,7 +2,7 @@ package com.example.shop.recipes;
 
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LeaseLock;
+import dev.distributedlock.LockAdapter;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 
@@ -14,7 +14,7 @@ public class Printer {
 	private final Lock lock;
 
 	Printer(LockRegistry locks) {
-		this.lock = new LeaseLock(locks, LockRequest.of("printer"));
+		this.lock = new LockAdapter(locks, LockRequest.of("printer"));
 	}
 
 	public String print(String text) {

@@ -1,7 +1,7 @@
 package com.example.shop.recipes;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
@@ -19,7 +19,7 @@ public class Reindexing {
 	}
 
 	/** Goes on where the last run ended, whichever instance that was. */
-	@DistributedLock(waitTime = "0", onFailure = OnFailure.SKIP, name = "reindexing")
+	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "reindexing")
 	public boolean run() {
 		while (this.step.next()) {
 			LockContext.current().ensureValid();

@@ -79,7 +79,7 @@ class LocksEndpointWebIntegrationTests {
 				{"store": "fixed", "instance": "inventory-3",
 				 "definitions": [{"name": "orders", "location": "OrderService.pay", "key": "#id",
 				   "mode": "permits=3", "fair": false,
-				   "onFailure": "SKIP",
+				   "whenBusy": "SKIP",
 				   "options": {"waitTime": "PT2S", "leaseTime": "PT20S", "renew": true, "maxHold": "PT0S",
 				     "maxKeys": 100},
 				   "configured": {"waitTime": "PT2S"}, "declared": {"waitTime": "PT1S", "leaseTime": "PT20S"}}],

@@ -84,17 +84,17 @@ final class ConsulCalls {
 	 * @param path the path with its query
 	 * @param body the body of a PUT, {@code null} for a GET
 	 */
-	CompletionStage<ConsulAnswer> send(String path, @Nullable String body) {
+	CompletionStage<ConsulResponse> send(String path, @Nullable String body) {
 		return send(Math.floorMod(this.count.getAndIncrement(), COMMANDS), path, body);
 	}
 
 	/** Sends a request in a lane that other commands do not use. */
-	CompletionStage<ConsulAnswer> sendRenewals(String path, String body) {
+	CompletionStage<ConsulResponse> sendRenewals(String path, String body) {
 		return send(COMMANDS + Math.floorMod(this.count.getAndIncrement(), RENEWALS), path, body);
 	}
 
-	private CompletionStage<ConsulAnswer> send(int lane, String path, @Nullable String body) {
-		CompletableFuture<ConsulAnswer> answer = limited(this.timeout);
+	private CompletionStage<ConsulResponse> send(int lane, String path, @Nullable String body) {
+		CompletableFuture<ConsulResponse> answer = limited(this.timeout);
 		CompletionStage<?> before = this.lanes.getAndSet(lane, answer);
 		CompletionStage<?> ignored = Objects.requireNonNullElse(before, CompletableFuture.completedStage(null))
 			.whenComplete((done, failure) -> start(this.client, path, body, answer));
@@ -108,11 +108,11 @@ final class ConsulCalls {
 	 * @param callback receives the answer, {@code null} if there is none
 	 * @return an action that ends the watch
 	 */
-	Runnable watch(String path, long index, Consumer<@Nullable ConsulAnswer> callback) {
+	Runnable watch(String path, long index, Consumer<@Nullable ConsulResponse> callback) {
 		if (!this.watches.tryAcquire()) {
 			return this.timer.after(WATCH.toNanos(), () -> callback.accept(null));
 		}
-		CompletableFuture<ConsulAnswer> answer = limited(WATCH.plus(WATCH));
+		CompletableFuture<ConsulResponse> answer = limited(WATCH.plus(WATCH));
 		CompletionStage<?> ignored = answer.whenComplete((changed, failure) -> {
 			this.watches.release();
 			if (!(failure instanceof CancellationException)) {
@@ -129,8 +129,8 @@ final class ConsulCalls {
 	}
 
 	/** Returns an answer that fails when the time is over. */
-	private CompletableFuture<ConsulAnswer> limited(Duration limit) {
-		CompletableFuture<ConsulAnswer> answer = new CompletableFuture<>();
+	private CompletableFuture<ConsulResponse> limited(Duration limit) {
+		CompletableFuture<ConsulResponse> answer = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),
 				() -> answer.completeExceptionally(new LockStoreException("Consul did not answer in time", null,
 						/* retryable= */ true)));
@@ -138,7 +138,8 @@ final class ConsulCalls {
 		return answer;
 	}
 
-	private void start(HttpClient client, String path, @Nullable String body, CompletableFuture<ConsulAnswer> answer) {
+	private void start(HttpClient client, String path, @Nullable String body,
+			CompletableFuture<ConsulResponse> answer) {
 		if (answer.isDone()) {
 			return;
 		}
@@ -151,7 +152,7 @@ final class ConsulCalls {
 			}
 			CompletableFuture<HttpResponse<String>> sent = client.sendAsync(request.build(), BodyHandlers.ofString());
 			CompletionStage<?> ignored = answer.whenComplete((done, failure) -> sent.cancel(true));
-			ignored = sent.thenApply(ConsulAnswer::of)
+			ignored = sent.thenApply(ConsulResponse::of)
 				.handle((found, failure) -> (failure != null) ? answer.completeExceptionally(failure(failure))
 						: answer.complete(found));
 		}

@@ -73,7 +73,7 @@ final class ConsulRoomKeys {
 		return operations;
 	}
 
-	View view(Stored stored, ConsulAnswer answer, int limit) {
+	View view(Stored stored, ConsulResponse answer, int limit) {
 		Map<String, Stored> pairs = answer.pairs();
 		Map<String, Long> created = answer.creations();
 		List<Ticket> first = pairs.entrySet()

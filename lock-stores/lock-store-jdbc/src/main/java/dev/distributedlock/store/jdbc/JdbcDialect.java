@@ -114,7 +114,7 @@ enum JdbcDialect {
 	H2("cast(extract(epoch from current_timestamp(6))*1000000 as bigint)", GrantAnswer.ROW) {
 
 		@Override
-		String telling(String statement) {
+		String returningToken(String statement) {
 			return "select first_token from final table(" + statement + ")";
 		}
 
@@ -135,7 +135,7 @@ enum JdbcDialect {
 	SQLSERVER("datediff_big(microsecond,'1970-01-01',sysutcdatetime())", GrantAnswer.ROW) {
 
 		@Override
-		String telling(String statement) {
+		String returningToken(String statement) {
 			return "declare @n bigint = " + now() + "; " + statement.replace(now(), "@n")
 				.replaceFirst(" (?=where |values\\()", " output inserted.first_token ");
 		}
@@ -179,7 +179,7 @@ enum JdbcDialect {
 			GrantAnswer.OUT_PARAMETER) {
 
 		@Override
-		String telling(String statement) {
+		String returningToken(String statement) {
 			// In SQL, all parts of the expression have the same clock reading; in PL/SQL,
 			// each would have its own. If no row is written, the returned value is
 			// undefined.
@@ -279,7 +279,7 @@ enum JdbcDialect {
 	}
 
 	/** Extends a statement to return the first token that it has written. */
-	String telling(String statement) {
+	String returningToken(String statement) {
 		return statement;
 	}
 
@@ -290,7 +290,7 @@ enum JdbcDialect {
 	 */
 	String grant(String table) {
 		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
-		return telling("update " + table + " set owner=?,instance=?,first_token=" + told(first) + ",last_token=("
+		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + told(first) + ",last_token=("
 				+ first + ")+?,held_since=" + now() + ",held_until=" + now()
 				+ "+?,version=version+1 where id=? and state is null and (owner is null or held_until<=" + now() + ")");
 	}
@@ -301,8 +301,8 @@ enum JdbcDialect {
 	 */
 	String grantNew(String table) {
 		String now = now();
-		return telling("insert into " + table + "(" + GRANTED + ") values(?,?," + told(now) + "," + now + "+?," + now
-				+ "," + now + "+?," + now + ",?,?)");
+		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + told(now) + "," + now + "+?,"
+				+ now + "," + now + "+?," + now + ",?,?)");
 	}
 
 	/** Returns the statement that creates the row of a lock. Parameters: id and name. */

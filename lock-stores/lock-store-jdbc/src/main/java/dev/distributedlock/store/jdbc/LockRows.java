@@ -48,13 +48,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockRows {
 
-	static final int MOST_CONFLICTS = 100;
+	static final int MAX_CONFLICTS = 100;
 
 	private static final int PATIENT_CONFLICTS = 2;
 
-	private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
+	private static final long MIN_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
-	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
+	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
 	private final LockTable table;
 
@@ -141,7 +141,7 @@ final class LockRows {
 	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone, Reader reader,
 			BiFunction<LockRecord, RecordTime, List<RecordDecision>> decide) throws SQLException {
 		String id = Names.id(command.key());
-		for (int attempt = 0; attempt < MOST_CONFLICTS; attempt++) {
+		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
 			Reading reading = reader.read(attempt);
 			if (reading == null) {
@@ -244,7 +244,7 @@ final class LockRows {
 	private <T> T change(Connection connection, LockKey key, Reader reader, T missing,
 			BiFunction<LockRecord, RecordTime, T> decide, Function<T, List<Granted>> granted) throws SQLException {
 		String id = Names.id(key);
-		for (int attempt = 0; attempt < MOST_CONFLICTS; attempt++) {
+		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
 			Reading reading = reader.read(attempt);
 			if (reading == null) {
@@ -357,13 +357,13 @@ final class LockRows {
 
 	static void pauseAfter(int conflicts) {
 		if (conflicts > PATIENT_CONFLICTS) {
-			long longest = Math.min(LONGEST_PAUSE_NANOS, SHORTEST_PAUSE_NANOS << Math.min(conflicts, 10));
-			LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(SHORTEST_PAUSE_NANOS, longest));
+			long longest = Math.min(MAX_PAUSE_NANOS, MIN_PAUSE_NANOS << Math.min(conflicts, 10));
+			LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_PAUSE_NANOS, longest));
 		}
 	}
 
 	private static SQLException tooManyConflicts() {
-		return new SQLTransientException("Others changed the lock " + MOST_CONFLICTS + " times in the meantime");
+		return new SQLTransientException("Others changed the lock " + MAX_CONFLICTS + " times in the meantime");
 	}
 
 	/** Returns how many messages were written, for grants and for revocation requests. */

@@ -30,7 +30,7 @@ final class LockTable {
 	/** Sorts before all ids, also in Oracle, where an empty text is null. */
 	static final String BEGIN = " ";
 
-	private static final int MOST_IDS = 256;
+	private static final int MAX_IDS = 256;
 
 	private final JdbcDialect dialect;
 
@@ -206,8 +206,8 @@ final class LockTable {
 	/** Reads several locks; the result does not contain locks without a row. */
 	Map<String, Reading> readAll(Connection connection, List<String> ids) throws SQLException {
 		Map<String, Reading> found = new HashMap<>();
-		for (int from = 0; from < ids.size(); from += MOST_IDS) {
-			List<String> some = new ArrayList<>(ids.subList(from, Math.min(from + MOST_IDS, ids.size())));
+		for (int from = 0; from < ids.size(); from += MAX_IDS) {
+			List<String> some = new ArrayList<>(ids.subList(from, Math.min(from + MAX_IDS, ids.size())));
 			// Limits the number of different statements, so that drivers and databases
 			// can keep them prepared.
 			int size = Math.max(1, Integer.highestOneBit(2 * some.size() - 1));

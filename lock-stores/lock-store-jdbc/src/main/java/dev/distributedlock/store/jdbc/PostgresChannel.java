@@ -38,9 +38,9 @@ final class PostgresChannel implements AutoCloseable {
 
 	private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
 
-	private static final long SHORTEST_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+	private static final long MIN_PAUSE_NANOS = Duration.ofMillis(200).toNanos();
 
-	private static final long LONGEST_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
+	private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(3).toNanos();
 
 	private final String name = "dl_" + UUID.randomUUID().toString().replace("-", "");
 
@@ -71,7 +71,7 @@ final class PostgresChannel implements AutoCloseable {
 	 * Doubled after each connection that receives nothing. A data source may never supply
 	 * a suitable one, for example if its driver is of another class loader.
 	 */
-	private long pause = SHORTEST_PAUSE_NANOS;
+	private long pause = MIN_PAUSE_NANOS;
 
 	/**
 	 * Creates a channel, which does not listen yet.
@@ -129,7 +129,7 @@ final class PostgresChannel implements AutoCloseable {
 			}
 			if (!this.closed) {
 				LockSupport.parkNanos(this, this.pause);
-				this.pause = Math.min(2 * this.pause, LONGEST_PAUSE_NANOS);
+				this.pause = Math.min(2 * this.pause, MAX_PAUSE_NANOS);
 			}
 		}
 	}
@@ -163,7 +163,7 @@ final class PostgresChannel implements AutoCloseable {
 		try (Statement statement = own.connection().createStatement()) {
 			statement.execute("listen " + this.name);
 			statement.execute("listen " + REVOCATIONS);
-			this.pause = SHORTEST_PAUSE_NANOS;
+			this.pause = MIN_PAUSE_NANOS;
 			this.alive = true;
 			this.subscribers.tell(StoreListener::resumed);
 			receive(own, own.connection().unwrap(PGConnection.class));

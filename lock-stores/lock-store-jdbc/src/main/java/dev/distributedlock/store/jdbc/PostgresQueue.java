@@ -94,7 +94,7 @@ final class PostgresQueue {
 	private static final List<String> FIELDS = List.of("kind", "owner", "instance", "address", "lease", "tokens",
 			"maxHolders", "seen");
 
-	private static final int MOST_CONTENDED = 10_000;
+	private static final int MAX_CONTENDED = 10_000;
 
 	private final LockTable table;
 
@@ -145,7 +145,7 @@ final class PostgresQueue {
 		if (!contended) {
 			this.contended.remove(id);
 		}
-		else if (this.contended.add(id) && this.contended.size() > MOST_CONTENDED) {
+		else if (this.contended.add(id) && this.contended.size() > MAX_CONTENDED) {
 			this.contended.clear();
 		}
 	}

@@ -25,9 +25,9 @@ final class RowCodec {
 
 	private static final String SEPARATOR = "\t";
 
-	private static final int LONGEST_INSTANCE = 255;
+	private static final int MAX_INSTANCE = 255;
 
-	private static final long LONGEST_MICROS = TimeUnit.DAYS.toMicros(100_000);
+	private static final long MAX_MICROS = TimeUnit.DAYS.toMicros(100_000);
 
 	private RowCodec() {
 	}
@@ -121,11 +121,11 @@ final class RowCodec {
 
 	/** Returns the name of an instance as it is stored. */
 	static String instance(String instance) {
-		return Names.escape(instance, LONGEST_INSTANCE);
+		return Names.escape(instance, MAX_INSTANCE);
 	}
 
 	static long micros(Duration duration) {
-		return (duration.toDays() > 99_999) ? LONGEST_MICROS : TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
+		return (duration.toDays() > 99_999) ? MAX_MICROS : TimeUnit.NANOSECONDS.toMicros(duration.toNanos());
 	}
 
 }

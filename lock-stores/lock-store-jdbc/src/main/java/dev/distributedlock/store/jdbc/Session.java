@@ -93,7 +93,7 @@ final class Session {
 				return work.run(this.connection);
 			}
 			catch (SQLException ex) {
-				if (!SqlProblem.isConflict(ex) || conflicts == LockRows.MOST_CONFLICTS) {
+				if (!SqlProblem.isConflict(ex) || conflicts == LockRows.MAX_CONFLICTS) {
 					throw ex;
 				}
 				LockRows.pauseAfter(conflicts);

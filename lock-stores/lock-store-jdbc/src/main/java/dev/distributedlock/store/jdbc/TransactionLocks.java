@@ -48,9 +48,9 @@ public final class TransactionLocks {
 
 	private static final long NO_LOCK = -1;
 
-	private static final long SHORTEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+	private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(32);
+	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(32);
 
 	private final Ticker ticker = Ticker.system();
 
@@ -261,7 +261,7 @@ public final class TransactionLocks {
 
 	private boolean lock(PreparedStatement attempt, long start, Duration wait)
 			throws SQLException, InterruptedException {
-		long pause = SHORTEST_PAUSE_NANOS;
+		long pause = MIN_PAUSE_NANOS;
 		while (!succeeds(attempt)) {
 			// Unlike toNanos(), this accepts an endless wait.
 			long left = TimeUnit.NANOSECONDS.convert(wait) - (this.ticker.nanos() - start);
@@ -269,7 +269,7 @@ public final class TransactionLocks {
 				return false;
 			}
 			TimeUnit.NANOSECONDS.sleep(Math.min(left, ThreadLocalRandom.current().nextLong(pause / 2, pause)));
-			pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+			pause = Math.min(2 * pause, MAX_PAUSE_NANOS);
 		}
 		return true;
 	}

@@ -44,7 +44,7 @@ final class Workers implements AutoCloseable {
 	 * quiet night does not wait for a new one.
 	 */
 
-	private static final int MOST_CALLS = 10_000;
+	private static final int MAX_CALLS = 10_000;
 
 	private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
 
@@ -127,11 +127,11 @@ final class Workers implements AutoCloseable {
 	private void add(Call<?> call) {
 		boolean added;
 		synchronized (this) {
-			added = !this.closed && this.calls.size() < MOST_CALLS && this.calls.add(call);
+			added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
 			distribute();
 		}
 		if (!added) {
-			call.fail(this.closed ? "The store was closed" : MOST_CALLS + " calls are waiting for the database");
+			call.fail(this.closed ? "The store was closed" : MAX_CALLS + " calls are waiting for the database");
 		}
 	}
 

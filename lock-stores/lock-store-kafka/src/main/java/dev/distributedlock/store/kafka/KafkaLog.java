@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.ReplicatedLog;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
@@ -28,13 +28,13 @@ final class KafkaLog implements ReplicatedLog {
 
 	private final KafkaLockStoreOptions options;
 
-	private final RecordProducer producer;
+	private final EntryProducer producer;
 
-	private final RecordSender<ProducerRecord<byte[], byte[]>> sender;
+	private final EntrySender<ProducerRecord<byte[], byte[]>> sender;
 
 	private final KafkaSnapshots snapshots;
 
-	private final RecordReader reader;
+	private final EntryReader reader;
 
 	private final Map<Integer, Follower> followers = new ConcurrentHashMap<>();
 
@@ -46,10 +46,10 @@ final class KafkaLog implements ReplicatedLog {
 	KafkaLog(Map<String, Object> clients, KafkaLockStoreOptions options, Ticker ticker) {
 		this.options = options;
 		ClientSettings settings = new ClientSettings(clients, options.answerTimeout());
-		this.producer = new RecordProducer(settings::producer, options.answerTimeout());
-		this.sender = new RecordSender<>("Kafka", this.producer, ticker, options.answerTimeout());
+		this.producer = new EntryProducer(settings::producer, options.answerTimeout());
+		this.sender = new EntrySender<>("Kafka", this.producer, ticker, options.answerTimeout());
 		this.snapshots = new KafkaSnapshots(options.snapshotTopic(), this.sender);
-		this.reader = new RecordReader(this, settings, options, this.sender, this.snapshots, this.followers, ticker);
+		this.reader = new EntryReader(this, settings, options, this.sender, this.snapshots, this.followers, ticker);
 	}
 
 	@Override

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -45,12 +45,12 @@ final class KafkaSnapshots {
 
 	private final TopicPartition topic;
 
-	private final RecordSender<ProducerRecord<byte[], byte[]>> sender;
+	private final EntrySender<ProducerRecord<byte[], byte[]>> sender;
 
 	/** The keys of each partition that are known to be in the topic. */
 	private final Map<Integer, Set<PartKey>> known = new ConcurrentHashMap<>();
 
-	KafkaSnapshots(String topic, RecordSender<ProducerRecord<byte[], byte[]>> sender) {
+	KafkaSnapshots(String topic, EntrySender<ProducerRecord<byte[], byte[]>> sender) {
 		this.topic = new TopicPartition(topic, 0);
 		this.sender = sender;
 	}

@@ -19,7 +19,7 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -131,8 +131,8 @@ class KafkaLogIntegrationTests {
 	void snapshotOfManyPartsIsReadBackWithoutTheRecordsBeforeIt() throws Exception {
 		await(open(options(1).creatingTopics(1)).probe());
 		ClientSettings clients = new ClientSettings(this.broker.clients(), Duration.ofSeconds(15));
-		RecordSender<ProducerRecord<byte[], byte[]>> sender = new RecordSender<>("Kafka",
-				new RecordProducer(clients::producer, Duration.ofSeconds(15)), Ticker.system(), Duration.ofSeconds(15));
+		EntrySender<ProducerRecord<byte[], byte[]>> sender = new EntrySender<>("Kafka",
+				new EntryProducer(clients::producer, Duration.ofSeconds(15)), Ticker.system(), Duration.ofSeconds(15));
 		sender.open();
 		try (var admin = clients.admin(); var consumer = clients.consumer()) {
 			var id = new KafkaTopics(admin, options(1)).check();

@@ -8,7 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class KafkaSnapshotsTests {
 
 	@Test
 	void snapshotThatIsConfirmedLateDoesNotRemoveANewerOne() throws InterruptedException {
-		try (RecordSender<ProducerRecord<byte[], byte[]>> sender = new RecordSender<>("Kafka", new Client(),
+		try (EntrySender<ProducerRecord<byte[], byte[]>> sender = new EntrySender<>("Kafka", new Client(),
 				Ticker.system(), PATIENCE)) {
 			sender.open();
 			KafkaSnapshots snapshots = new KafkaSnapshots("snapshots", sender);
@@ -57,7 +57,7 @@ class KafkaSnapshotsTests {
 	private record Sent(ProducerRecord<byte[], byte[]> message, CompletableFuture<Object> answer) {
 	}
 
-	private final class Client implements RecordSender.Client<ProducerRecord<byte[], byte[]>> {
+	private final class Client implements EntrySender.Client<ProducerRecord<byte[], byte[]>> {
 
 		@Override
 		public CompletionStage<?> send(ProducerRecord<byte[], byte[]> message) {

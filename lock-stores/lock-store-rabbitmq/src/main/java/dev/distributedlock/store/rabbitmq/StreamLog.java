@@ -17,8 +17,8 @@ import com.rabbitmq.stream.StreamDoesNotExistException;
 import com.rabbitmq.stream.StreamException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.LogReader;
-import dev.distributedlock.store.log.RecordSender;
 import dev.distributedlock.store.log.ReplicatedLog;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 import dev.distributedlock.store.rabbitmq.StreamSnapshots.Snapshot;
@@ -44,13 +44,13 @@ final class StreamLog implements ReplicatedLog {
 
 	private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
-	private static final Duration LONGEST_RPC = Duration.ofSeconds(5);
+	private static final Duration MAX_RPC = Duration.ofSeconds(5);
 
 	private static final Duration RECOVERY = Duration.ofMillis(200);
 
 	private static final long NUDGE_MILLIS = 500;
 
-	private static final int MOST_NUDGES = 20;
+	private static final int MAX_NUDGES = 20;
 
 	private static final long CLOSE_MILLIS = 3_000;
 
@@ -62,7 +62,7 @@ final class StreamLog implements ReplicatedLog {
 
 	private final StreamPublisher publisher;
 
-	private final RecordSender<Outgoing> sender;
+	private final EntrySender<Outgoing> sender;
 
 	private final StreamSnapshots snapshots;
 
@@ -92,12 +92,12 @@ final class StreamLog implements ReplicatedLog {
 		this.environment = client.lazyInitialization(true)
 			.chunkChecksum(this.epochs)
 			.requestedHeartbeat(HEARTBEAT)
-			.rpcTimeout((timeout.compareTo(LONGEST_RPC) < 0) ? timeout : LONGEST_RPC)
+			.rpcTimeout((timeout.compareTo(MAX_RPC) < 0) ? timeout : MAX_RPC)
 			.recoveryBackOffDelayPolicy(BackOffDelayPolicy.fixed(RECOVERY))
 			.topologyUpdateBackOffDelayPolicy(BackOffDelayPolicy.fixedWithInitialDelay(RECOVERY, RECOVERY))
 			.build();
 		this.publisher = new StreamPublisher(this.environment, timeout);
-		this.sender = new RecordSender<>("RabbitMQ", this.publisher, Ticker.system(), timeout);
+		this.sender = new EntrySender<>("RabbitMQ", this.publisher, Ticker.system(), timeout);
 		this.snapshots = new StreamSnapshots(this.environment, this.publisher, options.snapshotStream());
 		this.reader = new LogReader("RabbitMQ", this.sender, this::read);
 	}
@@ -220,7 +220,7 @@ final class StreamLog implements ReplicatedLog {
 	}
 
 	private void awaitBegin(StreamTail current) throws InterruptedException {
-		for (int nudge = 0; nudge < MOST_NUDGES; nudge++) {
+		for (int nudge = 0; nudge < MAX_NUDGES; nudge++) {
 			// A log that ends before the mark shows nothing until a record is written.
 			this.publisher.send(new Outgoing(this.options.stream(), new byte[0]));
 			if (current.awaitBegin(NUDGE_MILLIS)) {

@@ -14,22 +14,22 @@ import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.Producer;
 import com.rabbitmq.stream.Resource.State;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 
 /**
  * The producers, one for each stream, created with the first record.
  */
-final class StreamPublisher implements RecordSender.Client<Outgoing> {
+final class StreamPublisher implements EntrySender.Client<Outgoing> {
 
-	private static final Duration SHORTEST_CONFIRM = Duration.ofSeconds(1);
+	private static final Duration MIN_CONFIRM = Duration.ofSeconds(1);
 
-	private static final int MOST_UNCONFIRMED = 20_000;
+	private static final int MAX_UNCONFIRMED = 20_000;
 
 	/**
 	 * How many records may wait in vain for a leader before the producer is replaced.
 	 */
-	static final int MOST_WAITS = 6;
+	static final int MAX_WAITS = 6;
 
 	private final Environment environment;
 
@@ -42,7 +42,7 @@ final class StreamPublisher implements RecordSender.Client<Outgoing> {
 	StreamPublisher(Environment environment, Duration timeout) {
 		this.environment = environment;
 		this.timeout = timeout;
-		this.confirm = (timeout.compareTo(SHORTEST_CONFIRM) > 0) ? timeout : SHORTEST_CONFIRM;
+		this.confirm = (timeout.compareTo(MIN_CONFIRM) > 0) ? timeout : MIN_CONFIRM;
 	}
 
 	@Override
@@ -122,9 +122,9 @@ final class StreamPublisher implements RecordSender.Client<Outgoing> {
 		private Publishing(String stream) {
 			this.producer = StreamPublisher.this.environment.producerBuilder()
 				.stream(stream)
-				.maxUnconfirmedMessages(MOST_UNCONFIRMED)
+				.maxUnconfirmedMessages(MAX_UNCONFIRMED)
 				.confirmTimeout(StreamPublisher.this.confirm)
-				.enqueueTimeout(SHORTEST_CONFIRM)
+				.enqueueTimeout(MIN_CONFIRM)
 				.listeners((context) -> changed(context.currentState()))
 				.build();
 		}
@@ -150,7 +150,7 @@ final class StreamPublisher implements RecordSender.Client<Outgoing> {
 		 */
 		private void awaitConnection() throws InterruptedException {
 			if (!this.connected.await(StreamPublisher.this.timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-				if (this.waits.incrementAndGet() >= MOST_WAITS) {
+				if (this.waits.incrementAndGet() >= MAX_WAITS) {
 					this.useless = true;
 				}
 				throw new LockStoreException("No leader of the stream was found", null,

@@ -19,7 +19,7 @@ import com.rabbitmq.stream.Consumer;
 import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.OffsetSpecification;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +116,7 @@ final class StreamSnapshots {
 	 * Writes a snapshot; never blocks.
 	 * @return completes when all of its parts are confirmed
 	 */
-	CompletionStage<?> save(RecordSender<Outgoing> sender, Snapshot snapshot) {
+	CompletionStage<?> save(EntrySender<Outgoing> sender, Snapshot snapshot) {
 		byte[] state = snapshot.state();
 		int count = Math.max(1, (state.length + PART_BYTES - 1) / PART_BYTES);
 		CompletableFuture<?>[] sent = new CompletableFuture<?>[count];

@@ -23,7 +23,7 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.log.RecordSender;
+import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.rabbitmq.StreamSnapshots.Snapshot;
 import dev.distributedlock.testsupport.RabbitServer;
 import org.awaitility.Awaitility;
@@ -127,7 +127,7 @@ class StreamLogIntegrationTests {
 		StreamSnapshots snapshots = new StreamSnapshots(environment(), publisher, this.options.snapshotStream());
 		byte[] large = new byte[1_700_000];
 		large[1_699_999] = 7;
-		try (RecordSender<StreamPublisher.Outgoing> sender = new RecordSender<>("Test", publisher, Ticker.system(),
+		try (EntrySender<StreamPublisher.Outgoing> sender = new EntrySender<>("Test", publisher, Ticker.system(),
 				PATIENCE)) {
 			sender.open();
 			snapshots.save(sender, new Snapshot(new Mark(100, 1), large));
@@ -200,7 +200,7 @@ class StreamLogIntegrationTests {
 		StreamPublisher publisher = new StreamPublisher(environment(), PATIENCE);
 		StreamSnapshots snapshots = new StreamSnapshots(environment(), publisher, this.options.snapshotStream());
 		byte[] state = Objects.requireNonNull(snapshots.load((mark) -> false)).state();
-		try (RecordSender<StreamPublisher.Outgoing> sender = new RecordSender<>("Test", publisher, Ticker.system(),
+		try (EntrySender<StreamPublisher.Outgoing> sender = new EntrySender<>("Test", publisher, Ticker.system(),
 				PATIENCE)) {
 			sender.open();
 			for (int i = 0; i < 1_000; i++) {

@@ -51,7 +51,7 @@ class StreamPublisherTests {
 	@Test
 	void producerThatFindsNoLeaderIsReplaced() {
 		createProducers(Resource.State.RECOVERING);
-		for (int i = 0; i < StreamPublisher.MOST_WAITS; i++) {
+		for (int i = 0; i < StreamPublisher.MAX_WAITS; i++) {
 			assertThat(this.publisher.send(this.message).toCompletableFuture()).failsWithin(PATIENCE);
 		}
 		assertThat(this.publisher.send(this.message).toCompletableFuture()).succeedsWithin(PATIENCE);

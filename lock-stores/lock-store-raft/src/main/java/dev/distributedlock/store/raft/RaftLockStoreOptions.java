@@ -31,14 +31,14 @@ import org.jspecify.annotations.Nullable;
 public record RaftLockStoreOptions(String id, List<String> peers, Path storage, int voters, boolean volatileStorage,
 		@Nullable String bindAddress, Duration electionTimeout, Duration answerTimeout, @Nullable Tls tls) {
 
-	private static final Duration SHORTEST_ELECTION = Duration.ofMillis(100);
+	private static final Duration MIN_ELECTION = Duration.ofMillis(100);
 
 	public RaftLockStoreOptions {
 		peers = List.copyOf(peers);
 		bindAddress = (bindAddress != null && bindAddress.isBlank()) ? null : bindAddress;
 		Objects.requireNonNull(storage, "'storage' must not be null");
 		Peers.parse(peers, voters).get(id);
-		if (electionTimeout.compareTo(SHORTEST_ELECTION) < 0) {
+		if (electionTimeout.compareTo(MIN_ELECTION) < 0) {
 			throw new IllegalArgumentException("'electionTimeout' must be at least 100ms but was " + electionTimeout);
 		}
 		if (answerTimeout.isNegative() || answerTimeout.isZero()) {

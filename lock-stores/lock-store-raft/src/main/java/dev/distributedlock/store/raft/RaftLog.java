@@ -27,7 +27,7 @@ final class RaftLog implements ReplicatedLog {
 
 	private static final long CLOSE_MILLIS = 5_000;
 
-	private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
+	private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final RaftLockStoreOptions options;
 
@@ -90,7 +90,7 @@ final class RaftLog implements ReplicatedLog {
 		EmbeddedPeer started = this.peer;
 		long now = this.ticker.nanos();
 		long last = this.lookedAt.get();
-		if (started != null && now - last > LOOK_NANOS && this.lookedAt.compareAndSet(last, now)) {
+		if (started != null && now - last > POLL_NANOS && this.lookedAt.compareAndSet(last, now)) {
 			this.lifecycle.execute(() -> {
 				// Looks that had to wait must not follow one another without a pause.
 				if (this.lookedAt.get() != now) {

@@ -109,7 +109,7 @@ final class RatisSettings {
 	Parameters security() {
 		Parameters parameters = new Parameters();
 		GrpcConfigKeys.Server.setServicesCustomizer(parameters,
-				(server, types) -> server.intercept(new PeersOnly(this.options.group())));
+				(server, types) -> server.intercept(new PeerRequestFilter(this.options.group())));
 		RaftLockStoreOptions.Tls tls = this.options.tls();
 		if (tls != null) {
 			GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(tls.keys(), tls.trusted(), true));

@@ -31,18 +31,18 @@ final class BatchedScripts {
 	 * them, which would double the time of the call. There are further places for these.
 	 */
 
-	private static final int MOST_UNDER_WAY = 2;
+	private static final int MAX_IN_FLIGHT = 2;
 
 	/** The number of places at the end of a group, which is enough for 128 locks. */
-	private static final int MOST_WITH_GROUPS = MOST_UNDER_WAY + 2;
+	private static final int MAX_WITH_GROUPS = MAX_IN_FLIGHT + 2;
 
 	/** The largest number of locks in one script. It blocks Redis for a millisecond. */
 	private static final int LARGEST = 64;
 
-	private static final long LONGEST_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+	private static final long MAX_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	/** Limits the queue for calls without a deadline, such as those of a quorum. */
-	private static final long LONGEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private final RedisTransport transport;
 
@@ -51,14 +51,14 @@ final class BatchedScripts {
 	private final Ticker ticker = Ticker.system();
 
 	/** The clock readings when the scripts under way were sent; zero for a free place. */
-	private final AtomicLongArray places = new AtomicLongArray(MOST_WITH_GROUPS);
+	private final AtomicLongArray places = new AtomicLongArray(MAX_WITH_GROUPS);
 
 	/** A timer for each command would cost more than the rest of this class. */
 	private final AtomicBoolean lookPlanned = new AtomicBoolean();
 
 	private final Colocation colocation;
 
-	private final Executor later = CompletableFuture.delayedExecutor(LONGEST_PLACE_NANOS, TimeUnit.NANOSECONDS);
+	private final Executor later = CompletableFuture.delayedExecutor(MAX_PLACE_NANOS, TimeUnit.NANOSECONDS);
 
 	/** One instance, so that a group runs it once. */
 	private final Runnable endOfGroup = this::sendGroup;
@@ -74,19 +74,19 @@ final class BatchedScripts {
 			this.transport.send(call);
 			return;
 		}
-		long place = this.waiting.isEmpty() ? takePlace(MOST_UNDER_WAY) : 0;
+		long place = this.waiting.isEmpty() ? takePlace(MAX_IN_FLIGHT) : 0;
 		if (place != 0) {
 			send(call, place);
 		}
 		else {
 			this.waiting.add(new Waiting(call, this.ticker.nanos(), CommandDeadline.current()));
 			CommandGroup.whenComplete(this.endOfGroup);
-			sendWaiting(MOST_UNDER_WAY);
+			sendWaiting(MAX_IN_FLIGHT);
 		}
 	}
 
 	private void sendGroup() {
-		sendWaiting(MOST_WITH_GROUPS);
+		sendWaiting(MAX_WITH_GROUPS);
 	}
 
 	private void sendWaiting(int places) {
@@ -117,7 +117,7 @@ final class BatchedScripts {
 	/** Sends what waits for answers that take too long. */
 	private void look() {
 		this.lookPlanned.set(false);
-		sendWaiting(MOST_UNDER_WAY);
+		sendWaiting(MAX_IN_FLIGHT);
 	}
 
 	/**
@@ -128,7 +128,7 @@ final class BatchedScripts {
 		long now = this.ticker.nanos() | 1;
 		for (int i = 0; i < places; i++) {
 			long since = this.places.get(i);
-			if ((since == 0 || now - since >= LONGEST_PLACE_NANOS) && this.places.compareAndSet(i, since, now)) {
+			if ((since == 0 || now - since >= MAX_PLACE_NANOS) && this.places.compareAndSet(i, since, now)) {
 				return now;
 			}
 		}
@@ -136,7 +136,7 @@ final class BatchedScripts {
 	}
 
 	private void freePlace(long since) {
-		for (int i = 0; i < MOST_WITH_GROUPS; i++) {
+		for (int i = 0; i < MAX_WITH_GROUPS; i++) {
 			if (this.places.compareAndSet(i, since, 0)) {
 				return;
 			}
@@ -150,7 +150,7 @@ final class BatchedScripts {
 			if (next == null) {
 				break;
 			}
-			if (!next.deadline.hasPassed() && this.ticker.nanos() - next.since < LONGEST_NANOS) {
+			if (!next.deadline.hasPassed() && this.ticker.nanos() - next.since < MAX_NANOS) {
 				calls.add(next.call);
 			}
 			else {
@@ -164,7 +164,7 @@ final class BatchedScripts {
 		this.transport.send(call.answering((reply, failure) -> {
 			// First, so that the next calls are under way while these callers go on.
 			freePlace(place);
-			sendWaiting(MOST_UNDER_WAY);
+			sendWaiting(MAX_IN_FLIGHT);
 			call.answer().accept(reply, failure);
 		}));
 	}

@@ -27,7 +27,7 @@ final class GrantChannel {
 
 	private final String name;
 
-	private final FirstContact contact;
+	private final LazyConnector contact;
 
 	private final GrantListeners listeners;
 
@@ -37,7 +37,7 @@ final class GrantChannel {
 
 	private volatile CompletionStage<Void> steps = CompletableFuture.completedStage(null);
 
-	GrantChannel(RedissonClient client, FirstContact contact, String name, GrantListeners listeners) {
+	GrantChannel(RedissonClient client, LazyConnector contact, String name, GrantListeners listeners) {
 		this.topic = client.getTopic(name, StringCodec.INSTANCE);
 		this.name = this.topic.getChannelNames().get(0);
 		this.contact = contact;

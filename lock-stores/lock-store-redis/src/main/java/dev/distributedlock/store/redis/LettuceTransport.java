@@ -45,7 +45,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	 * address leads to a replica, it would refuse them and thus cause the next one.
 	 */
 
-	private static final int MOST_REJECTIONS = 20;
+	private static final int MAX_REJECTIONS = 20;
 
 	private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -114,7 +114,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		}
 		CompletableFuture<C> connection = way.get();
 		if (connection.isDone() && !connection.isCompletedExceptionally()) {
-			run(call, connection.join(), /* bySha1= */ true, MOST_REJECTIONS);
+			run(call, connection.join(), /* bySha1= */ true, MAX_REJECTIONS);
 			return;
 		}
 		CompletionStage<C> opening = connection;
@@ -123,7 +123,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 				call.answer().fail(LettuceFailure.of(call.script().action(), ex));
 			}
 			else {
-				run(call, opened, /* bySha1= */ true, MOST_REJECTIONS);
+				run(call, opened, /* bySha1= */ true, MAX_REJECTIONS);
 			}
 		});
 	}
@@ -196,10 +196,10 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	@Override
 	public CompletionStage<Set<String>> keys(String pattern, int limit) {
 		ScanArgs step = new ScanArgs().match(pattern).limit(SEARCH_STEP);
-		if (this.searches.incrementAndGet() > MOST_SEARCHES) {
+		if (this.searches.incrementAndGet() > MAX_SEARCHES) {
 			this.searches.decrementAndGet();
 			return CompletableFuture.failedStage(new LockStoreException(
-					MOST_SEARCHES + " other searches for locks in Redis are under way: try again later", null,
+					MAX_SEARCHES + " other searches for locks in Redis are under way: try again later", null,
 					/* retryable= */ true));
 		}
 		CompletionStage<Set<String>> names = this.commands.get()

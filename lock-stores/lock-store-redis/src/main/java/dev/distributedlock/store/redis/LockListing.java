@@ -76,7 +76,7 @@ final class LockListing {
 	private CompletionStage<StoredLock> describe(LockKey key) {
 		return this.transport
 			.list(LockScript.DESCRIBE, List.of(this.keys.lock(key), this.keys.queue(key)),
-					Integer.toString(StoredLock.MOST))
+					Integer.toString(StoredLock.MAX_ENTRIES))
 			.thenApply((reply) -> read(key, reply));
 	}
 
@@ -84,8 +84,8 @@ final class LockListing {
 		List<LockHolder> holders = new ArrayList<>();
 		int waiters = 1 + PARTS_OF_HOLDER * Math.toIntExact((Long) reply.get(0));
 		for (int i = 1; i < waiters; i += PARTS_OF_HOLDER) {
-			holders
-				.add(RedisLockStore.holder(reply, i).among(Math.toIntExact((Long) reply.get(i + PARTS_OF_HOLDER - 1))));
+			holders.add(RedisLockStore.holder(reply, i)
+				.withMaxHolders(Math.toIntExact((Long) reply.get(i + PARTS_OF_HOLDER - 1))));
 		}
 		return new StoredLock(key, holders,
 				reply.subList(waiters, reply.size()).stream().map(String.class::cast).toList());

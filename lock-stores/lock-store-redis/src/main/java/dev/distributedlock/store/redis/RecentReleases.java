@@ -45,7 +45,7 @@ final class RecentReleases implements StoreListener {
 	private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
 	/** The most that a time without releases, such as an outage, adds to their age. */
-	private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -100,7 +100,7 @@ final class RecentReleases implements StoreListener {
 		synchronized (this) {
 			Release previous = this.latest.peekFirst();
 			if (previous != null) {
-				this.activeNanos += Math.min(now - previous.answeredAt, LONGEST_GAP_NANOS);
+				this.activeNanos += Math.min(now - previous.answeredAt, MAX_GAP_NANOS);
 			}
 			if (this.latest.size() == MOST) {
 				this.latest.removeLast();

@@ -34,7 +34,7 @@ final class RedisFailure {
 	// With another text, only the server of one connection was replaced.
 	private static final String CLIENT_CLOSED = "Redisson is shutdown";
 
-	private static final int LONGEST_TEXT = 300;
+	private static final int MAX_TEXT = 300;
 
 	private RedisFailure() {
 	}
@@ -157,7 +157,7 @@ final class RedisFailure {
 		}
 		Matcher command = COMMAND.matcher(message);
 		String text = (command.find()) ? message.substring(0, command.start()) : message;
-		return (text.length() > LONGEST_TEXT) ? text.substring(0, LONGEST_TEXT) + "..." : text;
+		return (text.length() > MAX_TEXT) ? text.substring(0, MAX_TEXT) + "..." : text;
 	}
 
 }

@@ -55,7 +55,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private final LockListing listing;
 
-	private final Places places = new Places(Ticker.system());
+	private final QueuePositions places = new QueuePositions(Ticker.system());
 
 	private final RecentReleases releases = new RecentReleases(Ticker.system());
 
@@ -65,7 +65,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	/** Whether such a store has yet to subscribe, which its first attempt does. */
 	private final AtomicBoolean mustSubscribe;
 
-	private final ServerFacts facts = new ServerFacts();
+	private final ServerInfo facts = new ServerInfo();
 
 	RedisLockStore(RedisTransport transport, RedisKeys keys) {
 		this.traits = traits(transport);
@@ -275,7 +275,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return this.transport.list(LockScript.HOLDER, List.of(this.keys.lock(key)))
 			.thenApply((reply) -> reply.isEmpty() ? Optional.empty()
-					: Optional.of(holder(reply, 0).among(Math.toIntExact((Long) reply.get(5)))));
+					: Optional.of(holder(reply, 0).withMaxHolders(Math.toIntExact((Long) reply.get(5)))));
 	}
 
 	@Override

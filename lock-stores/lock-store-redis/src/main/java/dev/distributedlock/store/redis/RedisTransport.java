@@ -25,7 +25,7 @@ interface RedisTransport {
 	 * The largest number of searches at a time. They go on when their callers have given
 	 * up.
 	 */
-	int MOST_SEARCHES = 10;
+	int MAX_SEARCHES = 10;
 
 	/** Sends a script. Does not throw: the answer receives all failures. */
 	void send(ScriptCall call);

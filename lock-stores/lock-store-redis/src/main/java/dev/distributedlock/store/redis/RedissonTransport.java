@@ -39,7 +39,7 @@ final class RedissonTransport implements RedisTransport {
 
 	private final NameMapping mapping;
 
-	private final FirstContact contact;
+	private final LazyConnector contact;
 
 	private final RScript scripts;
 
@@ -54,7 +54,7 @@ final class RedissonTransport implements RedisTransport {
 	/**
 	 * Redisson's asynchronous search ends too early, at the first step without a match.
 	 */
-	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MOST_SEARCHES,
+	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MAX_SEARCHES,
 			(ex) -> RedisFailure.of(LockScript.DESCRIBE.action(), ex));
 
 	private volatile boolean metReplica;
@@ -64,7 +64,7 @@ final class RedissonTransport implements RedisTransport {
 		this.cluster = client.getConfig().isClusterConfig();
 		this.single = client.getConfig().isSingleConfig();
 		this.mapping = new NameMapping(client, keys);
-		this.contact = new FirstContact(client);
+		this.contact = new LazyConnector(client);
 		this.scripts = client.getScript(OptionalOptions.defaults().codec(StringCodec.INSTANCE).retryAttempts(0));
 		this.replicated = new ReplicatedScripts(client, this.mapping, replicas);
 		this.listeners = new GrantListeners(replicas > 0);

@@ -70,7 +70,7 @@ class ForeignDataIntegrationTests {
 		String key = this.keys.lock(REQUEST.key());
 		server.send(command, key, "mine");
 		Object type = server.send("TYPE", key);
-		for (LockRequest request : new LockRequest[] { REQUEST, REQUEST.shared(), REQUEST.fairly() }) {
+		for (LockRequest request : new LockRequest[] { REQUEST, REQUEST.shared(), REQUEST.fair(true) }) {
 			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(request))
 				.returns(false, LockStoreException::isRetryable)
 				.withMessageContaining("choose another key prefix");

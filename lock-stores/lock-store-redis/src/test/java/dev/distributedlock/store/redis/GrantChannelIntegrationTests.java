@@ -47,7 +47,7 @@ class GrantChannelIntegrationTests {
 		AtomicInteger resumed = new AtomicInteger();
 		List<Grant> grants = new CopyOnWriteArrayList<>();
 		GrantListeners listeners = new GrantListeners(/* replicated= */ false);
-		GrantChannel channel = new GrantChannel(failing(fails), new FirstContact(this.client), "half:grants:1",
+		GrantChannel channel = new GrantChannel(failing(fails), new LazyConnector(this.client), "half:grants:1",
 				listeners);
 		StoreListener listener = new StoreListener() {
 

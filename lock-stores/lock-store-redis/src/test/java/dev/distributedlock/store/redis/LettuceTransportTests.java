@@ -28,7 +28,7 @@ class LettuceTransportTests {
 
 	@Test
 	void searchesDoNotPileUp() {
-		for (int i = 0; i < RedisTransport.MOST_SEARCHES; i++) {
+		for (int i = 0; i < RedisTransport.MAX_SEARCHES; i++) {
 			assertThat(this.transport.keys("*", 1).toCompletableFuture()).isNotDone();
 		}
 		assertThat(this.transport.keys("*", 1)).failsWithin(10, TimeUnit.SECONDS)

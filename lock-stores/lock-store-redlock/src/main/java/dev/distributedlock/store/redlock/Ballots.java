@@ -19,13 +19,13 @@ final class Ballots {
 
 	private final ConcurrentMap<String, Ballot> latest = new ConcurrentHashMap<>();
 
-	private final List<OwedReleases> releases;
+	private final List<UnconfirmedReleases> releases;
 
 	private final AtomicLong numbers = new AtomicLong();
 
 	Ballots(Quorum quorum) {
 		this.quorum = quorum;
-		this.releases = IntStream.range(0, quorum.size()).mapToObj((i) -> new OwedReleases(quorum, i)).toList();
+		this.releases = IntStream.range(0, quorum.size()).mapToObj((i) -> new UnconfirmedReleases(quorum, i)).toList();
 	}
 
 	/** Creates an attempt with an id of its own. */

@@ -50,9 +50,9 @@ final class Election {
 	 */
 
 	/** The pause before the first repetition; each further one is twice as long. */
-	private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
+	private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
 
-	private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(32);
+	private static final long MAX_PAUSE = TimeUnit.MILLISECONDS.toNanos(32);
 
 	private final Quorum quorum;
 
@@ -74,7 +74,7 @@ final class Election {
 
 	/** Asks for the votes of an attempt, and releases them if it is not granted. */
 	CompletionStage<AcquireResult> decide(Ballot ballot) {
-		return attempt(ballot, SHORTEST_PAUSE).whenComplete((result, failure) -> {
+		return attempt(ballot, MIN_PAUSE).whenComplete((result, failure) -> {
 			if (!(result instanceof Acquired)) {
 				this.ballots.giveBack(ballot);
 			}
@@ -94,8 +94,7 @@ final class Election {
 				if (isGranted(answers)) {
 					return agree(ballot, answers);
 				}
-				if (isAnswered(answers) && answers.value(first(answers)) instanceof Acquired
-						&& pause <= LONGEST_PAUSE) {
+				if (isAnswered(answers) && answers.value(first(answers)) instanceof Acquired && pause <= MAX_PAUSE) {
 					return later(pause).thenCompose((now) -> attempt(ballot, 2 * pause));
 				}
 				return refuse(answers);

@@ -48,11 +48,11 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 
 	private final ZooKeeperNodes nodes;
 
-	private final ZooKeeperHome home;
+	private final ZooKeeperRoot home;
 
 	ZooKeeperRecords(CuratorFramework client, String root) {
 		this.nodes = new ZooKeeperNodes(client);
-		this.home = new ZooKeeperHome(client, this.nodes, root);
+		this.home = new ZooKeeperRoot(client, this.nodes, root);
 	}
 
 	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */

@@ -30,7 +30,7 @@ final class EtcdClients {
 	/** The shortest interval that gRPC allows. */
 	private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
-	private static final Duration LONGEST_CALL = Duration.ofSeconds(30);
+	private static final Duration MAX_CALL = Duration.ofSeconds(30);
 
 	private EtcdClients() {
 	}
@@ -105,7 +105,7 @@ final class EtcdClients {
 		public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
 			boolean lasting = "etcdserverpb.Watch".equals(method.getServiceName());
 			return next.newCall(method, (lasting || options.getDeadline() != null) ? options
-					: options.withDeadlineAfter(LONGEST_CALL.toMillis(), TimeUnit.MILLISECONDS));
+					: options.withDeadlineAfter(MAX_CALL.toMillis(), TimeUnit.MILLISECONDS));
 		}
 
 	}

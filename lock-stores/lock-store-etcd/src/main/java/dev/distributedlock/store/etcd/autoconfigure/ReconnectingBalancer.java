@@ -29,7 +29,7 @@ final class ReconnectingBalancer extends LoadBalancer {
 
 	private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
 
-	static final Duration LONGEST_PAUSE = Duration.ofSeconds(8);
+	static final Duration MAX_PAUSE = Duration.ofSeconds(8);
 
 	private final Helper helper;
 
@@ -91,7 +91,7 @@ final class ReconnectingBalancer extends LoadBalancer {
 			this.renewal = this.helper.getSynchronizationContext()
 				.schedule(this::renew, this.pause, this.helper.getScheduledExecutorService());
 			Duration longer = this.pause.multipliedBy(2);
-			this.pause = (longer.compareTo(LONGEST_PAUSE) < 0) ? longer : LONGEST_PAUSE;
+			this.pause = (longer.compareTo(MAX_PAUSE) < 0) ? longer : MAX_PAUSE;
 		}
 	}
 

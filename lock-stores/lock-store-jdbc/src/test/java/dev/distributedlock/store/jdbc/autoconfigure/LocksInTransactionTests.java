@@ -17,7 +17,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.annotation.OnFailure;
+import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
@@ -341,7 +341,7 @@ class LocksInTransactionTests {
 		}
 
 		@Transactional
-		@DistributedLock(name = "stock", key = "#p0", inTransaction = true, waitTime = "0", onFailure = OnFailure.SKIP)
+		@DistributedLock(name = "stock", key = "#p0", inTransaction = true, waitTime = "0", whenBusy = WhenBusy.SKIP)
 		public Optional<String> skip(String sku) {
 			return Optional.of(sku);
 		}

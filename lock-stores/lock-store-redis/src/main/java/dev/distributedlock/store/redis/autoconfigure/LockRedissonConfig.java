@@ -29,9 +29,9 @@ import org.redisson.config.SubscriptionMode;
  */
 final class LockRedissonConfig extends Config {
 
-	private static final int SHORTEST_PING_MILLIS = 1_000;
+	private static final int MIN_PING_MILLIS = 1_000;
 
-	private static final int LONGEST_SCAN_MILLIS = 1_000;
+	private static final int MAX_SCAN_MILLIS = 1_000;
 
 	LockRedissonConfig(Config application, RedisLockStoreProperties properties, Duration commandTimeout) {
 		super(application);
@@ -56,12 +56,12 @@ final class LockRedissonConfig extends Config {
 		// Redisson's pool offers a connection that has gone silent again until its ping
 		// fails, by default for longer than a lease. A ping must have the time of a
 		// command.
-		servers.setPingConnectionInterval(
-				Math.max(SHORTEST_PING_MILLIS, servers.getTimeout() + waitForReplicas(properties)));
+		servers
+			.setPingConnectionInterval(Math.max(MIN_PING_MILLIS, servers.getTimeout() + waitForReplicas(properties)));
 		servers.setRetryAttempts(0);
 		if (servers instanceof SentinelServersConfig sentinel) {
 			// Until the next scan, a master that was replaced still grants locks.
-			sentinel.setScanInterval(Math.min(sentinel.getScanInterval(), LONGEST_SCAN_MILLIS));
+			sentinel.setScanInterval(Math.min(sentinel.getScanInterval(), MAX_SCAN_MILLIS));
 		}
 		if (servers instanceof SingleServerConfig single) {
 			single.setConnectionPoolSize(properties.connectionPoolSize())

@@ -29,7 +29,7 @@ final class RedisDiagnosis {
 
 	private static final String NEXT_STEP = ". Next step: ";
 
-	private static final int LONGEST_FOREIGN_TEXT = 120;
+	private static final int MAX_FOREIGN_TEXT = 120;
 
 	private RedisDiagnosis() {
 	}
@@ -234,7 +234,7 @@ final class RedisDiagnosis {
 
 	private static String oneLine(String text) {
 		String line = text.strip().lines().findFirst().orElse("");
-		return (line.length() > LONGEST_FOREIGN_TEXT) ? line.substring(0, LONGEST_FOREIGN_TEXT) + " (shortened)" : line;
+		return (line.length() > MAX_FOREIGN_TEXT) ? line.substring(0, MAX_FOREIGN_TEXT) + " (shortened)" : line;
 	}
 
 	/**

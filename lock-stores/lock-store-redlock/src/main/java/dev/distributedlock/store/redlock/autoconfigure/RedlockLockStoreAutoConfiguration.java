@@ -44,7 +44,7 @@ public final class RedlockLockStoreAutoConfiguration {
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	/** As long as a connection pool waits for a silent database by default. */
-	private static final long LONGEST_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+	private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	@Bean("dev.distributedlock.redlockServers")
 	@Lazy
@@ -83,7 +83,7 @@ public final class RedlockLockStoreAutoConfiguration {
 			if (problem == null) {
 				return;
 			}
-			if (redlock.failFast() && isSilence(problem) && begun - start < LONGEST_SILENCE_NANOS) {
+			if (redlock.failFast() && isSilence(problem) && begun - start < MAX_SILENCE_NANOS) {
 				end = begun + patience.toNanos();
 			}
 			LockSupport.parkNanos(RETRY_NANOS);

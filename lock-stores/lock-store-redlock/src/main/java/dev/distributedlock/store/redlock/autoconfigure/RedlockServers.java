@@ -156,7 +156,7 @@ final class RedlockServers implements AutoCloseable {
 		ForgetfulStore(LockStore store, Duration delay) {
 			super(store);
 			StoreTraits its = store.traits();
-			this.traits = new StoreTraits(its.features(), its.shortestLease(), delay, its.defaultLease(),
+			this.traits = new StoreTraits(its.features(), its.minLease(), delay, its.defaultLease(),
 					its.commandTimeout());
 		}
 

@@ -1,0 +1,163 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+import dev.distributedlock.Deadlock;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockStoreException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates log and exception messages, and formats values for them.
+ */
+final class LockMessages {
+
+	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+
+	private LockMessages() {
+	}
+
+	/**
+	 * Returns a duration in readable form, in milliseconds precision: {@code 5s},
+	 * {@code 1m30s}, {@code 0.25s}.
+	 */
+	static String duration(Duration duration) {
+		return duration.truncatedTo(ChronoUnit.MILLIS).toString().substring(2).toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Returns what remote clients may read about the holder of a lock, for the end of a
+	 * sentence, or an empty string if the holder is not known.
+	 * @param here whether the holder is known to be in this instance
+	 */
+	static String held(@Nullable LockHolder holder, boolean here) {
+		if (holder == null) {
+			return "";
+		}
+		String heldFor = (holder.heldFor() != null) ? " for " + duration(holder.heldFor()) : "";
+		String others = (holder.others() > 0) ? " and " + holder.others() + " more" : "";
+		return ", held by " + (here ? "this instance" : "another caller") + heldFor + others;
+	}
+
+	/**
+	 * Returns the holder of a lock for operators.
+	 * @param thread the holding thread of this instance, {@code null} if it is not known
+	 */
+	static String heldBy(LockHolder holder, @Nullable String thread) {
+		return "The holder is " + holder.instance() + ((thread != null) ? " (" + thread + ")" : "");
+	}
+
+	/** Returns the description of a section's lock for use in a sentence. */
+	static String describe(Section section) {
+		return section.lock.policy.refusals.describe(section.request().name(), section.key());
+	}
+
+	/** Returns a section as a part of a deadlock, without its key. */
+	static Deadlock.Member member(Section section) {
+		return new Deadlock.Member(section.request().name(), LockKeyDisplay.FINGERPRINT.text(section.key()),
+				section.lock.policy.instance);
+	}
+
+	/** Returns the description of a lock that any instance holds. */
+	static String describe(Deadlock.Member member) {
+		return "'" + member.name() + "' (key " + member.fingerprint() + "), held by " + member.instance();
+	}
+
+	/** Returns the exception for a holder that has lost its lock. */
+	static LockLostException lostException(Section section, long now) {
+		return new LockLostException(loss(section, now)
+				+ ". Another holder may have been active; resources that check the fencing token refuse writes with "
+				+ section.token + " once they have seen a larger one.", null, section.request().name());
+	}
+
+	/** Returns the exception for a nested acquisition of a lost lock. */
+	static LockLostException notReentered(Section section, long now) {
+		return LockLostException.notBegun(
+				"Lock " + describe(section) + " was not acquired again by a nested call, because it was lost: "
+						+ why(section, now)
+						+ ". The nested call did not run. Let the outer call end, and check what it has done.",
+				section.request().name());
+	}
+
+	static LockStoreException notExtended(Section section, LockStoreException failure) {
+		return new LockStoreException("Lock " + describe(section) + " not extended: " + failure.getMessage(), failure,
+				failure.isRetryable(), section.request().name());
+	}
+
+	/** Returns a sentence about the loss, without the final period. */
+	static String loss(Section section, long now) {
+		return "Lock " + describe(section) + " was lost after " + duration(section.heldUntilLost(now)) + ": "
+				+ why(section, now);
+	}
+
+	private static String why(Section section, long now) {
+		Reason reason = section.loss;
+		if (reason == Reason.NOT_HELD) {
+			return "the store reports that it is no longer held";
+		}
+		if (reason == Reason.REVOKED) {
+			return "an operator has taken it away";
+		}
+		if (reason == Reason.SHUTDOWN) {
+			return "its registry was closed";
+		}
+		Duration longest = section.renewer.reachedMaxHold(now);
+		if (longest != null) {
+			return "it reached its max-hold of " + duration(longest);
+		}
+		return "its lease of " + duration(Duration.ofNanos(section.grant.lease))
+				+ " expired without a successful renewal";
+	}
+
+	/** Returns who acquired the section, for the end of a sentence. */
+	static String acquiredBy(Section section) {
+		return ((section.thread() != null) ? "by " : "") + thread(section);
+	}
+
+	static String thread(Section section) {
+		Thread thread = section.thread();
+		return (thread != null) ? "thread " + thread.getName() : "asynchronously";
+	}
+
+	/** Returns the holder of a section in the form used by stores. */
+	static LockHolder holder(Section section, String instance, long now) {
+		return new LockHolder(instance, section.token, section.heldFor(now), section.validFor(now), 0,
+				section.request().maxHolders());
+	}
+
+	static void ownerGone(Section section, Thread thread) {
+		logger.warn(LockLog.ABANDONED,
+				"Thread '{}' has ended without releasing lock '{}': its lease is no longer renewed. "
+						+ "Next step: close leases in a finally block or with try-with-resources",
+				thread.getName(), section.request().name());
+	}
+
+	static void renewalFailed(Section section, LockStoreException failure, long now) {
+		logger.info(LockLog.RENEWAL_FAILED,
+				"Renewing lock {} failed, its lease is valid for another {}: {}. Retrying until then",
+				describe(section), duration(section.validFor(now)), failure.getMessage());
+	}
+
+	static void renewedAgain(Section section) {
+		logger.info(LockLog.RENEWED, "Lock {} is renewed again", describe(section));
+	}
+
+	static void unconfirmed(Section section, LockStoreException failure) {
+		logger.info(LockLog.RELEASE_FAILED,
+				"Releasing lock {} was not confirmed. It is free when its lease ends at the latest: {}",
+				describe(section), failure.getMessage());
+	}
+
+	static void logLoss(Section section, long now) {
+		logger.warn(LockLog.LOST, "{}. Its token is {}, and it was acquired {}", loss(section, now), section.token,
+				acquiredBy(section));
+	}
+
+}

@@ -1,0 +1,191 @@
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+
+import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockDeadlockException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockShutdownException;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.TooManyWaitersException;
+import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.store.StoreTraits;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Creates the refusals and exceptions of acquisitions that end without a grant.
+ */
+final class Rejections {
+
+	private final LockKeyDisplay keys;
+
+	private final String store;
+
+	private final Duration timeout;
+
+	/**
+	 * Creates refusals.
+	 * @param keys how keys are shown
+	 * @param store the name of the store
+	 * @param timeout how long to wait for an answer from the store
+	 */
+	Rejections(LockKeyDisplay keys, String store, Duration timeout) {
+		this.keys = keys;
+		this.store = store;
+		this.timeout = timeout;
+	}
+
+	/**
+	 * Returns the refusal if another holder kept the lock for the whole wait time.
+	 * @param thread the holding thread of this instance, {@code null} if it is not known
+	 * @param drained the caller's connection pool if waiting callers hold most of it
+	 */
+	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread, @Nullable HeldPool drained) {
+		LockRequest request = call.request();
+		Duration waitTime = call.waitTime();
+		String tried = waitTime.isZero() ? "immediately" : "within " + LockMessages.duration(waitTime);
+		String pool = (drained != null) ? ". Callers that wait for locks hold more than half of the " + drained.size()
+				+ " connections of a database pool, which deadlocks if the holder needs another one. "
+				+ PoolWatch.REMEDY : "";
+		return new Refused(() -> {
+			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.store
+					+ LockMessages.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
+			if (holder != null) {
+				busy.addSuppressed(new HeldBy(LockMessages.heldBy(holder, thread)));
+			}
+			return busy;
+		});
+	}
+
+	/**
+	 * Returns the refusal if the lock is busy and too many callers wait already.
+	 * @param reason which callers wait, and what to do about it
+	 */
+	Refused tooManyWaiters(LockRequest request, String reason) {
+		return new Refused(
+				() -> new TooManyWaitersException(lock(request) + " not acquired: " + reason, request.name()));
+	}
+
+	/** Returns the exception if the lease expired before the paused caller could run. */
+	LockBusyException expired(LockRequest request) {
+		return new LockBusyException(
+				lock(request) + " was granted, but its lease expired before the caller could run; it was released",
+				request.name(), null, null);
+	}
+
+	/**
+	 * Returns the refusal if the store failed or, with a {@code null} cause, did not
+	 * answer.
+	 */
+	Refused storeTrouble(Waiter waiter, long now, @Nullable Throwable cause) {
+		LockRequest request = waiter.call.request();
+		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
+		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
+		return new Refused(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store + "' "
+				+ what + " (waited " + LockMessages.duration(waiter.waited(now)) + ")", cause, retryable,
+				request.name()));
+	}
+
+	/** Returns the refusal if the caller was interrupted or cancelled its future. */
+	Refused interrupted(LockRequest request) {
+		return new Refused(() -> new LockInterruptedException("Interrupted while waiting for lock "
+				+ this.keys.describe(request.name(), request.key()) + "; it was not acquired", null, request.name()));
+	}
+
+	/**
+	 * Returns the exception for a caller that shares a lock and now requests it
+	 * exclusively or with fewer holders.
+	 */
+	LockDeadlockException upgrade(LockRequest request) {
+		return new LockDeadlockException(lock(request) + " is shared by this caller, which now requests it "
+				+ ((request.maxHolders() == 1) ? "exclusively" : "with at most " + request.maxHolders() + " holders")
+				+ ": it would wait for itself. Acquire it that way from the start, or release the shared lock first");
+	}
+
+	/** Returns the refusal for the caller that is chosen to end a deadlock. */
+	Refused deadlock(LockRequest request, String callers) {
+		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "
+				+ callers + ". This call fails so that the others can continue. Acquire these locks in the same order "
+				+ "everywhere, or together"));
+	}
+
+	/** Returns the refusal for the caller that is chosen to free a connection. */
+	Refused poolDeadlock(LockRequest request, HeldPool pool) {
+		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
+				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
+				+ " connections belong to it or to callers that wait for it. This call fails to free one. "
+				+ PoolWatch.REMEDY));
+	}
+
+	UnsupportedOperationException unsupported(LockRequest request, String what) {
+		return new UnsupportedOperationException("Lock '" + request.name() + "' " + what + ", which the store '"
+				+ this.store + "' does not support: use a store that does, such as redis");
+	}
+
+	UnsupportedOperationException leaseOutOfRange(LockRequest request, Duration lease, StoreTraits traits) {
+		return new UnsupportedOperationException(
+				"Lock '" + request.name() + "' has a lease of " + LockMessages.duration(lease) + ", but the store '"
+						+ this.store + "' grants leases " + range(traits) + ": set its lease-time accordingly");
+	}
+
+	private static String range(StoreTraits traits) {
+		boolean limited = traits.maxLease().compareTo(StoreTraits.UNLIMITED) < 0;
+		return "of at least " + LockMessages.duration(traits.minLease())
+				+ (limited ? " and at most " + LockMessages.duration(traits.maxLease()) : "");
+	}
+
+	/** Returns the exception for an extension beyond the store's longest lease. */
+	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
+		return new IllegalArgumentException("'leaseTime' must be at most " + LockMessages.duration(longest)
+				+ ", the longest lease of the store '" + this.store + "', but was " + LockMessages.duration(lease));
+	}
+
+	/** Returns the refusal if the registry is closed. */
+	Refused closed() {
+		return new Refused(() -> new LockShutdownException("The lock registry is closed"));
+	}
+
+	/** Returns the failure if a command was not answered in time. */
+	LockStoreException noAnswer() {
+		return new LockStoreException(
+				"The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout), null,
+				/* retryable= */ true);
+	}
+
+	/** Returns the failure of an attempt that could not be sent in time. */
+	LockStoreException overloaded() {
+		return new LockStoreException(
+				"The store '" + this.store + "' is overloaded: it responds more slowly than "
+						+ "locks are requested, so the request was not sent",
+				null, /* retryable= */ true);
+	}
+
+	/** Returns the description of a lock for use in a sentence. */
+	String describe(String name, LockKey key) {
+		return this.keys.describe(name, key);
+	}
+
+	private String lock(LockRequest request) {
+		return "Lock " + describe(request.name(), request.key());
+	}
+
+	/**
+	 * Names the holder in a logged stack trace. The message of the exception must not,
+	 * because frameworks such as MCP servers send it to remote clients.
+	 */
+	static final class HeldBy extends Exception {
+
+		private static final long serialVersionUID = 1L;
+
+		HeldBy(String holder) {
+			super(holder, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+		}
+
+	}
+
+}

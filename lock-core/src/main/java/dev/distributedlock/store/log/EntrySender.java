@@ -1,0 +1,227 @@
+package dev.distributedlock.store.log;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends records in order on a separate thread, because clients of logs sometimes block
+ * their callers, which {@link ReplicatedLog#append} must not do. Thread-safe.
+ *
+ * @param <T> the type of the client's records
+ */
+public final class EntrySender<T> implements AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(EntrySender.class);
+
+	private static final int MOST = 10_000;
+
+	private static final long POLL_MILLIS = 100;
+
+	private static final long CLOSE_MILLIS = 500;
+
+	private final String log;
+
+	private final Client<T> client;
+
+	private final Ticker ticker;
+
+	private final long timeoutNanos;
+
+	private final BlockingQueue<Outgoing<T>> queue = new ArrayBlockingQueue<>(MOST);
+
+	private final Semaphore opened = new Semaphore(0);
+
+	private final Thread thread;
+
+	private volatile boolean open;
+
+	private volatile boolean closed;
+
+	private volatile @Nullable LockStoreException refusal;
+
+	/**
+	 * Creates a sender. It sends nothing until it is {@linkplain #open opened}.
+	 * @param log the name of the technology, for messages
+	 * @param client sends the records; closed together with this sender
+	 * @param ticker the clock
+	 * @param answerTimeout how long callers wait for the answer to a record
+	 */
+	public EntrySender(String log, Client<T> client, Ticker ticker, Duration answerTimeout) {
+		this.log = log;
+		this.client = client;
+		this.ticker = ticker;
+		// Shorter, because the failure of an unsent record is more specific.
+		this.timeoutNanos = answerTimeout.multipliedBy(4).dividedBy(5).toNanos();
+		this.thread = new Thread(this::run, "distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-sender");
+		this.thread.setDaemon(true);
+		this.thread.start();
+	}
+
+	/** Starts to send records. */
+	public void open() {
+		this.refusal = null;
+		this.open = true;
+		this.opened.release();
+	}
+
+	/**
+	 * Stops sending records because the log is not usable.
+	 * @param refusal the failure for all records
+	 */
+	public void refuse(LockStoreException refusal) {
+		this.refusal = refusal;
+		this.open = false;
+	}
+
+	/**
+	 * Sends a record after all earlier ones. Never blocks.
+	 * @param message the record
+	 * @return a stage that completes when the log has accepted the record
+	 */
+	public CompletionStage<?> send(T message) {
+		CompletableFuture<Object> sent = new CompletableFuture<>();
+		LockStoreException refused = this.refusal;
+		if (refused != null) {
+			sent.completeExceptionally(refused);
+		}
+		else if (this.closed || !this.queue.offer(new Outgoing<>(message, sent, this.ticker.nanos()))) {
+			sent.completeExceptionally(
+					failure(this.closed ? "The store was closed" : MOST + " records are waiting for " + this.log));
+		}
+		return sent;
+	}
+
+	private void run() {
+		try {
+			while (!this.closed || !this.queue.isEmpty()) {
+				try {
+					sendNext();
+				}
+				catch (Error ex) {
+					// A lack of memory, for example, costs only this record its answer.
+					logger.warn("A record for {} was not sent", this.log, ex);
+				}
+			}
+		}
+		catch (InterruptedException ex) {
+			// The sender was closed, and the time for the remaining records has passed.
+		}
+		finally {
+			this.closed = true;
+			this.queue.forEach((left) -> left.fail(failure("The store was closed")));
+			this.client.close();
+		}
+	}
+
+	private void sendNext() throws InterruptedException {
+		Outgoing<T> next = this.queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+		if (next != null && awaitOpen(next)) {
+			send(next);
+		}
+	}
+
+	private void send(Outgoing<T> next) {
+		try {
+			this.client.send(next.message()).whenComplete((taken, failure) -> {
+				if (failure != null) {
+					next.fail(failure);
+				}
+				else {
+					next.sent().complete(next);
+				}
+			});
+		}
+		// Also an undeclared checked one, as from code in Kotlin that the client calls.
+		catch (Exception ex) {
+			next.fail(ex);
+		}
+		catch (Error ex) {
+			next.fail(ex);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Waits until the sender is open and returns whether to send a record. Fails the
+	 * record if it has waited too long.
+	 */
+	private boolean awaitOpen(Outgoing<T> next) throws InterruptedException {
+		while (!this.open && !this.closed && !isLate(next) && this.refusal == null) {
+			this.opened.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
+		}
+		if (this.open && !isLate(next)) {
+			return true;
+		}
+		LockStoreException refused = this.refusal;
+		next.fail((refused != null) ? refused : failure(
+				this.log + " could not be reached within " + Duration.ofNanos(this.timeoutNanos).toMillis() + " ms"));
+		return false;
+	}
+
+	private boolean isLate(Outgoing<T> next) {
+		return this.ticker.nanos() - next.since() >= this.timeoutNanos;
+	}
+
+	private static LockStoreException failure(String message) {
+		return new LockStoreException(message, null, /* retryable= */ true);
+	}
+
+	/** Sends the remaining records, if this does not take long, and closes the client. */
+	@Override
+	public void close() {
+		this.closed = true;
+		try {
+			this.thread.join(3 * CLOSE_MILLIS);
+			if (this.thread.isAlive()) {
+				this.thread.interrupt();
+				this.thread.join(CLOSE_MILLIS);
+			}
+		}
+		catch (InterruptedException ex) {
+			this.thread.interrupt();
+			Thread.currentThread().interrupt();
+		}
+	}
+
+	/**
+	 * Sends the records. Used only by the thread of the sender.
+	 *
+	 * @param <T> the type of the records
+	 */
+	public interface Client<T> extends AutoCloseable {
+
+		/**
+		 * Sends a record. May block for some time.
+		 * @param message the record
+		 * @return a stage that completes when the log has accepted the record, or fails
+		 * with a {@link LockStoreException}
+		 */
+		CompletionStage<?> send(T message);
+
+		/** Closes the client promptly and abandons records that are still under way. */
+		@Override
+		void close();
+
+	}
+
+	private record Outgoing<T>(T message, CompletableFuture<Object> sent, long since) {
+
+		private void fail(Throwable failure) {
+			this.sent.completeExceptionally(failure);
+		}
+
+	}
+
+}

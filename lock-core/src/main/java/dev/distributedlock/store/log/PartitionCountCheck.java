@@ -1,0 +1,99 @@
+package dev.distributedlock.store.log;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.log.LogCommand.Hello;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ensures that all instances use the same number of partitions. Otherwise, two instances
+ * would look for the same lock in different partitions. Answers to commands are delayed
+ * until this is confirmed. Renewals and releases do not need it, because they only
+ * concern grants that this instance already has, and a partition without a leader must
+ * not affect those in the others. Thread-safe.
+ */
+final class PartitionCountCheck {
+
+	private final List<LogPartition> partitions;
+
+	private final Object guard = new Object();
+
+	private volatile boolean accepted;
+
+	@GuardedBy("guard")
+	private @Nullable CompletableFuture<Void> current;
+
+	/**
+	 * Distinguishes requests, so that answers from before the last {@link #forget()} are
+	 * ignored.
+	 */
+	@GuardedBy("guard")
+	private long round;
+
+	PartitionCountCheck(List<LogPartition> partitions) {
+		this.partitions = partitions;
+	}
+
+	boolean isAccepted() {
+		return this.accepted;
+	}
+
+	/** Delays an answer until all partitions have agreed. */
+	<T> CompletionStage<T> before(CompletionStage<T> answer) {
+		return this.accepted ? answer : ask().thenCombine(answer, (agreed, result) -> result);
+	}
+
+	/**
+	 * Requires a new confirmation with the next command, because the log may have lost
+	 * the old one.
+	 */
+	void forget() {
+		synchronized (this.guard) {
+			this.accepted = false;
+			this.current = null;
+			this.round++;
+		}
+	}
+
+	private CompletableFuture<Void> ask() {
+		synchronized (this.guard) {
+			if (this.current == null || this.current.isCompletedExceptionally()) {
+				// A partition that has stopped must not stop the others.
+				CompletableFuture<?>[] answers = this.partitions.stream()
+					.filter((partition) -> !partition.isStopped())
+					.map(this::ask)
+					.toArray(CompletableFuture<?>[]::new);
+				long mine = ++this.round;
+				// Before any caller has its answer, as a grant or the end of this
+				// instance may be next.
+				this.current = CompletableFuture.allOf(answers).thenRun(() -> accept(mine));
+			}
+			return this.current;
+		}
+	}
+
+	private void accept(long round) {
+		synchronized (this.guard) {
+			this.accepted = this.accepted || round == this.round;
+		}
+	}
+
+	private CompletableFuture<Void> ask(LogPartition partition) {
+		int expected = this.partitions.size();
+		return partition.send(new Hello(expected)).thenAccept((answers) -> {
+			if (!answers.get(0).done()) {
+				LockStoreException refusal = new LockStoreException("This instance is configured for " + expected
+						+ " partitions of the log of locks, but the others use a different number. The number is fixed "
+						+ "as long as the log exists. Configure the same number everywhere", null,
+						/* retryable= */ false);
+				this.partitions.forEach((each) -> each.stop(refusal));
+				throw refusal;
+			}
+		}).toCompletableFuture();
+	}
+
+}

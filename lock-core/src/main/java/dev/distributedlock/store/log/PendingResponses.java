@@ -1,0 +1,88 @@
+package dev.distributedlock.store.log;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.log.Decisions.Answer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that this session has sent but not read back yet. Each is answered or fails
+ * after a timeout, because a log can accept a record and then lose it. Thread-safe.
+ */
+final class PendingResponses {
+
+	private final ConcurrentSkipListMap<Long, Pending> pending = new ConcurrentSkipListMap<>();
+
+	private final Messages messages;
+
+	private final Timeline timeline;
+
+	private final Duration timeout;
+
+	PendingResponses(Messages messages, Timeline timeline, Duration timeout) {
+		this.messages = messages;
+		this.timeline = timeline;
+		this.timeout = timeout;
+	}
+
+	/** Registers a record that is about to be sent. */
+	CompletableFuture<List<Answer>> expect(long number) {
+		CompletableFuture<List<Answer>> answer = new CompletableFuture<>();
+		// First, because after a pause of the process the timer may run immediately.
+		this.pending.put(number, new Pending(answer, Timeline.NO_TASK));
+		Runnable timer = this.timeline.after(this.timeout.toNanos(), () -> fail(number, noAnswer()));
+		this.pending.replace(number, new Pending(answer, timer));
+		return answer;
+	}
+
+	/**
+	 * Answers a record that was read back. Earlier ones that are still pending fail,
+	 * because the state machine no longer accepts them, see {@link Sessions#accept}.
+	 */
+	void answer(long number, List<Answer> answers) {
+		this.pending.headMap(number).keySet().forEach((earlier) -> fail(earlier, overtaken()));
+		Pending answered = take(number);
+		if (answered != null) {
+			this.messages.run(() -> answered.answer().complete(answers));
+		}
+	}
+
+	void fail(long number, LockStoreException failure) {
+		Pending failed = take(number);
+		if (failed != null) {
+			this.messages.run(() -> failed.answer().completeExceptionally(failure));
+		}
+	}
+
+	void failAll(LockStoreException failure) {
+		this.pending.keySet().forEach((number) -> fail(number, failure));
+	}
+
+	private @Nullable Pending take(long number) {
+		Pending taken = this.pending.remove(number);
+		if (taken != null) {
+			taken.timer().run();
+		}
+		return taken;
+	}
+
+	private LockStoreException noAnswer() {
+		return new LockStoreException(
+				"A sent record did not appear in the log within " + this.timeout.toMillis() + " ms", null,
+				/* retryable= */ true);
+	}
+
+	private static LockStoreException overtaken() {
+		return new LockStoreException("A sent record was lost: the log contains a later one", null,
+				/* retryable= */ true);
+	}
+
+	private record Pending(CompletableFuture<List<Answer>> answer, Runnable timer) {
+	}
+
+}

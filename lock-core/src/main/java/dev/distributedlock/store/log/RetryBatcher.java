@@ -1,0 +1,117 @@
+package dev.distributedlock.store.log;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.Timeline;
+import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.LogCommand.Attempts;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects repeated attempts of waiters for a short time, so that they share a record.
+ * Every waiter asks again about once a second, and every instance reads every record.
+ * Thread-safe.
+ */
+final class RetryBatcher {
+
+	/*-
+	 * Repeated attempts are not answered from the local replica. If the log contains a
+	 * grant that is not applied here yet, a local denial would be later than that grant,
+	 * and the engine would count the lease from that denial.
+	 */
+
+	/** How long an attempt waits for others. A take-over may be delayed by this time. */
+	static final Duration WINDOW = Duration.ofMillis(50);
+
+	private static final int MOST = 1_000;
+
+	private final LogPartition partition;
+
+	private final Timeline timeline;
+
+	private final Object guard = new Object();
+
+	@GuardedBy("guard")
+	private List<Repeat> collected = new ArrayList<>();
+
+	/**
+	 * Takes the place of the collected attempts when they are sent. If there were no
+	 * memory for it then, they would stay, and no timer would be set for them again.
+	 */
+	@GuardedBy("guard")
+	private List<Repeat> next = new ArrayList<>();
+
+	RetryBatcher(LogPartition partition, Timeline timeline) {
+		this.partition = partition;
+		this.timeline = timeline;
+	}
+
+	CompletionStage<AcquireResult> add(AcquireCommand attempt) {
+		Repeat repeat = new Repeat(attempt, new CompletableFuture<>());
+		synchronized (this.guard) {
+			if (this.collected.isEmpty()) {
+				this.next = new ArrayList<>();
+				this.timeline.after(WINDOW.toNanos(), this::send);
+			}
+			this.collected.add(repeat);
+			// The timer of a closed store runs no more tasks.
+			if (this.collected.size() >= MOST || this.partition.isStopped()) {
+				send();
+			}
+		}
+		return repeat.answer();
+	}
+
+	/**
+	 * Sends the collected attempts if they include one of the given owner, so that it
+	 * precedes the owner's next command.
+	 */
+	void sendBefore(String owner) {
+		synchronized (this.guard) {
+			if (this.collected.stream().anyMatch((repeat) -> repeat.attempt().owner().equals(owner))) {
+				send();
+			}
+		}
+	}
+
+	/** Sends the collected attempts. */
+	void send() {
+		synchronized (this.guard) {
+			List<Repeat> sent = this.collected;
+			if (!sent.isEmpty()) {
+				this.collected = this.next;
+				try {
+					this.partition.send(new Attempts(sent.stream().map(Repeat::attempt).toList()))
+						.whenComplete((answers, failure) -> complete(sent, answers, failure));
+				}
+				catch (RuntimeException | Error ex) {
+					complete(sent, null, ex);
+					throw ex;
+				}
+			}
+		}
+	}
+
+	private static void complete(List<Repeat> sent, @Nullable List<Answer> answers, @Nullable Throwable failure) {
+		for (int i = 0; i < sent.size(); i++) {
+			AcquireResult result = (answers != null) ? answers.get(i).result() : null;
+			if (result != null) {
+				sent.get(i).answer().complete(result);
+			}
+			else if (failure != null) {
+				sent.get(i).answer().completeExceptionally(failure);
+			}
+		}
+	}
+
+	private record Repeat(AcquireCommand attempt, CompletableFuture<AcquireResult> answer) {
+	}
+
+}

@@ -1,0 +1,122 @@
+package dev.distributedlock.idempotency;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.exc.InvalidDefinitionException;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.core.ResolvableType;
+
+/**
+ * Converts answers to JSON and back. An answer is accepted only if the copy that a
+ * repeated call would get has the same {@link ObjectGraph data}.
+ */
+final class ResultJson {
+
+	private final JsonMapper mapper;
+
+	ResultJson(JsonMapper application) {
+		this.mapper = StorageMapper.from(application);
+	}
+
+	/** Rejects a return type, or a type of its elements, that Jackson cannot create. */
+	void checkType(IdempotentMethod method) {
+		JavaType type = type(method);
+		while (DataFields.isJdk(type.getRawClass()) || type.isArrayType()) {
+			type = type.getContentType();
+			if (type == null) {
+				return;
+			}
+		}
+		try {
+			this.mapper.readValue("{}", type);
+		}
+		catch (InvalidDefinitionException ex) {
+			throw method.lock()
+				.declaration()
+				.invalid("returns a " + type.getRawClass().getName()
+						+ ", which cannot be restored from JSON for a repeated call: " + ex.getOriginalMessage(),
+						"Return a record or a class with a constructor that Jackson can use, or add @JsonTypeInfo.");
+		}
+		catch (RuntimeException ex) {
+			// Jackson can create the type, only not from an empty object.
+		}
+	}
+
+	/**
+	 * Returns the JSON of an answer.
+	 * @throws IllegalStateException if the answer cannot be restored from it
+	 */
+	String write(IdempotentMethod method, @Nullable Object answer) {
+		try {
+			String written = this.mapper.writerFor(type(method)).writeValueAsString(answer);
+			// As the database returns it: without unpaired surrogates.
+			String json = new String(written.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+			ResolvableType declared = ResolvableType.forType(method.answerType());
+			Map<String, String> restored = ObjectGraph.ofResult(declared, read(method, json));
+			ObjectGraph.ofResult(declared, answer).forEach((path, digest) -> {
+				if (!digest.equals(restored.get(path))) {
+					throw unkept(method, "a repeated call would get another value or class for '" + path + "'", null);
+				}
+			});
+			return json;
+		}
+		catch (JacksonException ex) {
+			throw unkept(method, "Jackson cannot write it", ex);
+		}
+		catch (UnreadableException ex) {
+			throw unkept(method, String.valueOf(ex.getMessage()), ex.getCause());
+		}
+	}
+
+	/**
+	 * Restores an answer, perhaps of another version of the application.
+	 * @throws IllegalStateException if that version has other names for its content
+	 */
+	@Nullable Object read(IdempotentMethod method, String json) {
+		try {
+			Object answer = this.mapper.readValue(json, type(method));
+			String again = this.mapper.writerFor(type(method)).writeValueAsString(answer);
+			if (RequestDigests.isExtended(names(json), names(again))) {
+				return answer;
+			}
+			throw unkept(method, "the copy has other properties", null);
+		}
+		catch (JacksonException ex) {
+			throw unkept(method, "Jackson cannot read it", ex);
+		}
+	}
+
+	private JavaType type(IdempotentMethod method) {
+		return this.mapper.constructType(method.answerType());
+	}
+
+	private Set<String> names(String json) {
+		Set<String> names = new HashSet<>();
+		addNames("", this.mapper.readTree(json), names);
+		return names;
+	}
+
+	private static void addNames(String path, JsonNode value, Set<String> names) {
+		names.add(path);
+		value.properties().forEach((part) -> addNames(path + "." + part.getKey(), part.getValue(), names));
+		if (value.isArray()) {
+			value.forEach((element) -> addNames(path, element, names));
+		}
+	}
+
+	private static IllegalStateException unkept(IdempotentMethod method, String reason, @Nullable Throwable cause) {
+		return new IllegalStateException("The answer of '" + method.name() + "' cannot be kept as JSON and restored as "
+				+ method.answerType().getTypeName() + ", because " + reason + ": return a record whose components are "
+				+ "declared with their actual classes, without annotations that hide or mask them", cause);
+	}
+
+}

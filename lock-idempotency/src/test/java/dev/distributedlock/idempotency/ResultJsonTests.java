@@ -1,0 +1,210 @@
+package dev.distributedlock.idempotency;
+
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.sql.Timestamp;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
+import java.time.YearMonth;
+import java.time.ZonedDateTime;
+import java.util.Currency;
+import java.util.Date;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.converter.json.ProblemDetailJacksonMixin;
+import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+class ResultJsonTests {
+
+	private static final Type UNTYPED = new ParameterizedTypeReference<Map<String, Object>>() {
+	}.getType();
+
+	private final ResultJson json = new ResultJson(JsonMapper.shared());
+
+	/** Else all properties of an older answer would be missing. */
+	@Test
+	void answerIsReadAlsoWhenResponsesNameTheirPropertiesDifferently() {
+		ResultJson later = new ResultJson(
+				JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build());
+		IdempotentMethod method = returning(Receipt.class);
+		Receipt receipt = new Receipt(42);
+		assertThat(later.read(method, this.json.write(method, receipt))).isEqualTo(receipt);
+	}
+
+	/** An older or newer version of the application has written the answer. */
+	@Test
+	void answerIsReadAlsoWhenPropertiesWereAddedOrRemoved() {
+		String old = this.json.write(returning(Receipt.class), new Receipt(42));
+		assertThat(this.json.read(returning(LaterReceipt.class), old)).isEqualTo(new LaterReceipt(42, 0));
+		String later = this.json.write(returning(LaterReceipt.class), new LaterReceipt(42, 7));
+		assertThat(this.json.read(returning(Receipt.class), later)).isEqualTo(new Receipt(42));
+	}
+
+	@Test
+	void elementsOfSeveralTypesAreRestored() {
+		IdempotentMethod method = returning(new ParameterizedTypeReference<List<Shape>>() {
+		}.getType());
+		List<Shape> shapes = List.of(new Circle(3), new Square(4));
+		assertThat(this.json.read(method, this.json.write(method, shapes))).isEqualTo(shapes);
+	}
+
+	/** A client would take what is missing for the result. */
+	@Test
+	void answerWithOtherNamesIsRefused() {
+		String old = this.json.write(returning(Receipt.class), new Receipt(42));
+		assertThatIllegalStateException().isThrownBy(() -> this.json.read(returning(RenamedReceipt.class), old));
+	}
+
+	@Test
+	void answerThatWouldLoseSomethingIsRefused() {
+		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Masked.class), new Masked("4111")))
+			.withMessageContaining("record");
+		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Object.class), new Receipt(42)));
+		OffsetDateTime time = OffsetDateTime.parse("2026-05-04T10:00:00+02:00");
+		IdempotentMethod method = returning(OffsetDateTime.class);
+		assertThat(this.json.read(method, this.json.write(method, time))).isEqualTo(time);
+	}
+
+	@Test
+	void setKeepsItsOrderOrIsRefused() {
+		IdempotentMethod set = returning(new ParameterizedTypeReference<Set<Integer>>() {
+		}.getType());
+		NavigableSet<Integer> seats = new TreeSet<>(List.of(3, 17, 64, 100));
+		assertThat(this.json.read(set, this.json.write(set, seats))).hasToString("[3, 17, 64, 100]");
+		IdempotentMethod sorted = returning(new ParameterizedTypeReference<SortedSet<Integer>>() {
+		}.getType());
+		assertThat(this.json.read(sorted, this.json.write(sorted, seats))).hasToString("[3, 17, 64, 100]");
+		assertThatIllegalStateException().isThrownBy(() -> this.json.write(sorted, seats.descendingSet()));
+	}
+
+	@Test
+	void fieldWithoutAGetterIsRestored() {
+		Hidden hidden = new Hidden();
+		hidden.cents = 500;
+		assertThat(replay(Hidden.class, hidden).cents).isEqualTo(500);
+	}
+
+	@Test
+	void valuesInAnUntypedMapKeepTheirClasses() {
+		Map<String, Object> values = new HashMap<>(Map.of("text", "a", "int", 7, "long", 7L, "double", 1.5, "amount",
+				new BigDecimal("10"), "token", new UUID(1, 2), "day", LocalDate.EPOCH, "list", List.of(1L, "a"), "map",
+				Map.of("a", Set.of(1L)), "created", Timestamp.from(Instant.ofEpochSecond(1, 1000))));
+		values.put("nothing", null);
+		assertThat(replay(UNTYPED, values)).isEqualTo(values);
+	}
+
+	@Test
+	void rowCannotNameAClassToInstantiate() {
+		assertThatIllegalStateException()
+			.isThrownBy(() -> this.json.read(returning(Object.class), "[\"java.lang.StringBuilder\",\"a\"]"));
+	}
+
+	@Test
+	void ordinaryAnswersAreRestored() {
+		ProblemDetail problem = ProblemDetail.forStatus(402);
+		problem.setProperty("balance", 7L);
+		for (Object answer : List.of("é😀\0", 7L, Double.NaN, new BigDecimal("10.00"), DayOfWeek.MONDAY,
+				Duration.ofNanos(1), YearMonth.of(2026, 5), Currency.getInstance("EUR"), Locale.GERMANY,
+				URI.create("a:b"), ZonedDateTime.parse("2026-05-04T10:00:00.000000001+02:00[Europe/Rome]"), problem,
+				new Timed(Instant.ofEpochSecond(1, 1)), new Dated(new Date(1)), new Dated(new java.sql.Date(1)),
+				new Dated(Timestamp.from(Instant.ofEpochSecond(1, 1))),
+				JsonMapper.shared().readTree("{\"a\":[1,1.5,12345678901,null]}"))) {
+			assertThat(replay(answer.getClass(), answer)).isEqualTo(answer);
+		}
+	}
+
+	/** Its getter returns a default for the title. */
+	@Test
+	void problemDetailIsRestoredWithTheMixInOfSpringBoot() {
+		ResultJson boot = new ResultJson(
+				JsonMapper.builder().addMixIn(ProblemDetail.class, ProblemDetailJacksonMixin.class).build());
+		ProblemDetail problem = ProblemDetail.forStatus(402);
+		problem.setProperty("balance", 7L);
+		IdempotentMethod method = returning(ProblemDetail.class);
+		assertThat(boot.read(method, boot.write(method, problem))).isEqualTo(problem);
+	}
+
+	@Test
+	void refusalNamesThePartThatWouldDifferButNotItsValue() {
+		assertThatIllegalStateException().isThrownBy(() -> replay(Masked.class, new Masked("4111")))
+			.withMessageContaining("'result.number'")
+			.withMessageNotContaining("4111");
+		assertThatIllegalStateException().isThrownBy(() -> replay(Hidden.class, new Hidden() {
+		})).withMessageContaining("class for 'result'");
+		assertThatIllegalStateException().isThrownBy(() -> replay(UNTYPED, Map.of("day", DayOfWeek.MONDAY)))
+			.withMessageContaining("actual classes");
+		assertThatIllegalStateException().isThrownBy(() -> replay(String.class, String.valueOf((char) 0xD800)));
+	}
+
+	@SuppressWarnings("unchecked")
+	private <T> T replay(Type type, T answer) {
+		return (T) this.json.read(returning(type), this.json.write(returning(type), answer));
+	}
+
+	private static IdempotentMethod returning(Type type) {
+		return new IdempotentMethod("payments", null, Duration.ofDays(1), type, new DefaultTransactionAttribute());
+	}
+
+	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
+	}
+
+	record Dated(@JsonFormat(pattern = "yyyy-MM-dd") Date date) {
+	}
+
+	record Timed(@JsonSerialize(using = Choices.Stars.class) Instant time) {
+	}
+
+	static class Hidden {
+
+		private long cents;
+
+	}
+
+	record RenamedReceipt(long number, int points) {
+	}
+
+	record Receipt(long orderNumber) {
+	}
+
+	record LaterReceipt(long orderNumber, int points) {
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+	@JsonSubTypes({ @JsonSubTypes.Type(Circle.class), @JsonSubTypes.Type(Square.class) })
+	interface Shape {
+
+	}
+
+	record Circle(int radius) implements Shape {
+	}
+
+	record Square(int side) implements Shape {
+	}
+
+}

@@ -1,0 +1,85 @@
+package dev.distributedlock.test;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.LockStoreException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults between the application and the store.
+ */
+final class StoreFaults {
+
+	@GuardedBy("this")
+	private final Map<StoreOperation, Deque<Kind>> planned = new EnumMap<>(StoreOperation.class);
+
+	@GuardedBy("this")
+	private boolean cutOff;
+
+	synchronized void next(StoreOperation operation, Kind kind, int times) {
+		for (int i = 0; i < times; i++) {
+			this.planned.computeIfAbsent(operation, (key) -> new ArrayDeque<>()).add(kind);
+		}
+	}
+
+	synchronized void cutOff(boolean cutOff) {
+		this.cutOff = cutOff;
+	}
+
+	synchronized boolean isCutOff() {
+		return this.cutOff;
+	}
+
+	synchronized void clear() {
+		this.planned.clear();
+		this.cutOff = false;
+	}
+
+	/** Runs a command of the store, with the faults that are planned for it. */
+	<T> CompletionStage<T> around(Supplier<CompletionStage<T>> command, StoreOperation... operations) {
+		if (isCutOff()) {
+			return failed("The store cannot be reached: the test disconnected it", true);
+		}
+		for (StoreOperation operation : operations) {
+			Kind kind = poll(operation);
+			if (kind == Kind.REFUSED) {
+				return failed("The store refused " + operation + ", as requested by the test", false);
+			}
+			if (kind == Kind.REPLY_LOST) {
+				return command.get()
+					.thenCompose((done) -> failed(
+							"The answer to " + operation + " was lost after execution, as requested by the test",
+							true));
+			}
+		}
+		return command.get();
+	}
+
+	private synchronized @Nullable Kind poll(StoreOperation operation) {
+		Deque<Kind> kinds = this.planned.get(operation);
+		return (kinds != null) ? kinds.poll() : null;
+	}
+
+	private static <T> CompletionStage<T> failed(String message, boolean retryable) {
+		return CompletableFuture.failedStage(new LockStoreException(message, null, retryable));
+	}
+
+	/** How an operation fails. */
+	enum Kind {
+
+		/** The store does not run the operation, and repeating it would not help. */
+		REFUSED,
+
+		/** The store runs the operation, but its answer is lost. */
+		REPLY_LOST
+
+	}
+
+}

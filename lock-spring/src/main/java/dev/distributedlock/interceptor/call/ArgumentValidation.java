@@ -1,0 +1,91 @@
+package dev.distributedlock.interceptor.call;
+
+import java.util.List;
+
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.ReflectiveMethodInvocation;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.Pointcuts;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.validation.beanvalidation.MethodValidationInterceptor;
+
+/**
+ * Validates the arguments of calls of {@code @Validated} beans before their key is
+ * computed and their lock is acquired.
+ */
+// Spring places the validation next to the method, inside all other advice. It must stay
+// there for the return value, which has to be checked before a transaction commits. The
+// same advice therefore checks the arguments twice.
+public final class ArgumentValidation implements BeanPostProcessor {
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (bean instanceof Advised advised && !advised.isFrozen()) {
+			Advisor[] advisors = advised.getAdvisors();
+			int lock = advisors.length;
+			for (int i = 0; i < advisors.length; i++) {
+				if (advisors[i] instanceof DistributedLockAdvisor) {
+					lock = i;
+				}
+				if (i > lock && advisors[i] instanceof PointcutAdvisor advisor
+						&& advisor.getAdvice() instanceof MethodValidationInterceptor validation) {
+					Pointcut locked = ((PointcutAdvisor) advisors[lock]).getPointcut();
+					advised.addAdvisor(lock, new DefaultPointcutAdvisor(
+							Pointcuts.intersection(locked, advisor.getPointcut()), new ArgumentCheck(validation)));
+				}
+			}
+		}
+		return bean;
+	}
+
+	private record ArgumentCheck(MethodValidationInterceptor validation) implements MethodInterceptor {
+
+		@Override
+		public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+			Object target = invocation.getThis();
+			if (target != null) {
+				try {
+					this.validation.invoke(new Rehearsal(target, invocation));
+				}
+				catch (Valid ex) {
+					// Expected: the arguments are valid.
+				}
+			}
+			return invocation.proceed();
+		}
+
+	}
+
+	/** An invocation that ends at the point where the method would be called. */
+	private static final class Rehearsal extends ReflectiveMethodInvocation {
+
+		Rehearsal(Object target, MethodInvocation invocation) {
+			// A copy, because validation replaces arguments that are publishers.
+			super(target, target, invocation.getMethod(), invocation.getArguments().clone(), null, List.of());
+		}
+
+		@Override
+		public @Nullable Object proceed() {
+			throw new Valid();
+		}
+
+	}
+
+	private static final class Valid extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		Valid() {
+			super(null, null, false, false);
+		}
+
+	}
+
+}

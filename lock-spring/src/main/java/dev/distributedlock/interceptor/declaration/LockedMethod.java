@@ -1,0 +1,64 @@
+package dev.distributedlock.interceptor.declaration;
+
+import java.util.List;
+
+import dev.distributedlock.LockRequest;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How one method is locked: all of its annotations, parsed and checked.
+ *
+ * @param location the method, for messages
+ * @param locks the locks in the order of declaration
+ * @param whenBusy how to handle a call that does not get its locks
+ * @param returns when a call ends
+ * @param returnType the return type, as resolved for the class of the bean
+ * @param job whether the method is a scheduled job
+ */
+public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy whenBusy, ReturnStyle returns,
+		Class<?> returnType, boolean job) {
+
+	/** Returns whether the locks live in the transaction of the call. */
+	public boolean inTransaction() {
+		return this.locks.get(0).inTransaction();
+	}
+
+	/**
+	 * Returns the lock requests of one call.
+	 * @param invocation the call
+	 * @return the requests
+	 */
+	public List<LockRequest> requestsFor(MethodInvocation invocation) {
+		return (this.locks.size() == 1) ? this.locks.get(0).requestsFor(invocation)
+				: this.locks.stream().flatMap((lock) -> lock.requestsFor(invocation).stream()).toList();
+	}
+
+	/**
+	 * Rejects a result whose work would continue without the lock, although its declared
+	 * type does not show that. The unfinished part is closed if possible.
+	 * @param result what the method has returned or published
+	 * @return the same result
+	 * @throws IllegalStateException if the result is not finished
+	 */
+	public @Nullable Object requireFinished(@Nullable Object result) {
+		Object unfinished = UnfinishedWork.findIn(result);
+		if (unfinished == null) {
+			return result;
+		}
+		IllegalStateException refusal = new IllegalStateException(this.location + " has run, but its result is or "
+				+ "contains a " + unfinished.getClass().getName() + ", whose work would continue without the lock. "
+				+ "Declare CompletableFuture, Mono or Flux as its return type, or return the complete result, such as "
+				+ "a list or a byte[]");
+		if (unfinished instanceof AutoCloseable open) {
+			try (open) {
+				throw refusal;
+			}
+			catch (Exception ex) {
+				// The refusal, with a failure to close as a suppressed exception.
+			}
+		}
+		throw refusal;
+	}
+
+}

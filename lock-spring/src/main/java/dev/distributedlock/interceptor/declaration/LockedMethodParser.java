@@ -1,0 +1,87 @@
+package dev.distributedlock.interceptor.declaration;
+
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.annotation.LockMode;
+import dev.distributedlock.annotation.WhenBusy;
+import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.interceptor.KotlinFunctions;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.core.env.PropertyResolver;
+
+/**
+ * Creates a {@link LockedMethod} from the annotations of a method and rejects
+ * declarations that cannot work.
+ */
+final class LockedMethodParser {
+
+	private final DeclaredStrings text;
+
+	private final DeclaredLockParser locks;
+
+	LockedMethodParser(PropertyResolver properties, BeanFactory beans) {
+		this.text = new DeclaredStrings(properties);
+		this.locks = new DeclaredLockParser(this.text, beans);
+	}
+
+	LockedMethod parse(List<DistributedLock> annotations, Method method, Class<?> type) {
+		DeclarationSite declaration = LockAnnotations.site(method, type);
+		ContainerMethods.refuse(declaration);
+		ReturnStyle style = ReturnStyle.of(declaration);
+		checkInTransaction(annotations, style, declaration);
+		boolean job = JobCheck.isJob(declaration, annotations, style);
+		List<String> written = LockAnnotations.written(method, type);
+		List<DeclaredLock> locks = IntStream.range(0, annotations.size())
+			.mapToObj(
+					(i) -> this.locks.parse(annotations.get(i), job, new DeclarationSite(method, type, written.get(i))))
+			.toList();
+		boolean skips = annotations.stream().anyMatch((lock) -> lock.whenBusy() == WhenBusy.SKIP);
+		return new LockedMethod(declaration.location(), locks,
+				(skips) ? BusyPolicy.skip(style, declaration) : BusyPolicy.THROW, style,
+				KotlinFunctions.genericReturnType(method, type).toClass(), job);
+	}
+
+	/**
+	 * Checks that either all locks of a method live in the transaction of the call, or
+	 * none.
+	 */
+	private static void checkInTransaction(List<DistributedLock> annotations, ReturnStyle style,
+			DeclarationSite declaration) {
+		if (annotations.stream().noneMatch(DistributedLock::inTransaction)) {
+			return;
+		}
+		if (!annotations.stream().allMatch(DistributedLock::inTransaction)) {
+			throw declaration.invalid("inTransaction", "true", "differs between the locks of one method",
+					"Put the locks with a lease on a method that calls this one.");
+		}
+		if (style != ReturnStyle.VALUE) {
+			throw declaration.invalid(
+					"may still work after it has returned, when the transaction that holds its lock has ended",
+					"Return the value itself.");
+		}
+		annotations.forEach((lock) -> refuseLease(lock, declaration));
+	}
+
+	private static void refuseLease(DistributedLock lock, DeclarationSite declaration) {
+		Map<String, Boolean> written = new LinkedHashMap<>();
+		written.put("mode", lock.mode() != LockMode.EXCLUSIVE);
+		written.put("permits", lock.permits() != 1);
+		written.put("fair", lock.fair());
+		written.put("leaseTime", !lock.leaseTime().isEmpty());
+		written.put("maxHold", !lock.maxHold().isEmpty());
+		written.put("holdAtLeast", !lock.holdAtLeast().isEmpty());
+		List<String> refused = written.keySet().stream().filter(written::get).toList();
+		if (!refused.isEmpty()) {
+			throw declaration.invalid("inTransaction", "true",
+					"declares an exclusive lock without a lease, to which " + refused + " cannot apply",
+					"Remove either these attributes or inTransaction.");
+		}
+	}
+
+}

@@ -1,0 +1,63 @@
+package dev.distributedlock.interceptor.expression;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.LockKey;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.convert.TypeDescriptor;
+import org.springframework.expression.TypeConverter;
+import org.springframework.expression.spel.support.StandardTypeConverter;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Converts values to text within an expression, as in {@code 'order-' + #id}. The text is
+ * the same as for a key that consists of the value alone. Lists, sorted sets and arrays
+ * are joined with commas, as SpEL does. Other values that cannot be a key are rejected.
+ */
+// SpEL would also join other sets and maps, whose order differs between instances.
+final class KeyStrings implements TypeConverter {
+
+	private final TypeConverter others = new StandardTypeConverter();
+
+	@Override
+	public boolean canConvert(@Nullable TypeDescriptor sourceType, TypeDescriptor targetType) {
+		return (sourceType != null && isText(targetType)) || this.others.canConvert(sourceType, targetType);
+	}
+
+	@Override
+	public @Nullable Object convertValue(@Nullable Object value, @Nullable TypeDescriptor sourceType,
+			TypeDescriptor targetType) {
+		return (value != null && isText(targetType)) ? text(value)
+				: this.others.convertValue(value, sourceType, targetType);
+	}
+
+	private static boolean isText(TypeDescriptor type) {
+		return type.getType() == String.class;
+	}
+
+	private static String text(@Nullable Object value) {
+		if (value == null || value instanceof CharSequence) {
+			return String.valueOf(value);
+		}
+		if (value instanceof Collection<?> several && isJoined(several.getClass())) {
+			return joined(several.toArray());
+		}
+		return (LockKeyConversion.isSeveral(value.getClass())) ? joined(ObjectUtils.toObjectArray(value))
+				: LockKey.stringOf(value);
+	}
+
+	/** Returns whether collections of a type have an order, in which they are joined. */
+	static boolean isJoined(Class<?> type) {
+		return List.class.isAssignableFrom(type) || SortedSet.class.isAssignableFrom(type);
+	}
+
+	private static String joined(@Nullable Object[] elements) {
+		return Arrays.stream(elements).map(KeyStrings::text).collect(Collectors.joining(","));
+	}
+
+}

@@ -1,0 +1,107 @@
+package dev.distributedlock.store.consul;
+
+import java.io.IOException;
+import java.io.StreamTokenizer;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.record.RecordStore.Stored;
+
+/**
+ * An answer of Consul.
+ *
+ * @param status the HTTP status: 404 if nothing was found, 409 if a transaction had no
+ * effect
+ * @param body usually JSON
+ * @param index the index of the data that was read, 0 if the answer does not have one
+ */
+record ConsulResponse(int status, String body, long index) {
+
+	/** Reads an answer, and throws an exception for a failure. */
+	static ConsulResponse of(HttpResponse<String> response) {
+		ConsulResponse answer = new ConsulResponse(response.statusCode(), response.body(),
+				response.headers().firstValueAsLong("X-Consul-Index").orElse(0));
+		boolean denied = answer.status == 403 || answer.problem().startsWith("Permission denied");
+		if (answer.isDone() || (!denied && (answer.status == 404 || answer.status == 409))) {
+			return answer;
+		}
+		String text = answer.problem().isEmpty() ? answer.body : answer.problem();
+		String reason = text.substring(0, Math.min(text.length(), 200)).strip();
+		throw new LockStoreException(
+				"Consul answered " + answer.status + " (" + reason + ')'
+						+ (denied ? ": check the ACL token and its rules" : ""),
+				null, /* retryable= */ !denied && answer.status >= 429);
+	}
+
+	boolean isDone() {
+		return this.status < 300;
+	}
+
+	/** Returns why a transaction had no effect, empty if it had. */
+	String problem() {
+		return (this.status == 409) ? objects().stream().findFirst().map((error) -> error.get("What")).orElse("") : "";
+	}
+
+	/** Returns the keys in the answer, with their values if it has them. */
+	Map<String, Stored> pairs() {
+		Map<String, Stored> pairs = new TreeMap<>();
+		for (Map<String, String> object : objects()) {
+			String key = object.get("Key");
+			if (key != null) {
+				byte[] value = Base64.getDecoder().decode(object.getOrDefault("Value", ""));
+				pairs.put(key, new Stored(Long.parseLong(object.getOrDefault("ModifyIndex", "0")),
+						new String(value, StandardCharsets.UTF_8)));
+			}
+		}
+		return pairs;
+	}
+
+	/** Returns the indexes at which the keys in the answer were created. */
+	Map<String, Long> creations() {
+		Map<String, Long> creations = new HashMap<>();
+		objects().forEach((object) -> creations.put(object.getOrDefault("Key", ""),
+				Long.parseLong(object.getOrDefault("CreateIndex", "0"))));
+		return creations;
+	}
+
+	/**
+	 * Returns the texts and numbers of each object that does not contain others. Keys of
+	 * others may contain quotes and brackets.
+	 */
+	private List<Map<String, String>> objects() {
+		List<Map<String, String>> objects = new ArrayList<>();
+		Map<String, String> fields = new HashMap<>();
+		String name = "";
+		String last = "";
+		StreamTokenizer tokens = new StreamTokenizer(new StringReader(this.body));
+		try {
+			while (tokens.nextToken() != StreamTokenizer.TT_EOF) {
+				switch (tokens.ttype) {
+					case '{' -> fields = new HashMap<>();
+					case '}' -> objects.add(fields);
+					case ':' -> name = last;
+					case StreamTokenizer.TT_NUMBER -> fields.put(name, Long.toString((long) tokens.nval));
+					case '"' -> {
+						last = tokens.sval;
+						fields.put(name, last);
+					}
+					default -> name = "";
+				}
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return objects;
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.distributedlock.store.raft;
+
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+import org.apache.ratis.proto.grpc.AdminProtocolServiceGrpc;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+
+/**
+ * Refuses requests that no peer sends: those to administer the group, which would tell
+ * strangers its id and members, and, with TLS, those with a certificate that does not
+ * name the host of a peer. An authority usually issues certificates to other
+ * applications, too.
+ */
+final class PeerRequestFilter implements ServerInterceptor {
+
+	/**
+	 * Names and IP addresses of hosts in a certificate, see RFC 5280, section 4.2.1.6.
+	 */
+	private static final List<Integer> HOSTS = List.of(2, 7);
+
+	private final Peers peers;
+
+	PeerRequestFilter(Peers peers) {
+		this.peers = peers;
+	}
+
+	@Override
+	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
+			ServerCallHandler<Q, A> next) {
+		SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+		if (AdminProtocolServiceGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
+			return refuse(call, "The instances are not administered from outside");
+		}
+		if (session != null && !isOfPeer(session)) {
+			return refuse(call, "The certificate of this client names the host of no peer");
+		}
+		return next.startCall(call, headers);
+	}
+
+	private static <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String reason) {
+		call.close(Status.PERMISSION_DENIED.withDescription(reason), new Metadata());
+		return new ServerCall.Listener<>() {
+		};
+	}
+
+	private boolean isOfPeer(SSLSession session) {
+		try {
+			X509Certificate certificate = (X509Certificate) session.getPeerCertificates()[0];
+			Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+			return names != null && names.stream()
+				.filter((name) -> HOSTS.contains(name.get(0)))
+				.map((name) -> (String) name.get(1))
+				.anyMatch((name) -> this.peers.all().stream().anyMatch((peer) -> peer.isNamed(name)));
+		}
+		catch (SSLPeerUnverifiedException | CertificateParsingException ex) {
+			return false;
+		}
+	}
+
+}

@@ -1,0 +1,84 @@
+package dev.distributedlock.store.redis;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.redisson.api.RScript.Mode;
+import org.redisson.api.RedissonClient;
+import org.redisson.client.codec.StringCodec;
+
+/**
+ * Connects a lazy Redisson client. Such a client connects within its first command and
+ * blocks the calling thread meanwhile, and does so again for every command until it
+ * succeeds. Callers of a store must not be blocked, so a separate thread connects, and
+ * all commands that arrive in the meantime share the outcome. The next command after a
+ * failure starts the next attempt. A client that connected when it was created does not
+ * need this.
+ */
+final class LazyConnector {
+
+	private static final CompletionStage<Void> MADE = CompletableFuture.completedStage(null);
+
+	private final RedissonClient client;
+
+	private final AtomicReference<CompletableFuture<Void>> attempt = new AtomicReference<>();
+
+	private volatile boolean made;
+
+	LazyConnector(RedissonClient client) {
+		this.client = client;
+		this.made = !client.getConfig().isLazyInitialization();
+	}
+
+	boolean isMade() {
+		return this.made;
+	}
+
+	/** Connects the client if it is not connected yet. */
+	CompletionStage<Void> make() {
+		if (this.made) {
+			return MADE;
+		}
+		CompletableFuture<Void> mine = new CompletableFuture<>();
+		CompletableFuture<Void> running = this.attempt.compareAndExchange(null, mine);
+		if (running != null) {
+			return running;
+		}
+		try {
+			Thread thread = new Thread(() -> connect(mine), "distributed-lock-redis-connect");
+			thread.setDaemon(true);
+			thread.start();
+		}
+		catch (RuntimeException | Error ex) {
+			this.attempt.set(null);
+			mine.completeExceptionally(ex);
+		}
+		return mine;
+	}
+
+	private void connect(CompletableFuture<Void> outcome) {
+		Throwable failure = null;
+		try {
+			if (!this.made) {
+				this.client.getScript(StringCodec.INSTANCE).eval(Mode.READ_WRITE, "return 1", RedissonApi.LONG);
+				this.made = true;
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			failure = ex;
+		}
+		finally {
+			// Reset first, whatever the failure was; otherwise nothing would ever try
+			// again.
+			this.attempt.set(null);
+			if (failure == null) {
+				outcome.complete(null);
+			}
+			else {
+				outcome.completeExceptionally(failure);
+			}
+		}
+	}
+
+}

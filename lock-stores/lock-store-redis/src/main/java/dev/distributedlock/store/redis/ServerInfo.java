@@ -1,0 +1,71 @@
+package dev.distributedlock.store.redis;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Extracts the facts about the server that operators see from the texts of INFO. If the
+ * user lacks the permission, INFO is requested only once, because each refusal adds an
+ * entry to the server's ACL log.
+ */
+final class ServerInfo {
+
+	private static final Logger logger = LoggerFactory.getLogger(ServerInfo.class);
+
+	private static final Map<String, String> SHOWN = Map.of("redis_version", "version", "valkey_version",
+			"valkeyVersion", "redis_mode", "mode", "role", "role");
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	private volatile boolean wanted = true;
+
+	boolean wanted() {
+		return this.wanted;
+	}
+
+	Map<String, Object> read(List<Object> texts) {
+		if (texts.isEmpty()) {
+			this.wanted = false;
+			return Map.of();
+		}
+		Map<String, Object> details = new LinkedHashMap<>();
+		String policy = "noeviction";
+		boolean bounded = false;
+		for (Object text : texts) {
+			for (String line : ((String) text).split("\r?\n")) {
+				int colon = line.indexOf(':');
+				String name = line.substring(0, Math.max(0, colon));
+				String value = line.substring(colon + 1).trim();
+				String shown = SHOWN.get(name);
+				if (shown != null) {
+					details.put(shown, value);
+				}
+				else if (name.equals("maxmemory_policy")) {
+					policy = value;
+				}
+				else if (name.equals("maxmemory")) {
+					bounded = !value.equals("0");
+				}
+			}
+		}
+		if (!policy.equals("noeviction")) {
+			details.put("maxmemoryPolicy", policy);
+			warn(policy, bounded);
+		}
+		return details;
+	}
+
+	private void warn(String policy, boolean bounded) {
+		// every lock has an expiry, so the volatile policies may evict locks as well
+		if (bounded && this.warned.compareAndSet(false, true)) {
+			logger.warn("Redis may remove held locks when its memory is full (maxmemory-policy is '{}'): "
+					+ "set it to 'noeviction', or use a separate server for locks", policy);
+		}
+	}
+
+}

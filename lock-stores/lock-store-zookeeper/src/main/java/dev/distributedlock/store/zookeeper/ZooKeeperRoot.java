@@ -1,0 +1,152 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.record.StoredNames;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.utils.ZKPaths;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parent of the nodes of all locks. It is created through the client, with the ACL
+ * that the client provides; all nodes below have the same ACL.
+ */
+final class ZooKeeperRoot {
+
+	private final CuratorFramework client;
+
+	private final ZooKeeperNodes nodes;
+
+	/** In the namespace of the client. */
+	private final String parent;
+
+	/** The same node, as the servers know it. */
+	private final String path;
+
+	/** The assumed length of a name in an answer: that of the longest one so far. */
+	private final AtomicInteger nameBytes = new AtomicInteger(50);
+
+	private volatile @Nullable List<ACL> acl;
+
+	ZooKeeperRoot(CuratorFramework client, ZooKeeperNodes nodes, String root) {
+		this.client = client;
+		this.nodes = nodes;
+		this.parent = root + "/locks";
+		this.path = ZKPaths.fixForNamespace(client.getNamespace(), this.parent);
+	}
+
+	/** Returns the path of the node of a lock. */
+	String node(String key) {
+		String name = StoredNames.escape(key);
+		this.nameBytes.accumulateAndGet(Integer.BYTES + name.length(), Math::max);
+		return this.path + '/' + name;
+	}
+
+	/** Returns the names of the nodes of all locks. */
+	CompletionStage<List<String>> names() {
+		return this.nodes.sync(this.path)
+			.thenCompose((synced) -> this.nodes.read(this.path))
+			.thenCompose((node) -> this.nodes.children(this.path, (node != null) ? node.state().getNumChildren() : 0,
+					this.nameBytes.get()))
+			.thenApply((names) -> Objects.requireNonNullElse(names, List.of()));
+	}
+
+	/** Writes the parent, which needs a majority and the permission to write. */
+	CompletionStage<Stat> touch() {
+		return acl().thenCompose((exists) -> write());
+	}
+
+	private CompletionStage<Stat> write() {
+		return this.nodes.write(List.of(Op.setData(this.path, new byte[0], -1))).thenApply((result) -> {
+			if (result.code() != Code.OK) {
+				forget();
+				throw ZooKeeperFailure.of(result.code().intValue());
+			}
+			return result.written().get(0);
+		});
+	}
+
+	/** Ensures that the parent exists, and returns the ACL for the nodes below it. */
+	CompletionStage<List<ACL>> acl() {
+		List<ACL> known = this.acl;
+		return (known != null) ? CompletableFuture.completedStage(known)
+				: create().thenCompose((created) -> requireEnsemble()).thenCompose((ensemble) -> readAcl());
+	}
+
+	/** Forgets the ACL, because the parent no longer exists. */
+	void forget() {
+		this.acl = null;
+	}
+
+	private CompletionStage<?> create() {
+		CompletableFuture<Object> answer = new CompletableFuture<>();
+		try {
+			this.client.create().creatingParentsIfNeeded().inBackground((same, event) -> {
+				int code = event.getResultCode();
+				if (code == Code.OK.intValue() || code == Code.NODEEXISTS.intValue()) {
+					answer.complete(this.parent);
+				}
+				else {
+					answer.completeExceptionally(ZooKeeperFailure.of(code));
+				}
+			}).forPath(this.parent, new byte[0]);
+		}
+		catch (Exception ex) {
+			answer.completeExceptionally(ZooKeeperFailure.notConnected(ex));
+		}
+		return answer;
+	}
+
+	/**
+	 * Refuses a server that runs alone although the client knows several, because each of
+	 * them would grant the same lock.
+	 */
+	private CompletionStage<?> requireEnsemble() {
+		String servers = this.client.getZookeeperClient().getCurrentConnectionString();
+		if (new ConnectStringParser(servers).getServerAddresses().size() < 2) {
+			return CompletableFuture.completedStage(servers);
+		}
+		return this.nodes.namesNoMembers().thenAcceptBoth(write(), (noMembers, state) -> {
+			// A leader whose data is from a time when it ran alone names no members
+			// either. But each leader begins a new epoch, the upper half of a version.
+			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
+				String reason = "A server of " + servers + " runs alone, and would grant locks that another one has "
+						+ "granted. Configure all of them as an ensemble, or connect to one only";
+				throw new LockStoreException(reason, null, /* retryable= */ false);
+			}
+		});
+	}
+
+	private CompletionStage<List<ACL>> readAcl() {
+		return this.nodes.acl(this.path).thenApply((read) -> {
+			if (read == null) {
+				throw ZooKeeperFailure.of(Code.NONODE.intValue());
+			}
+			if (read.stream().anyMatch(ZooKeeperRoot::isMasked)) {
+				String reason = "The client may not see the ACL of '" + this.parent
+						+ "' and cannot create nodes with it: grant it the permission ADMIN there";
+				throw new LockStoreException(reason, null, /* retryable= */ false);
+			}
+			this.acl = List.copyOf(read);
+			return read;
+		});
+	}
+
+	/**
+	 * Servers hide the digest from clients without the permission to administer the node.
+	 */
+	private static boolean isMasked(ACL acl) {
+		return acl.getId().getScheme().equals("digest") && acl.getId().getId().endsWith(":x");
+	}
+
+}

@@ -1,0 +1,86 @@
+package dev.distributedlock.store.zookeeper;
+
+import java.io.File;
+import java.util.concurrent.TimeUnit;
+
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.test.InstanceSpec;
+import org.apache.curator.test.TestingCluster;
+import org.apache.curator.test.TestingServer;
+import org.apache.zookeeper.client.ZKClientConfig;
+import org.apache.zookeeper.common.ZKConfig;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Servers that run alone, and an ensemble that began as one.
+ */
+class ZooKeeperRootIntegrationTests {
+
+	@Test
+	void serversWithoutAnEnsembleAreRefused() throws Exception {
+		try (TestingServer one = new TestingServer(true); TestingServer other = new TestingServer(true)) {
+			String servers = one.getConnectString() + ',' + other.getConnectString();
+			try (CuratorFramework client = ZooKeeperServers.client(servers, 10_000);
+					ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
+				assertThat(store.probe()).failsWithin(30, TimeUnit.SECONDS)
+					.withThrowableThat()
+					.withMessageContaining("runs alone");
+			}
+		}
+	}
+
+	@Test
+	@Tag("proof")
+	void ensembleWithTheDataOfASingleServerIsAccepted(@TempDir File data) throws Exception {
+		try (TestingServer server = new TestingServer(ZooKeeperServers.instance(data), true);
+				CuratorFramework client = ZooKeeperServers.client(server.getConnectString(), 10_000)) {
+			client.create().forPath("/before");
+		}
+		InstanceSpec leader = ZooKeeperServers.instance(data);
+		// The only one with data becomes the leader. The client knows it by two entries.
+		String servers = "127.0.0.1:%1$d,127.0.0.1:%1$d".formatted(leader.getPort());
+		try (TestingCluster cluster = new TestingCluster(leader, ZooKeeperServers.instance(null),
+				ZooKeeperServers.instance(null))) {
+			cluster.start();
+			try (CuratorFramework client = ZooKeeperServers.client(servers, 10_000);
+					ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
+				await().atMost(1, TimeUnit.MINUTES)
+					.untilAsserted(() -> assertThat(store.probe()).succeedsWithin(10, TimeUnit.SECONDS));
+			}
+		}
+	}
+
+	@Test
+	void locksThatDoNotFitIntoAnAnswerAreNotListed() throws Exception {
+		ZKClientConfig small = new ZKClientConfig();
+		small.setProperty(ZKConfig.JUTE_MAXBUFFER, "2000");
+		try (TestingServer server = new TestingServer(true);
+				CuratorFramework other = ZooKeeperServers.client(server.getConnectString(), 10_000);
+				CuratorFramework client = CuratorFrameworkFactory.builder()
+					.connectString(server.getConnectString())
+					.retryPolicy(new RetryOneTime(100))
+					.zkClientConfig(small)
+					.build();
+				ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
+			client.start();
+			client.blockUntilConnected();
+			for (int i = 0; i < 50; i++) {
+				other.create()
+					.creatingParentsIfNeeded()
+					.forPath(ZooKeeperLockStoreOptions.DEFAULT_ROOT + "/locks/" + "orders".repeat(10) + i);
+			}
+			// Otherwise, the client would lose its connection.
+			assertThat(store.list(null, 10)).failsWithin(30, TimeUnit.SECONDS)
+				.withThrowableThat()
+				.withMessageContaining("jute.maxbuffer");
+		}
+	}
+
+}
