@@ -41,9 +41,9 @@ final class AsyncLockSequence {
 	/** Has room for all leases, because there may be no memory after a grant. */
 	private final List<LockLease> leases;
 
-	private final LockLeases acquired;
+	private final LeaseGroup acquired;
 
-	private final CompletableFuture<LockLeases> result;
+	private final CompletableFuture<LeaseGroup> result;
 
 	/** The number of steps that were requested and have not returned. */
 	private final AtomicInteger steps = new AtomicInteger();
@@ -58,23 +58,23 @@ final class AsyncLockSequence {
 		this.batches = (requests.size() > 1) ? sequence.batches(this.outer::containsKey) : LockBatches.NONE;
 		// The search for deadlocks reads them on another thread.
 		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
-		this.acquired = new LockLeases(this.leases);
+		this.acquired = new LeaseGroup(this.leases);
 		this.user = user;
 		this.held = held;
 		for (LockRequest request : requests) {
-			List<LockLease> known = LockContext.leasesOf(request.key());
+			List<LockLease> known = CallContext.leasesOf(request.key());
 			if (!known.isEmpty()) {
 				this.outer.put(request.key(), known.stream()
 					.filter(reentrant)
 					// A lost lease that was acquired by hand may have been forgotten.
-					.filter((lease) -> lease.isValid() || LockContext.inSection(lease))
+					.filter((lease) -> lease.isValid() || CallContext.inSection(lease))
 					.toList());
 			}
 		}
 		this.result = sequence.startResult();
 	}
 
-	CompletableFuture<LockLeases> start() {
+	CompletableFuture<LeaseGroup> start() {
 		next();
 		return this.result;
 	}
@@ -82,8 +82,8 @@ final class AsyncLockSequence {
 	/**
 	 * Starts the sequence. The outcome is processed by the executor, not by the caller.
 	 */
-	CompletableFuture<LockLeases> start(BiConsumer<@Nullable LockLeases, @Nullable Throwable> use) {
-		CompletionStage<LockLeases> outcome = this.result;
+	CompletableFuture<LeaseGroup> start(BiConsumer<@Nullable LeaseGroup, @Nullable Throwable> use) {
+		CompletionStage<LeaseGroup> outcome = this.result;
 		outcome.whenComplete(use);
 		return start();
 	}
@@ -118,7 +118,7 @@ final class AsyncLockSequence {
 		}
 		CompletionStage<LockLease> attempt = attempt(request, left);
 		try {
-			CompletionStage<LockLeases> cancellation = this.result;
+			CompletionStage<LeaseGroup> cancellation = this.result;
 			cancellation.whenComplete((held, failure) -> attempt.toCompletableFuture().cancel(true));
 			attempt.whenComplete(this::attempted);
 		}
@@ -147,7 +147,7 @@ final class AsyncLockSequence {
 		LockBusyException lost = this.acquired.lostBeforeUse();
 		if (lost != null) {
 			if (!this.result.isDone() && this.sequence.isTimeLeft()) {
-				rollBack(lost, this::startAgain);
+				releaseUnused(lost, this::startAgain);
 			}
 			else {
 				fail(lost);
@@ -186,17 +186,17 @@ final class AsyncLockSequence {
 		// fails. The caller has the locks then, and other actions may use them.
 		boolean completed = this.result.isDone() && !this.result.isCompletedExceptionally();
 		if (!completed || this.result.join() != this.acquired) {
-			rollBack(failure, () -> this.result.completeExceptionally(failure));
+			releaseUnused(failure, () -> this.result.completeExceptionally(failure));
 		}
 	}
 
 	/** Attaches the caller's leases to whichever thread runs this step. */
 	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
-		try (LockContext.Scope scope = LockContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
-				LockContext.Scope wait = LockContext.holdWhileWaiting(held())) {
+		try (LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
+				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
 			LockRegistry registry = this.sequence.registry();
-			return request
-				.given((left != null) ? registry.acquireAsync(request, left) : registry.acquireAsync(request));
+			return LockSequence.requireResult(request,
+					(left != null) ? registry.acquireAsync(request, left) : registry.acquireAsync(request));
 		}
 		catch (Throwable ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -233,16 +233,16 @@ final class AsyncLockSequence {
 	}
 
 	private void fail(Throwable cause) {
-		rollBack(cause, () -> handOver(() -> this.result.completeExceptionally(cause)));
+		releaseUnused(cause, () -> handOver(() -> this.result.completeExceptionally(cause)));
 	}
 
 	/**
 	 * Releases all locks and continues. There may be no memory for this, but the caller
 	 * waits for the result.
 	 */
-	private void rollBack(Throwable cause, Runnable then) {
+	private void releaseUnused(Throwable cause, Runnable then) {
 		try {
-			this.acquired.rollBackAsync(cause).whenComplete((done, failure) -> {
+			this.acquired.releaseUnusedAsync(cause).whenComplete((done, failure) -> {
 				try {
 					then.run();
 				}
@@ -254,7 +254,7 @@ final class AsyncLockSequence {
 		catch (RuntimeException | Error ex) {
 			try {
 				// No lease is closed twice.
-				var ignored = this.acquired.rollBackAsync(cause);
+				var ignored = this.acquired.releaseUnusedAsync(cause);
 			}
 			finally {
 				this.result.completeExceptionally(cause);

@@ -8,8 +8,8 @@ import java.util.List;
  * the wait lasts long enough to be a deadlock, so that the cost of a call does not grow
  * with their number.
  */
-@Internal
 @FunctionalInterface
+@Internal
 public interface HeldLeases {
 
 	/** No leases. A call that passes this instance is not watched for deadlocks. */

@@ -140,7 +140,11 @@ public final class LockAdapter implements Lock {
 			outer.ensureValid();
 		}
 		try {
-			add(this.request.given(this.registry.acquire(this.request.waitTime(waitTime), waitTime)));
+			LockLease lease = this.registry.acquire(this.request.waitTime(waitTime), waitTime);
+			if (lease == null) {
+				throw LockSequence.nullFromRegistry(this.request);
+			}
+			add(lease);
 			return true;
 		}
 		catch (LockBusyException ex) {

@@ -43,7 +43,7 @@ public record LockDefinition(String name, String location, String key, LockOptio
 		 * @return {@code exclusive}, {@code shared}, or {@code permits=3}
 		 */
 		public String mode() {
-			return LockRequest.mode(this.maxHolders);
+			return LockModes.name(this.maxHolders);
 		}
 
 	}

@@ -5,8 +5,8 @@ import java.util.Collection;
 /**
  * Provides the locks that are declared in the application.
  */
-@Internal
 @FunctionalInterface
+@Internal
 public interface LockDefinitions {
 
 	/**

@@ -57,7 +57,7 @@ public record LockHolder(String instance, long token, @Nullable Duration heldFor
 	 * @return {@code exclusive}, {@code shared}, {@code permits=3}, or {@code unknown}
 	 */
 	public String mode() {
-		return LockRequest.mode(this.maxHolders);
+		return LockModes.name(this.maxHolders);
 	}
 
 }

@@ -1,7 +1,6 @@
 package dev.distributedlock;
 
 import java.time.Duration;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -130,35 +129,6 @@ public interface LockLease extends AutoCloseable {
 	}
 
 	/**
-	 * Keeps the lock for work that may outlive this lease, such as a commit whose caller
-	 * has stopped waiting. Has no effect once the lock is released.
-	 * @return a task that must run when the work has ended; the lock is released when
-	 * this lease is closed as well
-	 */
-	default Runnable hold() {
-		return () -> {
-		};
-	}
-
-	/**
-	 * Reports that a resource has refused the fencing token of this lease, to the
-	 * {@linkplain LockListener#staleWrite listeners} of its registry. Fencing guards call
-	 * this method.
-	 * @param refusal the exception for the holder
-	 */
-	default void staleWrite(StaleTokenException refusal) {
-	}
-
-	/**
-	 * Returns what the log's context (MDC) contains while a thread
-	 * {@linkplain LockContext runs under} this lease.
-	 * @return the entries, none by default
-	 */
-	default Map<String, String> mdc() {
-		return Map.of();
-	}
-
-	/**
 	 * Releases the lock, or ends this nested acquisition of it. Further calls have no
 	 * effect. An interrupt does not stop the release and stays pending. If the store
 	 * cannot be reached, the release is retried in the background until the lease has
@@ -177,30 +147,6 @@ public interface LockLease extends AutoCloseable {
 	default CompletionStage<Void> closeAsync() {
 		try {
 			close();
-			return CompletableFuture.completedFuture(null);
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
-	/**
-	 * Closes a lease under which no work was done. This differs from {@link #close()}
-	 * only for a lock with a {@linkplain LockOptions#holdAtLeast() minimum hold time},
-	 * which becomes free immediately.
-	 * @throws LockLostException as for {@link #close()}
-	 */
-	default void giveBack() {
-		close();
-	}
-
-	/**
-	 * Closes this lease as {@link #giveBack()} does, without blocking a thread.
-	 * @return a stage, as for {@link #closeAsync()}
-	 */
-	default CompletionStage<Void> giveBackAsync() {
-		try {
-			giveBack();
 			return CompletableFuture.completedFuture(null);
 		}
 		catch (RuntimeException ex) {

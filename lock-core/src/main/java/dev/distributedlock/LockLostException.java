@@ -11,7 +11,7 @@ public class LockLostException extends DistributedLockException {
 
 	private static final long serialVersionUID = 1L;
 
-	private final Effect effect;
+	private final boolean workMayHaveTakenEffect;
 
 	/**
 	 * Creates an exception with the name of the lock.
@@ -20,12 +20,20 @@ public class LockLostException extends DistributedLockException {
 	 * @param lockName the name of the lock
 	 */
 	public LockLostException(String message, @Nullable Throwable cause, @Nullable String lockName) {
-		this(message, cause, lockName, Effect.POSSIBLE);
+		this(message, cause, lockName, /* workMayHaveTakenEffect= */ true);
 	}
 
-	private LockLostException(String message, @Nullable Throwable cause, @Nullable String lockName, Effect effect) {
+	/**
+	 * Creates an exception that states whether the work may have taken effect.
+	 * @param message what happened, to which lock, with which consequence
+	 * @param cause the cause, if there is one
+	 * @param lockName the name of the lock
+	 * @param workMayHaveTakenEffect see {@link #workMayHaveTakenEffect()}
+	 */
+	public LockLostException(String message, @Nullable Throwable cause, @Nullable String lockName,
+			boolean workMayHaveTakenEffect) {
 		super(message, cause, lockName);
-		this.effect = effect;
+		this.workMayHaveTakenEffect = workMayHaveTakenEffect;
 	}
 
 	/**
@@ -37,30 +45,6 @@ public class LockLostException extends DistributedLockException {
 	}
 
 	/**
-	 * Creates the exception for a call whose body did not run because its lock had
-	 * already been lost.
-	 * @param message what happened
-	 * @param lockName the name of the lock
-	 * @return the exception
-	 */
-	@Internal
-	public static LockLostException notBegun(String message, @Nullable String lockName) {
-		return new LockLostException(message, null, lockName, Effect.NONE);
-	}
-
-	/**
-	 * Creates the exception for a transaction that was rolled back instead of committed
-	 * because a lock had been lost.
-	 * @param message what happened
-	 * @param cause the loss
-	 * @return the exception
-	 */
-	@Internal
-	public static LockLostException rolledBack(String message, LockLostException cause) {
-		return new LockLostException(message, cause, cause.lockName().orElse(null), Effect.ROLLED_BACK);
-	}
-
-	/**
 	 * Returns whether the work protected by the lock may have taken effect. Check this
 	 * before repeating the work.
 	 * @return {@code false} if the body of the call did not run, or if the transaction in
@@ -69,26 +53,7 @@ public class LockLostException extends DistributedLockException {
 	 * possibly in parallel with that of another holder, so verify the outcome
 	 */
 	public boolean workMayHaveTakenEffect() {
-		return this.effect == Effect.POSSIBLE;
-	}
-
-	/**
-	 * Converts this exception, thrown by the body of a call under the same lock, to the
-	 * exception of that call. Even if it comes from a nested call whose body did not run,
-	 * the outer body may have had effects before that.
-	 * @return this exception, or a new one with this as its cause
-	 */
-	@Internal
-	public LockLostException outOfBody() {
-		return (this.effect == Effect.NONE) ? new LockLostException(
-				"A nested call found that the lock was lost; earlier work may have taken effect. " + getMessage(), this,
-				lockName().orElse(null)) : this;
-	}
-
-	private enum Effect {
-
-		NONE, ROLLED_BACK, POSSIBLE
-
+		return this.workMayHaveTakenEffect;
 	}
 
 }

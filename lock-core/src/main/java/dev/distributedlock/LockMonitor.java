@@ -110,7 +110,7 @@ public interface LockMonitor {
 		 * @return {@code exclusive}, {@code shared}, or {@code permits=3}
 		 */
 		public String mode() {
-			return LockRequest.mode(this.maxHolders);
+			return LockModes.name(this.maxHolders);
 		}
 
 	}

@@ -151,7 +151,7 @@ public interface LockRegistry {
 	 * first lock that is not granted; nothing stays locked
 	 */
 	default LockLeases acquireAll(List<LockRequest> requests) {
-		return sequence(requests).acquire();
+		return LockSequence.of(this, requests).acquire();
 	}
 
 	/**
@@ -163,17 +163,7 @@ public interface LockRegistry {
 	 * {@code acquireAll}
 	 */
 	default CompletionStage<LockLeases> acquireAllAsync(List<LockRequest> requests) {
-		return sequence(requests).acquireAsync();
-	}
-
-	/**
-	 * Creates the sequence that {@link #acquireAll(List)} uses to acquire several locks.
-	 * @param requests what to lock, at least one
-	 * @return the sequence, whose wait times have started
-	 */
-	@Internal
-	default LockSequence sequence(List<LockRequest> requests) {
-		return new LockSequence(this, requests);
+		return LockSequence.of(this, requests).acquireAsync();
 	}
 
 	/**

@@ -127,14 +127,14 @@ public final class LockSequence {
 	}
 
 	/**
-	 * Creates a sequence as {@link LockRegistry#sequence(List)} does.
-	 * @param registry grants the locks; may be a mock that returns {@code null} from that
-	 * method
+	 * Creates the sequence with which a registry acquires several locks.
+	 * @param registry grants the locks
 	 * @param requests what to lock, at least one
 	 * @return the sequence, whose wait times have started
 	 */
 	public static LockSequence of(LockRegistry registry, List<LockRequest> requests) {
-		LockSequence sequence = registry.sequence(requests);
+		// A mock of a factory returns null.
+		LockSequence sequence = (registry instanceof Factory factory) ? factory.sequence(requests) : null;
 		return (sequence != null) ? sequence : new LockSequence(registry, requests);
 	}
 
@@ -189,7 +189,7 @@ public final class LockSequence {
 	/**
 	 * Returns the future for the result of an asynchronous acquisition that starts now.
 	 */
-	CompletableFuture<LockLeases> startResult() {
+	CompletableFuture<LeaseGroup> startResult() {
 		return this.tracer.traceAsync(this.requests);
 	}
 
@@ -199,55 +199,55 @@ public final class LockSequence {
 	 * @throws DistributedLockException if one of them was not granted; the others were
 	 * released, the last one first
 	 */
-	public LockLeases acquire() {
+	public LeaseGroup acquire() {
 		return (this.tracer == LockTracer.NONE) ? acquireValid() : this.tracer.trace(this.requests, this::acquireValid);
 	}
 
-	private LockLeases acquireValid() {
+	private LeaseGroup acquireValid() {
 		while (true) {
-			LockLeases held = acquireOnce();
+			LeaseGroup held = acquireOnce();
 			// The first lease may have ended by the time the last lock is granted.
 			LockBusyException lost = lostBeforeUse(held);
 			if (lost == null) {
 				return held;
 			}
-			held.rollBack(lost);
+			held.releaseUnused(lost);
 			if (!isTimeLeft()) {
 				throw lost;
 			}
 		}
 	}
 
-	private static @Nullable LockBusyException lostBeforeUse(LockLeases held) {
+	private static @Nullable LockBusyException lostBeforeUse(LeaseGroup held) {
 		try {
 			return held.lostBeforeUse();
 		}
 		// An open lease would be renewed for as long as this thread lives.
 		catch (RuntimeException | Error ex) {
-			held.rollBack(ex);
+			held.releaseUnused(ex);
 			throw ex;
 		}
 	}
 
-	private LockLeases acquireOnce() {
+	private LeaseGroup acquireOnce() {
 		List<LockLease> leases = new ArrayList<>(this.requests.size());
 		// Created now, because there may be no memory for it after a grant.
-		LockLeases held = new LockLeases(leases);
+		LeaseGroup held = new LeaseGroup(leases);
 		try {
-			LockBatches batches = batches((key) -> !LockContext.leasesOf(key).isEmpty());
+			LockBatches batches = batches((key) -> !CallContext.leasesOf(key).isEmpty());
 			while (leases.size() < this.requests.size()) {
 				LockRequest request = this.requests.get(leases.size());
 				Duration left = nextWaitTime(request);
 				if (!batches.acquire(leases)) {
-					leases.add(request
-						.given((left != null) ? this.registry.acquire(request, left) : this.registry.acquire(request)));
+					leases.add(requireResult(request,
+							(left != null) ? this.registry.acquire(request, left) : this.registry.acquire(request)));
 				}
 			}
 			return held;
 		}
 		// No lock may stay held, whatever the failure is.
 		catch (Throwable ex) {
-			held.rollBack(ex);
+			held.releaseUnused(ex);
 			throw ex;
 		}
 	}
@@ -258,9 +258,13 @@ public final class LockSequence {
 	 * @return a future with the outcome of {@link #acquire()}; cancelling it ends the
 	 * wait and releases the locks that were already granted
 	 */
-	CompletableFuture<LockLeases> acquireAsync() {
-		return new AsyncLockSequence(this, LockContext::isAttached, LockContext.heldWhileWaiting(), Runnable::run)
+	// The same future must be returned, because cancelling it ends the wait.
+	@SuppressWarnings("unchecked")
+	public CompletableFuture<LockLeases> acquireAsync() {
+		CompletableFuture<? extends LockLeases> result = new AsyncLockSequence(this, CallContext::isAttached,
+				CallContext.heldWhileWaiting(), Runnable::run)
 			.start();
+		return (CompletableFuture<LockLeases>) result;
 	}
 
 	/**
@@ -272,8 +276,8 @@ public final class LockSequence {
 	 * @return a future with the outcome of {@link #acquire()}; cancelling it ends the
 	 * wait and releases the locks that were already granted
 	 */
-	public CompletableFuture<LockLeases> acquireForCall(Executor user) {
-		return new AsyncLockSequence(this, (lease) -> true, LockContext.heldWhileWaiting(), user).start();
+	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
+		return new AsyncLockSequence(this, (lease) -> true, CallContext.heldWhileWaiting(), user).start();
 	}
 
 	/**
@@ -283,8 +287,8 @@ public final class LockSequence {
 	 * @param use processes the leases or the failure
 	 * @return a future, as for {@code acquireForCall(Executor)}
 	 */
-	public CompletableFuture<LockLeases> acquireForCall(Executor user,
-			BiConsumer<@Nullable LockLeases, @Nullable Throwable> use) {
+	public CompletableFuture<LeaseGroup> acquireForCall(Executor user,
+			BiConsumer<@Nullable LeaseGroup, @Nullable Throwable> use) {
 		// The caller may release its own locks without waiting for this call.
 		return new AsyncLockSequence(this, (lease) -> true, HeldLeases.NONE, user).start(use);
 	}
@@ -363,6 +367,37 @@ public final class LockSequence {
 
 	private Duration passed() {
 		return Duration.ofNanos(this.nanos.getAsLong() - this.start);
+	}
+
+	/**
+	 * Returns the exception for a registry that returned {@code null}, which only a mock
+	 * does.
+	 * @param request the request that the registry was called with
+	 * @return the exception
+	 */
+	public static IllegalStateException nullFromRegistry(LockRequest request) {
+		return new IllegalStateException("The LockRegistry returned null for lock '" + request.name()
+				+ "', so the work did not run. A mock must return leases; @AutoConfigureTestLocks of "
+				+ "lock-spring-boot-test provides a registry that needs no store");
+	}
+
+	static <T> T requireResult(LockRequest request, @Nullable T result) {
+		if (result == null) {
+			throw nullFromRegistry(request);
+		}
+		return result;
+	}
+
+	/** A registry that creates sequences with its wait times, batches and tracer. */
+	public interface Factory {
+
+		/**
+		 * Creates the sequence for several locks.
+		 * @param requests what to lock, at least one
+		 * @return the sequence, whose wait times have started
+		 */
+		LockSequence sequence(List<LockRequest> requests);
+
 	}
 
 }

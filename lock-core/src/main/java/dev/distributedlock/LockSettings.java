@@ -8,8 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The options of locks by name. Options configured for a lock's name take precedence over
  * those in the code, which take precedence over the defaults, so that operators can tune
@@ -52,14 +50,20 @@ public final class LockSettings {
 	}
 
 	/**
-	 * Returns these settings for a store that has a default lease of its own.
-	 * @param leaseTime the lease for locks that have none in these settings or in the
-	 * code, {@code null} for the built-in one
-	 * @return the settings
+	 * Returns a copy with additional defaults, such as the default lease time of a store.
+	 * @param fallback supplies the values that these settings and the code do not specify
+	 * @return the copy
 	 */
-	@Internal
-	public LockSettings withDefaultLease(@Nullable Duration leaseTime) {
-		return new LockSettings(this.given.orElse(LockOptions.builder().leaseTime(leaseTime).build()), this.overrides);
+	public LockSettings orElse(LockOptions fallback) {
+		return new LockSettings(this.given.orElse(fallback), this.overrides);
+	}
+
+	/**
+	 * Returns the defaults that these settings were created with.
+	 * @return the options; a value is {@code null} if the built-in default applies
+	 */
+	public LockOptions defaults() {
+		return this.given;
 	}
 
 	/**
@@ -88,17 +92,6 @@ public final class LockSettings {
 	public LockOptions resolve(String name, LockOptions requested) {
 		LockOptions asked = configured(name).orElse(requested);
 		return asked.orElse(this.defaults).consistent();
-	}
-
-	/**
-	 * Returns whether the code or the configuration specifies a wait time for a request.
-	 * @param name the lock's name
-	 * @param requested the options specified in the code
-	 * @return {@code false} if the built-in wait time applies
-	 */
-	@Internal
-	public boolean hasExplicitWaitTime(String name, LockOptions requested) {
-		return configured(name).orElse(requested).orElse(this.given).waitTime() != null;
 	}
 
 	/**

@@ -38,13 +38,13 @@ public final class LockTemplate implements LockOperations {
 	@Override
 	public <T extends @Nullable Object, X extends Throwable> T execute(LockRequest request, Body<T, X> body) throws X {
 		this.transactions.beforeAcquire(describe(request), List.of(request));
-		return run(request.given(this.registry.acquire(request)), body);
+		return run(requireResult(request, this.registry.acquire(request)), body);
 	}
 
 	@Override
 	public <T, X extends Throwable> Optional<T> tryExecute(LockRequest request, Body<T, X> body) throws X {
 		this.transactions.beforeAcquire(describe(request), List.of(request));
-		Optional<LockLease> granted = request.given(this.registry.tryAcquire(request));
+		Optional<LockLease> granted = requireResult(request, this.registry.tryAcquire(request));
 		return (granted.isPresent()) ? Optional.ofNullable(run(granted.get(), body)) : Optional.empty();
 	}
 
@@ -59,31 +59,31 @@ public final class LockTemplate implements LockOperations {
 	 * @throws DistributedLockException as for {@link LockRegistry#acquireAll(List)}
 	 */
 	@Internal
-	public LockLeases acquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {
+	public LeaseGroup acquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {
 		LockSequence sequence = LockSequence.of(this.registry, requests);
 		this.transactions.beforeAcquire(call, sequence.requests(), arguments);
 		return join(sequence.acquire());
 	}
 
 	private <T extends @Nullable Object, X extends Throwable> T run(LockLease lease, Body<T, X> body) throws X {
-		LockLeases granted = checked(lease);
-		try (LockLeases held = join(granted)) {
+		LeaseGroup granted = checked(lease);
+		try (LeaseGroup held = join(granted)) {
 			return body.run(lease);
 		}
 		catch (LockLostException ex) {
-			throw ex.outOfBody();
+			throw LockLosses.outOfBody(ex);
 		}
 	}
 
 	/** The code must not start under a lock that is already lost. */
-	private static LockLeases checked(LockLease lease) {
+	private static LeaseGroup checked(LockLease lease) {
 		try {
 			lease.ensureValid();
-			return new LockLeases(List.of(lease));
+			return new LeaseGroup(List.of(lease));
 		}
 		catch (LockLostException ex) {
 			try (lease) {
-				LockLostException lost = LockLostException.notBegun(
+				LockLostException lost = LockLosses.notBegun(
 						"Lock '" + lease.name() + "' was granted but lost before the code could run; it did not run",
 						lease.name());
 				lost.addSuppressed(ex);
@@ -98,16 +98,24 @@ public final class LockTemplate implements LockOperations {
 		}
 	}
 
-	private LockLeases join(LockLeases held) {
+	private LeaseGroup join(LeaseGroup held) {
 		try {
-			held.all().forEach(LockContext::section);
+			held.all().forEach(CallContext::section);
 			return held.endingWith(this.transactions.join(held.all()));
 		}
 		// Nothing else would release them.
 		catch (RuntimeException | Error ex) {
-			held.rollBack(ex);
+			held.releaseUnused(ex);
 			throw ex;
 		}
+	}
+
+	// In this class, because there may be no memory to load another one after a grant.
+	private static <T> T requireResult(LockRequest request, @Nullable T result) {
+		if (result == null) {
+			throw LockSequence.nullFromRegistry(request);
+		}
+		return result;
 	}
 
 	private static String describe(LockRequest request) {

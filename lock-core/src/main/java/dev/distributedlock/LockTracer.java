@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * it is called once for all locks of a call, and on the thread that starts the call,
  * because only that thread knows the trace.
  */
-@Internal
 @FunctionalInterface
+@Internal
 public interface LockTracer {
 
 	/** Records nothing. */

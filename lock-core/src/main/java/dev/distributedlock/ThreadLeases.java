@@ -175,7 +175,7 @@ final class ThreadLeases {
 			this.leases = leases;
 			this.lease = lease;
 			this.acquired = acquired;
-			this.mdc = lease.mdc();
+			this.mdc = LeaseHooks.of(lease).mdc();
 		}
 
 		/** Returns the first lease, from this one outward, that satisfies a condition. */
@@ -203,11 +203,6 @@ final class ThreadLeases {
 			if (!this.mdc.isEmpty()) {
 				this.mdc.forEach(MDC::put);
 			}
-		}
-
-		@Override
-		public boolean isSection() {
-			return this.section;
 		}
 
 		@Override

@@ -37,7 +37,7 @@ class LockContextScopeTests {
 				});
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			LockLease lease = registry.acquire(LockRequest.of("orders", 42)).detach();
-			assertThatIllegalStateException().isThrownBy(() -> LockContext.attachAll(List.of(broken, lease)));
+			assertThatIllegalStateException().isThrownBy(() -> CallContext.attachAll(List.of(broken, lease)));
 			assertThat(LockContext.leases()).isEmpty();
 			lease.close();
 		}
@@ -50,7 +50,7 @@ class LockContextScopeTests {
 			LockLease middle = shown.acquire(LockRequest.of("orders", 42)).detach();
 			LockLease inner = hidden.acquire(LockRequest.of("orders", 42)).detach();
 			try (LockLease outer = shown.acquire(LockRequest.of("stock", 7))) {
-				LockContext.attachAll(List.of(inner, middle)).close();
+				CallContext.attachAll(List.of(inner, middle)).close();
 				assertThat(MDC.get("lock.name")).isEqualTo(outer.name());
 			}
 			inner.close();

@@ -45,13 +45,13 @@ class ThreadLeasesTests {
 				}
 				LockKey key = leases.get(step % leases.size()).key();
 				assertThat(LockContext.leases()).isEqualTo(expected);
-				assertThat(LockContext.hasExactly(expected)).isTrue();
-				assertThat(LockContext.leasesOf(key))
+				assertThat(CallContext.hasExactly(expected)).isTrue();
+				assertThat(CallContext.leasesOf(key))
 					.isEqualTo(expected.stream().filter((lease) -> lease.key().equals(key)).toList());
 			}
 			scopes.forEach(LockContext.Scope::close);
 			leases.forEach(LockLease::close);
-			assertThat(LockContext.held()).isSameAs(HeldLeases.NONE);
+			assertThat(CallContext.held()).isSameAs(HeldLeases.NONE);
 		}
 	}
 

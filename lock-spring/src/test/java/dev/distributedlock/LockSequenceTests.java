@@ -44,7 +44,7 @@ class LockSequenceTests {
 
 	@Test
 	void allAreReleasedAlsoIfEachOfThemIsLost() {
-		LockLeases held = new LockSequence(this.locks, List.of(C, A, B)).acquire();
+		LeaseGroup held = new LockSequence(this.locks, List.of(C, A, B)).acquire();
 		this.locks.state(State.LOST_WHILE_HELD);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(held::close)
 			.satisfies(
@@ -70,7 +70,7 @@ class LockSequenceTests {
 	@Test
 	void grantThatComesAfterTheCancellationIsGivenBack() {
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> (request.equals(B))
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> (request.equals(B))
 				? late.minimalCompletionStage() : CompletableFuture.completedFuture(this.locks.acquire(request)));
 		result.cancel(true);
 		assertThat(this.locks.releases()).isEmpty();
@@ -83,7 +83,7 @@ class LockSequenceTests {
 	@Test
 	void actionThatFailsLeavesTheLocksToTheOthers() {
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> (request.equals(B)) ? late
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> (request.equals(B)) ? late
 				: CompletableFuture.completedFuture(this.locks.acquire(request)));
 		var ignored = result.thenRun(() -> {
 			throw new Unprintable();
@@ -95,7 +95,7 @@ class LockSequenceTests {
 
 	@Test
 	void registryThatThrowsFailsTheFutureAfterTheRollBack() {
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> {
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> {
 			if (request.equals(C)) {
 				throw new LockStoreException("down", null, true);
 			}
@@ -108,7 +108,7 @@ class LockSequenceTests {
 
 	@Test
 	void registryWhoseFutureCannotBeObservedFailsTheResultAfterTheRollBack() {
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> (request.equals(B)) ? new Opaque<>()
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> (request.equals(B)) ? new Opaque<>()
 				: CompletableFuture.completedFuture(this.locks.acquire(request)));
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS)
 			.withThrowableThat()
@@ -119,7 +119,7 @@ class LockSequenceTests {
 	@Test
 	void grantIsReleasedIfThereIsNoMemoryToObserveIt() {
 		Unobserved<LockLease> granted = new Unobserved<>();
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> {
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> {
 			CompletableFuture<LockLease> attempt = (request.equals(B)) ? granted : new CompletableFuture<>();
 			attempt.complete(this.locks.acquire(request));
 			return attempt;
@@ -132,7 +132,7 @@ class LockSequenceTests {
 
 	@Test
 	void allAreReleasedAlsoIfTheEndOfOneCannotBeObserved() {
-		LockLeases held = new LockSequence(this.locks, List.of(A, B)).acquire()
+		LeaseGroup held = new LockSequence(this.locks, List.of(A, B)).acquire()
 			.endingWith(new LockTransactions.Release() {
 
 				@Override
@@ -153,7 +153,7 @@ class LockSequenceTests {
 
 	@Test
 	void callerDoesNotWaitForAFailureThatCannotBeDescribed() {
-		LockLeases held = new LockSequence(this.locks, List.of(A, B)).acquire()
+		LeaseGroup held = new LockSequence(this.locks, List.of(A, B)).acquire()
 			.endingWith(new LockTransactions.Release() {
 
 				@Override
@@ -203,10 +203,10 @@ class LockSequenceTests {
 
 	@Test
 	void locksAreReleasedIfTheCallerHasCompletedTheFutureItself() {
-		AtomicReference<CompletableFuture<LockLeases>> result = new AtomicReference<>();
+		AtomicReference<CompletableFuture<LeaseGroup>> result = new AtomicReference<>();
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
 		result.set(new LockSequence(new Registry((request) -> late), List.of(A)).acquireForCall((task) -> {
-			result.get().complete(LockLeases.none());
+			result.get().complete(LeaseGroup.none());
 			throw new RejectedExecutionException("planned by test");
 		}));
 		late.complete(this.locks.acquire(A));
@@ -221,7 +221,7 @@ class LockSequenceTests {
 			}
 			return CompletableFuture.completedFuture(endingOnce(this.locks.acquire(request)));
 		});
-		CompletableFuture<LockLeases> result = new LockSequence(registry, List.of(A, B)).acquireForCall((task) -> {
+		CompletableFuture<LeaseGroup> result = new LockSequence(registry, List.of(A, B)).acquireForCall((task) -> {
 			throw new RejectedExecutionException("planned by test");
 		});
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS);
@@ -230,9 +230,12 @@ class LockSequenceTests {
 
 	private static LockLease endingOnce(LockLease lease) {
 		AtomicBoolean ended = new AtomicBoolean();
-		return (LockLease) Proxy.newProxyInstance(LockLease.class.getClassLoader(), new Class<?>[] { LockLease.class },
-				(proxy, method, arguments) -> (method.getName().equals("giveBackAsync") && ended.getAndSet(true))
-						? new Nowhere() : method.invoke(lease, arguments));
+		return (LockLease) Proxy.newProxyInstance(LockLease.class.getClassLoader(),
+				new Class<?>[] { LockLease.class, LeaseHooks.class },
+				(proxy, method, arguments) -> (method.getName().equals("releaseUnusedAsync") && ended.getAndSet(true))
+						? new Nowhere()
+						: method.invoke((method.getDeclaringClass() == LeaseHooks.class) ? LeaseHooks.of(lease) : lease,
+								arguments));
 	}
 
 	@Test
@@ -240,7 +243,7 @@ class LockSequenceTests {
 		Registry mock = new Registry((request) -> CompletableFuture.completedFuture(null));
 		assertThatIllegalStateException().isThrownBy(() -> new LockSequence(mock, List.of(A)).acquire())
 			.withMessageContainingAll("LockRegistry returned null", "'a'", "mock");
-		CompletableFuture<LockLeases> result = acquireAsync((request) -> nothing());
+		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> nothing());
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS)
 			.withThrowableThat()
 			.withMessageContainingAll("LockRegistry returned null", "'a'", "mock");
@@ -319,7 +322,7 @@ class LockSequenceTests {
 		return null;
 	}
 
-	private static CompletableFuture<LockLeases> acquireAsync(
+	private static CompletableFuture<LeaseGroup> acquireAsync(
 			Function<LockRequest, CompletionStage<LockLease>> acquisition) {
 		return new LockSequence(new Registry(acquisition), List.of(A, B, C)).acquireForCall(Runnable::run);
 	}

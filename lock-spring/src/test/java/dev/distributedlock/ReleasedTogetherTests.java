@@ -28,7 +28,7 @@ class ReleasedTogetherTests {
 		.commandTimeout(Duration.ofSeconds(20))
 		.build();
 
-	private final LockLeases held = this.registry.acquireAll(REQUESTS);
+	private final LeaseGroup held = this.registry.sequence(REQUESTS).acquire();
 
 	@AfterEach
 	void close() {
@@ -47,7 +47,7 @@ class ReleasedTogetherTests {
 
 	@Test
 	void locksThatAreGivenBack() {
-		isReleasedTogether(CompletableFuture.runAsync(() -> this.held.rollBack(new IllegalStateException())));
+		isReleasedTogether(CompletableFuture.runAsync(() -> this.held.releaseUnused(new IllegalStateException())));
 	}
 
 	@Test

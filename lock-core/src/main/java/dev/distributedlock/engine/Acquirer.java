@@ -8,11 +8,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.HeldLeases;
 import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockBatches;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
@@ -99,7 +99,7 @@ final class Acquirer implements LockBatches.Factory {
 			return CompletableFuture.failedFuture(ex);
 		}
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
-		acquire(waiter(call, this.engine.now()), LockContext.heldWhileWaiting(), result);
+		acquire(waiter(call, this.engine.now()), CallContext.heldWhileWaiting(), result);
 		return result;
 	}
 
@@ -150,7 +150,7 @@ final class Acquirer implements LockBatches.Factory {
 			acquire(waiter(waiter.call, waiter.startedAt), held, result);
 		}
 		else if (!result.complete(lease)) {
-			lease.giveBackAsync();
+			lease.releaseUnusedAsync();
 		}
 	}
 
@@ -173,7 +173,7 @@ final class Acquirer implements LockBatches.Factory {
 		waiter.pool = heldPool();
 		join(waiter);
 		if (waiter.isInLine()) {
-			this.deadlocks.watch(waiter, LockContext.held());
+			this.deadlocks.watch(waiter, CallContext.held());
 		}
 		Runnable resume = (waiter.waiting) ? ContinuationThreads.stepAside() : null;
 		try {

@@ -121,7 +121,7 @@ final class Batch {
 			this.waiters.add(waiter);
 			this.engine.join(waiter);
 			kept = kept.thenCombine(waiter.decided(), (earlier, decision) -> earlier && confirm(decision));
-			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : giveBack(waiter)).toCompletableFuture());
+			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : releaseUnused(waiter)).toCompletableFuture());
 			// The client of a store may block, or may respond immediately.
 			if (waiter.decision instanceof Refused || timeLeft() <= 0) {
 				break;
@@ -139,12 +139,12 @@ final class Batch {
 	}
 
 	/** Gives a lock back if it was granted, and returns the end of its release. */
-	private CompletionStage<Object> giveBack(Waiter waiter) {
+	private CompletionStage<Object> releaseUnused(Waiter waiter) {
 		if (!(waiter.decision instanceof Granted granted)) {
 			return DONE;
 		}
 		Section section = granted.lease().section();
-		this.engine.happen(section.lock, (now, then) -> section.lock.giveBack(section, now, then));
+		this.engine.happen(section.lock, (now, then) -> section.lock.releaseUnused(section, now, then));
 		return section.released.thenApply(Objects::requireNonNull);
 	}
 
@@ -178,7 +178,7 @@ final class Batch {
 		}
 		for (int i = this.delivered; i < this.waiters.size(); i++) {
 			this.engine.leave(this.waiters.get(i), null);
-			var ignored = giveBack(this.waiters.get(i));
+			var ignored = releaseUnused(this.waiters.get(i));
 		}
 	}
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.LockContext;
+import dev.distributedlock.Futures;
 import dev.distributedlock.store.Ticker;
 
 /**
@@ -29,7 +29,7 @@ final class Deadline {
 		try {
 			while (true) {
 				try {
-					return LockContext.await(result, end - ticker.nanos());
+					return Futures.await(result, end - ticker.nanos());
 				}
 				catch (InterruptedException ex) {
 					interrupted = true;

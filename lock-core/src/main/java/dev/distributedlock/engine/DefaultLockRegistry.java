@@ -19,6 +19,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSequence;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The {@link LockRegistry} implementation for all stores.
  */
-public final class DefaultLockRegistry implements LockRegistry, LockMonitor, AutoCloseable {
+public final class DefaultLockRegistry implements LockRegistry, LockMonitor, LockSequence.Factory, AutoCloseable {
 
 	/*-
 	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry). If
@@ -70,7 +71,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Aut
 	private final AtomicBoolean closing = new AtomicBoolean();
 
 	DefaultLockRegistry(LockRegistryBuilder builder) {
-		this.settings = builder.settings.withDefaultLease(builder.store.traits().defaultLease());
+		this.settings = builder.settings
+			.orElse(LockOptions.builder().leaseTime(builder.store.traits().defaultLease()).build());
 		this.tracer = builder.tracer;
 		this.shutdownTimeout = builder.shutdownTimeout;
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
+import dev.distributedlock.CallContext;
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -23,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The lease of one acquisition, which is part of a {@link Section}.
  */
-final class HeldLease implements LockLease {
+final class HeldLease implements LockLease, LeaseHooks {
 
 	private static final LockContext.Scope NONE = () -> {
 	};
@@ -75,7 +77,7 @@ final class HeldLease implements LockLease {
 	/** Makes this the innermost lease of the current thread until it is closed. */
 	HeldLease attached() {
 		this.acquirer = Thread.currentThread();
-		this.scope = LockContext.acquired(this);
+		this.scope = CallContext.acquired(this);
 		if (isClosed()) {
 			// A listener closed it as soon as it was acquired.
 			endScope();
@@ -85,7 +87,7 @@ final class HeldLease implements LockLease {
 
 	/** Ends the re-entrancy of a thread that has acquired it by hand. */
 	void forgetThread() {
-		if (this.acquirer != null && !this.scope.isSection()) {
+		if (this.acquirer != null && !CallContext.isSection(this.scope)) {
 			endScope();
 		}
 	}
@@ -105,7 +107,7 @@ final class HeldLease implements LockLease {
 	}
 
 	@Override
-	public Runnable hold() {
+	public Runnable retain() {
 		HeldLease nested = new HeldLease(this.section, this.name);
 		nested.unbound = true;
 		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
@@ -257,7 +259,7 @@ final class HeldLease implements LockLease {
 	}
 
 	@Override
-	public void giveBack() {
+	public void releaseUnused() {
 		close(/* used= */ false);
 	}
 
@@ -289,7 +291,7 @@ final class HeldLease implements LockLease {
 	}
 
 	@Override
-	public CompletionStage<Void> giveBackAsync() {
+	public CompletionStage<Void> releaseUnusedAsync() {
 		return closeAsync(/* used= */ false);
 	}
 
@@ -298,7 +300,7 @@ final class HeldLease implements LockLease {
 			return CompletableFuture.completedFuture(null);
 		}
 		// What follows on this thread is no longer part of the work under the lock.
-		LockContext.detach(this);
+		CallContext.detach(this);
 		boolean last = end(used);
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		if (last && !this.section.released.isDone()) {

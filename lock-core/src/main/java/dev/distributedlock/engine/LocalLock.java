@@ -102,7 +102,7 @@ final class LocalLock {
 	private void displaceTentative(long now, Queue<Runnable> then) {
 		Waiter first = this.line.peekFirst();
 		if (this.section != null && this.section.waiter.tentative) {
-			giveBack(this.section, now, then);
+			releaseUnused(this.section, now, then);
 		}
 		else if (first != null && first.tentative) {
 			decide(first, this.policy.refusals.busy(first.call, null, null, null), then);
@@ -116,7 +116,7 @@ final class LocalLock {
 	}
 
 	/** Ends a section that its batch does not use, without a minimum hold time. */
-	void giveBack(Section unused, long now, Queue<Runnable> then) {
+	void releaseUnused(Section unused, long now, Queue<Runnable> then) {
 		unused.keptUntil = now;
 		closed(unused, now, then);
 	}

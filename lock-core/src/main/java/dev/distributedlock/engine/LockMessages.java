@@ -7,6 +7,7 @@ import java.util.Locale;
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
@@ -79,7 +80,7 @@ final class LockMessages {
 
 	/** Returns the exception for a nested acquisition of a lost lock. */
 	static LockLostException notReentered(Section section, long now) {
-		return LockLostException.notBegun(
+		return LockLosses.notBegun(
 				"Lock " + describe(section) + " was not acquired again by a nested call, because it was lost: "
 						+ why(section, now)
 						+ ". The nested call did not run. Let the outer call end, and check what it has done.",

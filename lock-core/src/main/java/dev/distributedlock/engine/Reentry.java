@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.LockContext;
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
@@ -67,7 +67,7 @@ final class Reentry {
 		}
 		catch (Throwable ex) {
 			// The caller never receives this lease, which would keep the section open.
-			var ignored = nested.giveBackAsync();
+			var ignored = nested.releaseUnusedAsync();
 			throw ex;
 		}
 	}
@@ -77,7 +77,7 @@ final class Reentry {
 		CompletableFuture<LockLease> result = new CompletableFuture<>();
 		nested.extendAsync(lease).whenComplete((done, failure) -> {
 			if (failure != null || !result.complete(nested)) {
-				var ignored = nested.giveBackAsync();
+				var ignored = nested.releaseUnusedAsync();
 			}
 			if (failure != null) {
 				Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
@@ -95,7 +95,7 @@ final class Reentry {
 	}
 
 	private @Nullable Section held(LockRequest request, boolean blocking) {
-		List<LockLease> leases = LockContext.leasesOf(request.key());
+		List<LockLease> leases = CallContext.leasesOf(request.key());
 		HeldLease held = leases.isEmpty() ? null : innermostOwn(leases, blocking);
 		if (held == null) {
 			return null;
@@ -103,7 +103,7 @@ final class Reentry {
 		Section section = held.section();
 		if (!section.isValid(this.engine.now())) {
 			held.expire();
-			if (section.loss != null && section.leases().stream().anyMatch(LockContext::inSection)) {
+			if (section.loss != null && section.leases().stream().anyMatch(CallContext::inSection)) {
 				throw LockMessages.notReentered(section, this.engine.now());
 			}
 			// The lock was released, or it was acquired by hand, lost and perhaps
@@ -119,7 +119,7 @@ final class Reentry {
 	private @Nullable HeldLease innermostOwn(List<LockLease> leases, boolean blocking) {
 		for (LockLease lease : leases) {
 			if (lease instanceof HeldLease held && held.belongsTo(this.engine)
-					&& (blocking || LockContext.isAttached(lease))) {
+					&& (blocking || CallContext.isAttached(lease))) {
 				return held;
 			}
 		}

@@ -3,6 +3,7 @@ package dev.distributedlock.engine;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.HeldPool;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.RequestThreads;
@@ -61,8 +62,7 @@ final class WaitLimits {
 			reason = most + " callers of this instance already wait for locks of this name. Next step: do less under "
 					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
 		}
-		else if (pool != null && ofPool > half(pool) && explicit == null
-				&& !this.settings.hasExplicitWaitTime(name, request.options())) {
+		else if (pool != null && ofPool > half(pool) && explicit == null && !hasExplicitWaitTime(request)) {
 			reason = "it is busy, and the callers that wait for locks already hold half of the " + pool.size()
 					+ " connections of a database pool, as this one does. " + PoolWatch.REMEDY
 					+ ". To wait with a connection anyway, set a wait time for the lock";
@@ -110,6 +110,11 @@ final class WaitLimits {
 	/** Returns whether waiting callers hold more than half of a pool's connections. */
 	boolean holdMostOf(HeldPool pool) {
 		return this.waiting.getOrDefault(pool.id(), 0) > half(pool);
+	}
+
+	private boolean hasExplicitWaitTime(LockRequest request) {
+		LockOptions explicit = this.settings.configured(request.name()).orElse(request.options());
+		return explicit.orElse(this.settings.defaults()).waitTime() != null;
 	}
 
 	private static int half(HeldPool pool) {

@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
@@ -196,7 +197,7 @@ public final class LeaderElection implements AutoCloseable {
 
 	private static LockContext.Scope attach(LeadershipLease held) {
 		// Both, because the registry re-enters only its own leases.
-		return LockContext.attachAll(List.of(held, held.lock()));
+		return CallContext.attachAll(List.of(held, held.lock()));
 	}
 
 	/** Takes the steps that are due. */

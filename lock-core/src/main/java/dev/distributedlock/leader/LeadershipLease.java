@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 // The election closes its lease when the leadership ends. For code that is still running,
 // the lock is lost then, not released: another instance may lead already. Its listeners
 // are kept here because the registry forgets those of a closed lease.
-final class LeadershipLease implements LockLease {
+final class LeadershipLease implements LockLease, LeaseHooks {
 
 	private final LockLease lock;
 
@@ -132,24 +133,29 @@ final class LeadershipLease implements LockLease {
 	}
 
 	@Override
-	public Runnable hold() {
-		return this.lock.hold();
+	public Runnable retain() {
+		return LeaseHooks.of(this.lock).retain();
 	}
 
 	@Override
 	public void staleWrite(StaleTokenException refusal) {
-		this.lock.staleWrite(refusal);
+		LeaseHooks.of(this.lock).staleWrite(refusal);
 	}
 
 	@Override
 	public Map<String, String> mdc() {
-		return this.lock.mdc();
+		return LeaseHooks.of(this.lock).mdc();
 	}
 
 	/** Does not end the leadership. */
 	@Override
 	public void close() {
 		ensureValid();
+	}
+
+	@Override
+	public void releaseUnused() {
+		close();
 	}
 
 	/** Ends the leadership and releases its lock. */

@@ -4,8 +4,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
+import dev.distributedlock.Futures;
 import dev.distributedlock.Internal;
-import dev.distributedlock.LockContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +72,7 @@ public interface Timeline extends Ticker {
 	 * @throws InterruptedException if the thread is or was interrupted
 	 */
 	default boolean await(CompletableFuture<?> result, long nanos) throws InterruptedException {
-		return LockContext.await(result, nanos);
+		return Futures.await(result, nanos);
 	}
 
 }

@@ -320,7 +320,7 @@ class BatchTests {
 		Awaitility.await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2)).atMost(LONG).until(condition);
 	}
 
-	private static LockLeases granted(CompletableFuture<LockLeases> result) {
+	private static LockLeases granted(CompletableFuture<? extends LockLeases> result) {
 		return result.orTimeout(1, TimeUnit.MINUTES).join();
 	}
 

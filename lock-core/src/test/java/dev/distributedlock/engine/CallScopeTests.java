@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
@@ -75,14 +76,14 @@ class CallScopeTests {
 	@Test
 	void lockIsHeldForWorkThatOutlivesItsLease() {
 		LockLease lease = this.registry.acquire(ORDER);
-		Runnable end = lease.hold();
+		Runnable end = LeaseHooks.of(lease).retain();
 		lease.close();
 		this.time.advance(Duration.ofMinutes(5));
 		assertThat(this.registry.tryAcquire(ORDER)).as("the thread no longer holds it").isEmpty();
 		assertThat(this.elsewhere.tryAcquire(ORDER)).isEmpty();
 		end.run();
 		try (LockLease next = this.elsewhere.acquire(ORDER)) {
-			lease.hold().run();
+			LeaseHooks.of(lease).retain().run();
 			assertThat(next.isValid()).isTrue();
 		}
 	}

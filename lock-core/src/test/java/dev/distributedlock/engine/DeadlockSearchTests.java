@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockContext;
@@ -402,7 +403,7 @@ class DeadlockSearchTests {
 
 		Call wants(LockRequest request) {
 			LockRequest patient = request.waitTime(Duration.ofMinutes(8));
-			try (LockContext.Scope scope = LockContext.holdWhileWaiting(this.held)) {
+			try (LockContext.Scope scope = CallContext.holdWhileWaiting(this.held)) {
 				this.wait = this.instance.acquireAsync(patient).toCompletableFuture();
 			}
 			this.waiter = this.instance.engine()

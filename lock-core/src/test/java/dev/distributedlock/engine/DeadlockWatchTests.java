@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
@@ -268,7 +269,7 @@ class DeadlockWatchTests {
 	void callThatOnlyStartsAFutureIsPartOfNoDeadlock(CapturedOutput output) {
 		DefaultLockRegistry one = instance(DeadlockDetection.FAIL);
 		Call second = Call.holding(one, "mailbox");
-		CompletableFuture<LockLeases> mail;
+		CompletableFuture<? extends LockLeases> mail;
 		CompletableFuture<LockLease> report;
 		try (LockLease job = one.acquire(Call.request("orders"))) {
 			mail = one.sequence(List.of(Call.request("mailbox"))).acquireForCall(Runnable::run, (locks, failure) -> {
@@ -294,7 +295,7 @@ class DeadlockWatchTests {
 		}
 
 		CompletableFuture<LockLease> wants(LockRequest request) {
-			try (LockContext.Scope scope = LockContext.holdWhileWaiting(List.of(this.held))) {
+			try (LockContext.Scope scope = CallContext.holdWhileWaiting(List.of(this.held))) {
 				return this.instance.acquireAsync(request).toCompletableFuture();
 			}
 		}

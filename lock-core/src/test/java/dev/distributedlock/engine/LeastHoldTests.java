@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
@@ -280,7 +281,7 @@ class LeastHoldTests {
 	void nestedAcquisitionThatNobodyUsedDoesNotMakeItStayLonger() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
-			Registries.granted(acquire(this.here, MINUTE)).giveBack();
+			LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
 		}
 		outer.close();
 		assertThat(this.memory.size()).isZero();
@@ -301,7 +302,7 @@ class LeastHoldTests {
 
 	@Test
 	void grantThatNobodyUsedIsGivenBackAtOnce() {
-		Registries.granted(acquire(this.here, MINUTE)).giveBack();
+		LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
 		assertThat(this.memory.size()).isZero();
 	}
 
@@ -365,7 +366,7 @@ class LeastHoldTests {
 			.withMessageContaining("a 'leaseTime' that is not renewed");
 		assertThatIllegalArgumentException().isThrownBy(() -> ORDER.holdAtLeast(Duration.ofHours(25)))
 			.withMessageContaining("between 0s and 24h but was 25h");
-		Registries.granted(acquire(this.here, MINUTE.maxHold(Duration.ofMinutes(1)))).giveBack();
+		LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE.maxHold(Duration.ofMinutes(1))))).releaseUnused();
 	}
 
 	private static CompletableFuture<LockLease> acquire(DefaultLockRegistry registry, LockRequest request) {

@@ -160,7 +160,7 @@ final class MultiKeyHistory {
 		LockSequence sequence = this.batches
 				? new LockSequence(registry, requests, SETTINGS, node::clock, node.acquirer())
 				: new LockSequence(registry, requests, SETTINGS, node::clock);
-		CompletableFuture<LockLeases> result = sequence.acquireForCall(Runnable::run);
+		CompletableFuture<? extends LockLeases> result = sequence.acquireForCall(Runnable::run);
 		var ignored = result.whenComplete((leases, failure) -> {
 			if (leases != null) {
 				use(node, leases, next);

@@ -3,6 +3,7 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
@@ -44,7 +45,7 @@ class ReentryOfSharedLocksTests {
 	@Test
 	void sharedLockThatWasLostIsToldAsLostToOneThatWantsToWrite() {
 		LockLease reader = this.registry.acquire(WRITE.shared());
-		LockContext.section(reader);
+		CallContext.section(reader);
 		this.time.advance(Duration.ofSeconds(31));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.registry.acquire(WRITE));
 		try (LockContext.Scope passed = LockContext.attach(reader)) {

@@ -11,7 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -179,7 +181,7 @@ class LeaderElectionTests {
 	void threadOfTheLeaderHasTheTermAsItsToken() {
 		LeaderElection first = leader();
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
-			assertThat(scope.isSection()).isFalse();
+			assertThat(CallContext.isSection(scope)).isFalse();
 			assertThat(LockContext.current().token()).isEqualTo(first.term().orElseThrow());
 		}
 		assertThat(LockContext.find()).isEmpty();
@@ -193,7 +195,7 @@ class LeaderElectionTests {
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
 			LockLease lease = LockContext.current();
 			lease.ensureValid();
-			assertThat(LockContext.inSection(lease)).isTrue();
+			assertThat(CallContext.inSection(lease)).isTrue();
 			first.close();
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::ensureValid)
 				.withMessageContaining("no longer leads 'feed'");
@@ -223,7 +225,7 @@ class LeaderElectionTests {
 		LeaderElection first = leader();
 		Runnable end;
 		try (LockContext.Scope scope = first.attach().orElseThrow()) {
-			end = LockContext.current().hold();
+			end = LeaseHooks.of(LockContext.current()).retain();
 		}
 		first.close();
 		assertThat(first.isLeader()).isFalse();

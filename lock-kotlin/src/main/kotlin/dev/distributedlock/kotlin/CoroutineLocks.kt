@@ -2,10 +2,11 @@ package dev.distributedlock.kotlin
 
 import dev.distributedlock.LockContext
 import dev.distributedlock.LockLease
-import dev.distributedlock.LockLeases
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
+import dev.distributedlock.LeaseHooks
+import dev.distributedlock.LockLosses
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.future.await
@@ -36,12 +37,12 @@ import java.util.concurrent.CompletionStage
  * @throws dev.distributedlock.DistributedLockException as [LockRegistry.acquireAsync]
  */
 public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend (lease: LockLease) -> T): T {
-	val lease = acquireOrGiveBack(request)
+	val lease = acquireOrRelease(request)
 	var began = false
 	val result = try {
 		// The coroutine may have been resumed late.
 		if (!lease.isValid) {
-			throw LockLostException.notBegun(
+			throw LockLosses.notBegun(
 				"Lock '${lease.name()}' was granted but lost before the code could run; it did not run",
 				lease.name(),
 			)
@@ -54,25 +55,25 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 		}
 	} catch (failure: Throwable) {
 		try {
-			(if (began) lease.closeAsync() else lease.giveBackAsync()).awaitInAnyCase()
+			(if (began) lease.closeAsync() else LeaseHooks.of(lease).releaseUnusedAsync()).awaitInAnyCase()
 		} catch (loss: Exception) {
 			if (loss !== failure) {
 				failure.addSuppressed(loss)
 			}
 		}
-		throw if (began) LockLeases.outOfBody(failure) else failure
+		throw if (began) LockLosses.outOfBody(failure) else failure
 	}
 	lease.closeAsync().awaitInAnyCase()
 	return result
 }
 
 /** Waits for a lease. Releases a lease that is granted after the coroutine was cancelled. */
-private suspend fun LockRegistry.acquireOrGiveBack(request: LockRequest): LockLease {
+private suspend fun LockRegistry.acquireOrRelease(request: LockRequest): LockLease {
 	val grant = acquireAsync(request)
 	return try {
 		grant.await()
 	} catch (failure: Throwable) {
-		grant.whenComplete { late, _ -> late?.giveBackAsync() }
+		grant.whenComplete { late, _ -> late?.let(LeaseHooks::of)?.releaseUnusedAsync() }
 		throw failure
 	}
 }

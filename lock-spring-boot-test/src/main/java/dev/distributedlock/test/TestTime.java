@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.LockContext;
+import dev.distributedlock.Futures;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -202,7 +202,7 @@ final class TestTime implements Timeline, AutoCloseable {
 		CompletableFuture<@Nullable Void> over = new CompletableFuture<>();
 		Runnable cancellation = after(nanos, () -> over.complete(null));
 		try {
-			LockContext.await(CompletableFuture.anyOf(result, over), Long.MAX_VALUE);
+			Futures.await(CompletableFuture.anyOf(result, over), Long.MAX_VALUE);
 		}
 		finally {
 			cancellation.run();

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -149,7 +150,8 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	}
 
 	private StaleTokenException reported(StaleTokenException refusal) {
-		LockContext.find((lease) -> of(lease).equals(this)).ifPresent((lease) -> lease.staleWrite(refusal));
+		LockContext.find((lease) -> of(lease).equals(this))
+			.ifPresent((lease) -> LeaseHooks.of(lease).staleWrite(refusal));
 		return refusal;
 	}
 

@@ -11,11 +11,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LeaseGroup;
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
@@ -82,7 +83,7 @@ public final class JobLocks {
 		if (run.isClaimed()) {
 			return execute(call);
 		}
-		LockLeases claim = claim(call);
+		LeaseGroup claim = claim(call);
 		if (claim == null) {
 			return call.skipped();
 		}
@@ -107,10 +108,10 @@ public final class JobLocks {
 		}
 	}
 
-	private @Nullable LockLeases claim(Call call) {
+	private @Nullable LeaseGroup claim(Call call) {
 		if (!this.schedules.isLate(call.job())) {
 			try {
-				LockLeases claim = retrying(call.job(), () -> kept(call, acquireClaim(call)));
+				LeaseGroup claim = retrying(call.job(), () -> kept(call, acquireClaim(call)));
 				if (claim != null) {
 					return claim;
 				}
@@ -119,7 +120,7 @@ public final class JobLocks {
 				boolean own = isOwn(call, ex);
 				// The previous run was late. Its claim still keeps other instances away.
 				if (own && this.schedules.hasFixedRate(call.job()) && claimOf(call).options().holdAtLeast() == null) {
-					return LockLeases.none();
+					return LeaseGroup.none();
 				}
 				if (own) {
 					logger.warn("Skipped a run of job {}, because its previous run on this instance was too recent",
@@ -141,7 +142,7 @@ public final class JobLocks {
 	 * Acquires the claim. If the previous run was late or the store is slow, the claim of
 	 * that run may not quite have ended.
 	 */
-	private LockLeases acquireClaim(Call call) {
+	private LeaseGroup acquireClaim(Call call) {
 		try {
 			return call.locks().apply(claimOf(call));
 		}
@@ -171,17 +172,17 @@ public final class JobLocks {
 	 * after the lease.
 	 * @return the claim, or {@code null} if the store has granted it too late
 	 */
-	private @Nullable LockLeases kept(Call call, LockLeases claim) {
+	private @Nullable LeaseGroup kept(Call call, LeaseGroup claim) {
 		try {
 			if (this.schedules.isLate(call.job())) {
-				claim.all().forEach(LockLease::giveBack);
+				claim.all().forEach((lease) -> LeaseHooks.of(lease).releaseUnused());
 				return null;
 			}
 			keep(call, claim.all().get(0), this.schedules.clock().instant());
 			return claim;
 		}
 		catch (RuntimeException ex) {
-			claim.rollBack(ex);
+			claim.releaseUnused(ex);
 			throw ex;
 		}
 	}
@@ -215,8 +216,8 @@ public final class JobLocks {
 
 	// A manual call does not throw either: one from a startup listener would stop each
 	// instance that starts while another one runs the job.
-	private static @Nullable Object execute(Call call, String kind, Supplier<LockLeases> lock) throws Throwable {
-		LockLeases execution;
+	private static @Nullable Object execute(Call call, String kind, Supplier<LeaseGroup> lock) throws Throwable {
+		LeaseGroup execution;
 		try {
 			execution = lock.get();
 		}
@@ -291,7 +292,7 @@ public final class JobLocks {
 	 * @param method calls the method
 	 * @param skipped the result of a skipped run
 	 */
-	public record Call(DeclarationSite job, LockRequest declared, Function<LockRequest, LockLeases> locks,
+	public record Call(DeclarationSite job, LockRequest declared, Function<LockRequest, LeaseGroup> locks,
 			Method method, @Nullable Object skipped) {
 
 	}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,7 @@ final class CommitCheck implements TransactionExecutionListener {
 	static List<LockLease> counted() {
 		return LockContext.leases()
 			.stream()
-			.filter((lease) -> lease.isValid() || LockContext.inSection(lease) || LockContext.isAttached(lease))
+			.filter((lease) -> lease.isValid() || CallContext.inSection(lease) || CallContext.isAttached(lease))
 			.toList();
 	}
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.LockContext;
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,7 +46,7 @@ final class EarlyEntitiesNotice {
 		if (!JPA || this.told.contains(call) || this.told.size() >= MOST) {
 			return;
 		}
-		List<String> locks = ActiveTransactionNotice.notHeld(requests, LockContext::leasesOf);
+		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);
 		List<String> before = locks.isEmpty() ? List.of() : ManagedEntities.knownTo(arguments, sameContext);
 		if (!before.isEmpty() && this.told.add(call)) {
 			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: saving "

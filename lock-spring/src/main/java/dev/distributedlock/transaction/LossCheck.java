@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 
 /**
@@ -38,8 +39,7 @@ public final class LossCheck {
 						+ " is rolled back instead of being committed, so that nothing is written by a stale holder. ";
 				throw around.stream().anyMatch(this.written::contains) ? new LockLostException(message
 						+ "An earlier transaction under this lock, or under one around it, may have been committed. "
-						+ ex.getMessage(), ex, lease.name())
-						: LockLostException.rolledBack(message + ex.getMessage(), ex);
+						+ ex.getMessage(), ex, lease.name()) : LockLosses.rolledBack(message + ex.getMessage(), ex);
 			}
 		}
 	}

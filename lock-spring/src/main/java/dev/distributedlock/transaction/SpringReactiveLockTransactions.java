@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.HeldLeases;
-import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
@@ -77,7 +77,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	private ReactiveLockTransactions ofCoroutines(ReactiveLockTransactions transactions) {
 		return (call, requests) -> Mono.deferContextual((context) -> {
 			if (SpringLockTransactions.active()) {
-				this.notice.tellOfCoroutine(call, notHeld(requests, LockContext::leasesOf, context));
+				this.notice.tellOfCoroutine(call, notHeld(requests, CallContext::leasesOf, context));
 			}
 			return transactions.beforeAcquire(call, requests);
 		});

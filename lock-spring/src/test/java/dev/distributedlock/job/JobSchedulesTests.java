@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import dev.distributedlock.LeaseGroup;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
@@ -201,7 +201,7 @@ class JobSchedulesTests {
 	}
 
 	/** A store that fails, while its clock goes on with each attempt. */
-	private static final class Away implements Function<LockRequest, LockLeases> {
+	private static final class Away implements Function<LockRequest, LeaseGroup> {
 
 		private final Duration timeout;
 
@@ -219,7 +219,7 @@ class JobSchedulesTests {
 		}
 
 		@Override
-		public LockLeases apply(LockRequest request) {
+		public LeaseGroup apply(LockRequest request) {
 			this.now = this.now.plus(this.timeout);
 			if (this.attempts++ < this.failures) {
 				throw new LockStoreException("planned by test", null, this.retryable);

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
@@ -250,7 +251,7 @@ class TransactionCallbacksTests {
 			.supplyAsync(() -> this.otherInstance.tryAcquire(LockRequest.of(name).waitTime(Duration.ZERO)))
 			.join()
 			.map((lease) -> {
-				lease.giveBack();
+				LeaseHooks.of(lease).releaseUnused();
 				return true;
 			})
 			.orElse(false);

@@ -22,6 +22,7 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSequence;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.store.AcquireCommand;
@@ -124,9 +125,9 @@ class ManyLocksTests {
 				.mapToObj((key) -> LockRequest.of("stock", key).waitTime(LONG))
 				.toList();
 			try (LockLeases outer = registry.acquireAll(requests)) {
-				assertThat(
-						registry.sequence(requests).acquireForCall(Runnable::run).thenCompose(LockLeases::closeAsync))
-					.succeedsWithin(LONG);
+				assertThat(LockSequence.of(registry, requests)
+					.acquireForCall(Runnable::run)
+					.thenCompose(LockLeases::closeAsync)).succeedsWithin(LONG);
 				assertThat(outer.areValid()).isTrue();
 			}
 			assertThat(context.getBean(Database.class).held()).isZero();

@@ -17,6 +17,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor;
@@ -84,7 +85,7 @@ public final class LocksEndpoint {
 			LockRevocation revocation) {
 		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
-		this.settings = settings.withDefaultLease(store.traits().defaultLease());
+		this.settings = settings.orElse(LockOptions.builder().leaseTime(store.traits().defaultLease()).build());
 		this.definitions = Objects.requireNonNull(definitions, "'definitions' must not be null");
 		this.instance = instance;
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");

@@ -32,7 +32,7 @@ class UnknownPropertiesTests {
 						DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@ParameterizedTest
-	@CsvSource({ "distributed-lock.bakend, distributed-lock.store",
+	@CsvSource({ "distributed-lock.stor, distributed-lock.store",
 			"distributed-lock.keyprefx, distributed-lock.key-prefix",
 			"distributed-lock.enable, distributed-lock.enabled",
 			"distributed-lock.defaults.wait-tme, distributed-lock.defaults.wait-time",

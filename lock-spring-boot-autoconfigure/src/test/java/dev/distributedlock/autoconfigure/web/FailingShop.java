@@ -10,6 +10,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
@@ -54,7 +55,7 @@ class FailingShop {
 			case "shutting-down" -> new LockShutdownException("The registry of 'shop' is closed");
 			case "store-unavailable" -> new LockStoreException("'stock:secret': no answer", null, true, "stock");
 			case "lock-lost" -> new LockLostException("Lock 'stock:secret' was lost", null, "stock");
-			case "lock-lost-before" -> LockLostException.notBegun("Lock 'stock:secret' was lost", "stock");
+			case "lock-lost-before" -> LockLosses.notBegun("Lock 'stock:secret' was lost", "stock");
 			case "deadlock" -> new LockDeadlockException("Lock 'stock:secret' would wait for itself");
 			case "invalid-key" -> new InvalidLockKeyException("Lock key \"#secret\" gave blank text");
 			default -> throw new IllegalArgumentException(how);

@@ -3,8 +3,9 @@ package dev.distributedlock.interceptor.call;
 import java.util.List;
 import java.util.function.Supplier;
 
+import dev.distributedlock.LeaseGroup;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockLeases;
+import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockTemplate;
@@ -27,7 +28,7 @@ final class BlockingCall {
 		if (requests.isEmpty()) {
 			return invocation.proceed();
 		}
-		LockLeases held;
+		LeaseGroup held;
 		try {
 			held = template.get().acquire(operation.location(), requests, invocation.getArguments());
 		}
@@ -44,7 +45,7 @@ final class BlockingCall {
 		// A nested call may report that it lost its lock before it began, but this one
 		// may already have had an effect.
 		catch (LockLostException ex) {
-			throw ex.outOfBody();
+			throw LockLosses.outOfBody(ex);
 		}
 	}
 

@@ -2,6 +2,7 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import org.aopalliance.intercept.MethodInvocation;
@@ -66,7 +67,7 @@ final class DetachedCall {
 
 	/** Attaches leases to the current thread, unless they are already attached. */
 	static LockContext.Scope attach(List<LockLease> leases) {
-		return (leases.isEmpty() || LockContext.hasExactly(leases)) ? NOTHING : LockContext.attachAll(leases);
+		return (leases.isEmpty() || CallContext.hasExactly(leases)) ? NOTHING : CallContext.attachAll(leases);
 	}
 
 	private static MethodInvocation copy(MethodInvocation invocation) {

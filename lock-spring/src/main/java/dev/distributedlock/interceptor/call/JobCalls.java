@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
+import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockTemplate;
 import dev.distributedlock.interceptor.DeclarationSite;
@@ -81,7 +82,7 @@ public final class JobCalls implements BeanPostProcessor {
 					() -> operation.requireFinished(invocation.proceed()), operation.whenBusy().value()), run);
 		}
 		catch (LockLostException ex) {
-			throw ex.outOfBody();
+			throw LockLosses.outOfBody(ex);
 		}
 	}
 

@@ -11,9 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
+import dev.distributedlock.LeaseGroup;
+import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.LockLeases;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -34,13 +35,13 @@ final class LocksOfSubscription {
 	/** The leases that the subscriber already had for the requested keys. */
 	private final List<LockLease> outer;
 
-	private final CompletableFuture<LockLeases> acquisition;
+	private final CompletableFuture<LeaseGroup> acquisition;
 
 	private final AtomicBoolean decided = new AtomicBoolean();
 
-	private volatile @Nullable LockLeases taken;
+	private volatile @Nullable LeaseGroup taken;
 
-	LocksOfSubscription(List<LockLease> outer, CompletableFuture<LockLeases> acquisition) {
+	LocksOfSubscription(List<LockLease> outer, CompletableFuture<LeaseGroup> acquisition) {
 		this.outer = outer;
 		this.acquisition = acquisition;
 	}
@@ -52,10 +53,10 @@ final class LocksOfSubscription {
 	// This thread gets the locks itself if they are granted before it has registered for
 	// them. It may have a transaction. What the method writes would belong to it, but the
 	// locks would be released before the commit.
-	Mono<LockLeases> granted() {
+	Mono<LeaseGroup> granted() {
 		Thread subscriber = Thread.currentThread();
 		boolean[] subscribing = { true };
-		Mono<LockLeases> granted = Mono.fromFuture(this.acquisition).flatMap((held) -> {
+		Mono<LeaseGroup> granted = Mono.fromFuture(this.acquisition).flatMap((held) -> {
 			// Only the subscriber reads the array.
 			boolean here = Thread.currentThread() == subscriber && subscribing[0];
 			return (here && !areNested(held)) ? onNewThread(held) : Mono.just(held);
@@ -66,7 +67,7 @@ final class LocksOfSubscription {
 		});
 	}
 
-	private boolean areNested(LockLeases held) {
+	private boolean areNested(LeaseGroup held) {
 		if (this.outer.isEmpty()) {
 			return false;
 		}
@@ -80,7 +81,7 @@ final class LocksOfSubscription {
 		return Map.entry(lease.key(), lease.token());
 	}
 
-	private static Mono<LockLeases> onNewThread(LockLeases held) {
+	private static Mono<LeaseGroup> onNewThread(LeaseGroup held) {
 		return Mono.create((sink) -> {
 			try {
 				NEW_THREADS.execute(() -> sink.success(held));
@@ -97,11 +98,11 @@ final class LocksOfSubscription {
 	 * @param joining converts them first, for example so that a transaction keeps them
 	 * @return the locks, or {@code null} if the subscriber has already cancelled
 	 */
-	@Nullable LockLeases take(LockLeases held, UnaryOperator<LockLeases> joining) {
+	@Nullable LeaseGroup take(LeaseGroup held, UnaryOperator<LeaseGroup> joining) {
 		if (!this.decided.compareAndSet(false, true)) {
 			return null;
 		}
-		LockLeases joined = joining.apply(held);
+		LeaseGroup joined = joining.apply(held);
 		this.taken = joined;
 		return joined;
 	}
@@ -112,8 +113,8 @@ final class LocksOfSubscription {
 	}
 
 	/** Returns the locks in the form in which they must be released. */
-	LockLeases current(LockLeases held) {
-		LockLeases joined = this.taken;
+	LeaseGroup current(LeaseGroup held) {
+		LeaseGroup joined = this.taken;
 		return (joined != null) ? joined : held;
 	}
 
@@ -123,11 +124,11 @@ final class LocksOfSubscription {
 	 * @param end completes when the cancelled work has ended
 	 */
 	void giveUp(Mono<Void> end) {
-		LockLeases inUse = this.taken;
+		LeaseGroup inUse = this.taken;
 		if (inUse != null) {
 			// A transaction that is rolled back now would release its locks while the
 			// work still runs.
-			List<Runnable> holds = inUse.all().stream().map(LockLease::hold).toList();
+			List<Runnable> holds = inUse.all().stream().map(LeaseHooks::of).map(LeaseHooks::retain).toList();
 			end.doFinally((signal) -> holds.forEach(Runnable::run)).subscribe();
 		}
 		giveUp();
@@ -142,10 +143,10 @@ final class LocksOfSubscription {
 		if (!this.decided.compareAndSet(false, true)) {
 			return false;
 		}
-		CompletionStage<LockLeases> grant = this.acquisition;
+		CompletionStage<LeaseGroup> grant = this.acquisition;
 		grant.whenComplete((held, failure) -> {
 			if (held != null) {
-				held.rollBackAsync(new CancellationException());
+				held.releaseUnusedAsync(new CancellationException());
 			}
 		});
 		return true;

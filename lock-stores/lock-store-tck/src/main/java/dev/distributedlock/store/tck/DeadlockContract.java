@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.CallContext;
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockContext;
@@ -98,7 +99,7 @@ public interface DeadlockContract extends StoreSubject {
 		Duration waitTime = patience().multipliedBy(10);
 		LockRequest wanted = new LockRequest("cycle", next.key(), LockRequest.of("cycle").waitTime(waitTime).options());
 		CompletionStage<LockLease> wait;
-		try (LockContext.Scope scope = LockContext.holdWhileWaiting(List.of(held))) {
+		try (LockContext.Scope scope = CallContext.holdWhileWaiting(List.of(held))) {
 			wait = instance.acquireAsync(wanted);
 		}
 		return wait.thenCompose(LockLease::closeAsync)
