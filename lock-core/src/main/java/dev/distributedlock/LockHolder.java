@@ -2,6 +2,7 @@ package dev.distributedlock;
 
 import java.time.Duration;
 
+import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
+import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.internal.LockSequence;
+
 /**
  * Grants distributed locks.
  * <p>

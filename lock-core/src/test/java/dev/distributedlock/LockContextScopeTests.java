@@ -4,6 +4,7 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.CallContext;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;

@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LockAdapter;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.support.LockAdapter;
 import org.jspecify.annotations.Nullable;
 import org.redisson.api.RedissonClient;
 

@@ -2,6 +2,7 @@ package dev.distributedlock
 
 import dev.distributedlock.store.memory.InMemoryLockStore
 import dev.distributedlock.engine.DefaultLockRegistry
+import dev.distributedlock.support.LockTemplate
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatExceptionOfType
 import org.junit.jupiter.api.AfterEach

@@ -7,12 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import dev.distributedlock.CommandGroup;
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.internal.CommandGroup;
+import dev.distributedlock.internal.HeldPool;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,11 +8,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-import dev.distributedlock.LockBatches;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockSequence;
+import dev.distributedlock.internal.LockBatches;
+import dev.distributedlock.internal.LockSequence;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;

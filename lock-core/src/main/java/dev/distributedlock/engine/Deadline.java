@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.Futures;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.Ticker;
 
 /**

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
-import dev.distributedlock.HeldLeases;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.HeldLeases;
 import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

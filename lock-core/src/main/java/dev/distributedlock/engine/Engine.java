@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
 import dev.distributedlock.engine.Decision.Refused;
 import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.StoreFeature;

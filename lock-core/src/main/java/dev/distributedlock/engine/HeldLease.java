@@ -8,8 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import dev.distributedlock.CallContext;
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -19,6 +17,8 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.LeaseHooks;
 import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockListener.Outcome;
@@ -17,6 +16,7 @@ import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,6 @@ package dev.distributedlock.engine;
 
 import java.time.Duration;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
@@ -14,6 +13,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.PendingReleases.Release;
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

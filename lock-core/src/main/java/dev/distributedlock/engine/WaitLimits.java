@@ -2,11 +2,11 @@ package dev.distributedlock.engine;
 
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.RequestThreads;
+import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

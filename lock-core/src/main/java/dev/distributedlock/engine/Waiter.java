@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.HeldPool;
+import dev.distributedlock.internal.HeldPool;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,14 +11,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -19,7 +18,8 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.LeaseHooks;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,8 +2,8 @@ package dev.distributedlock.store;
 
 import java.util.function.Supplier;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

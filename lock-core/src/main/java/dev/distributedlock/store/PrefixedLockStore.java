@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

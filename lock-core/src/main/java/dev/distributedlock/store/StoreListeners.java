@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener.Grant;

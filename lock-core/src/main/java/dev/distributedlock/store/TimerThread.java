@@ -5,7 +5,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

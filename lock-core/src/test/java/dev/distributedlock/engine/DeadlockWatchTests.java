@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
@@ -20,6 +19,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.FaultyStore.Fault;
 import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.internal.CallContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

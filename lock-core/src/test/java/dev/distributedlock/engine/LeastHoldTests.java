@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
@@ -15,6 +14,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.FaultyStore.Operation;
+import dev.distributedlock.internal.LeaseHooks;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;

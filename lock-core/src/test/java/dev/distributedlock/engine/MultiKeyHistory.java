@@ -20,9 +20,9 @@ import dev.distributedlock.LockLeases;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockSequence;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.LockTracer;
+import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.LockTracer;
 
 /**
  * A history of calls with overlapping keys on several nodes, in virtual time and on one

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-import dev.distributedlock.HeldPool;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
@@ -15,6 +14,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.TooManyWaitersException;
+import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.Timeline;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

@@ -3,11 +3,11 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.CallContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 

@@ -17,8 +17,8 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.LockTracer;
-import dev.distributedlock.RequestThreads;
+import dev.distributedlock.internal.LockTracer;
+import dev.distributedlock.internal.RequestThreads;
 import dev.distributedlock.store.EventQueue;
 import dev.distributedlock.store.Timeline;
 

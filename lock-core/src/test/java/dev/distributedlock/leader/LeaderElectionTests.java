@@ -11,9 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
@@ -26,6 +24,8 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.UndeclaredFailure;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.LeaseHooks;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;

@@ -5,8 +5,8 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.LeaseHooks
-import dev.distributedlock.LockLosses
+import dev.distributedlock.internal.LeaseHooks
+import dev.distributedlock.internal.LockLosses
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.future.await

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.interceptor.SimilarNames;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;

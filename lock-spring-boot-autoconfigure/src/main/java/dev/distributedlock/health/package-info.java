@@ -5,5 +5,5 @@
 @NullMarked
 package dev.distributedlock.health;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

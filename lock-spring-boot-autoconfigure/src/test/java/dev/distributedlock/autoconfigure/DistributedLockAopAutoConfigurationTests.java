@@ -2,11 +2,11 @@ package dev.distributedlock.autoconfigure;
 
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

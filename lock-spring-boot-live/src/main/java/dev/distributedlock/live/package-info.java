@@ -6,5 +6,5 @@
 @NullMarked
 package dev.distributedlock.live;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

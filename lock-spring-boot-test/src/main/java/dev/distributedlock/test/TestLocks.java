@@ -11,11 +11,11 @@ import dev.distributedlock.LockListener;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.support.LockTemplate;
 import org.assertj.core.api.AssertProvider;
 
 /**

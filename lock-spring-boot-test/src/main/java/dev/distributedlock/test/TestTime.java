@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.Futures;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;

@@ -7,5 +7,5 @@
 @NullMarked
 package dev.distributedlock.boot3;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

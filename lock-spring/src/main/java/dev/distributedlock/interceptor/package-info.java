@@ -19,5 +19,5 @@
 @NullMarked
 package dev.distributedlock.interceptor;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -11,8 +11,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
-import dev.distributedlock.LeaseGroup;
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
@@ -23,6 +21,8 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.internal.LeaseGroup;
+import dev.distributedlock.internal.LeaseHooks;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -11,5 +11,5 @@
 @NullMarked
 package dev.distributedlock.job;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

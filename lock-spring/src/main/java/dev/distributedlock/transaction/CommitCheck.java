@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.CallContext;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;

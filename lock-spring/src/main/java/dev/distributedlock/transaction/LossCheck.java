@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.WeakHashMap;
 
 import dev.distributedlock.LockLease;
-import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.internal.LockLosses;
 
 /**
  * Refuses the commit of a transaction that has lost a lock.

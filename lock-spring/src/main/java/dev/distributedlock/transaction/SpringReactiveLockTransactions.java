@@ -5,13 +5,13 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.CallContext;
-import dev.distributedlock.HeldLeases;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTransactions.Release;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
+import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.HeldLeases;
+import dev.distributedlock.internal.LockTransactions.Release;
 import dev.distributedlock.reactive.ReactiveLockContext;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -3,8 +3,8 @@ package dev.distributedlock.transaction;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
+import dev.distributedlock.internal.LockDefinitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -25,5 +25,5 @@
 @NullMarked
 package dev.distributedlock.transaction;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

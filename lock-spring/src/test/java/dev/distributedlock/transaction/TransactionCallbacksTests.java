@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.LeaseHooks;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.support.LockTemplate;
 import dev.distributedlock.testsupport.FixedLease;
 import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;

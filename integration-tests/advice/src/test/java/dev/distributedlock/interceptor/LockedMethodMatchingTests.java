@@ -5,11 +5,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Proxy;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;

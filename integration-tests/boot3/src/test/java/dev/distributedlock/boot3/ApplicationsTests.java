@@ -7,9 +7,9 @@ import java.util.UUID;
 
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockContext;
-import dev.distributedlock.RequestThreads;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.web.RequestThreadsAutoConfiguration;
+import dev.distributedlock.internal.RequestThreads;
 import dev.distributedlock.test.AutoConfigureTestLocks;
 import org.junit.jupiter.api.Test;
 

@@ -25,7 +25,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.redisson.Redisson;
 import org.redisson.client.NettyHook;
 import org.redisson.connection.ConnectionListener;
@@ -54,16 +54,58 @@ final class ArchitectureRules {
 
 	/**
 	 * The pattern is not root.(**), as that would miss cycles through the root itself.
+	 * The one permitted cycle is between the API and the package that implements its
+	 * static and default methods.
 	 */
 	ArchRule packagesAreFreeOfCycles() {
-		return SlicesRuleDefinition.slices().matching("(**)").should().beFreeOfCycles();
+		return SlicesRuleDefinition.slices()
+			.matching("(**)")
+			.should()
+			.beFreeOfCycles()
+			.ignoreDependency(JavaClass.Predicates.resideInAPackage(this.root),
+					JavaClass.Predicates.resideInAPackage(below("internal")));
+	}
+
+	/**
+	 * Code completion on a type of the root package must offer only what applications may
+	 * call. Supertypes count, because their members are offered as well.
+	 */
+	ArchRule rootPackageHasOnlyApi() {
+		return ArchRuleDefinition.noClasses()
+			.that()
+			.resideInAPackage(this.root)
+			.should(ArchCondition.from(DescribedPredicate
+				.describe("be or have something internal", (JavaClass type) -> isVisible(type) && (isInternal(type)
+						|| type.getAllMembers().stream().anyMatch((member) -> member.isAnnotatedWith(Internal.class))
+						|| type.getAllRawInterfaces().stream().anyMatch(ArchitectureRules::isInternal)
+						|| type.getAllRawSuperclasses().stream().anyMatch(ArchitectureRules::isInternal)))));
+	}
+
+	/**
+	 * An unmarked hook would pass {@link #rootPackageHasOnlyApi()}, so the two types that
+	 * all applications see have a fixed list of methods.
+	 */
+	ArchRule methodsAre(String type, String... names) {
+		return ArchRuleDefinition.methods()
+			.that()
+			.areDeclaredIn(this.root + "." + type)
+			.and()
+			.arePublic()
+			.should()
+			.haveNameMatching(String.join("|", names));
 	}
 
 	/**
 	 * Module borders enforce most of this at compile time, but not within a module.
 	 */
 	ArchRule layersPointInward() {
-		return CompositeArchRule.of(never(this.root, this.root + ".*.."))
+		return CompositeArchRule
+			.of(ArchRuleDefinition.noClasses()
+				.that()
+				.resideInAnyPackage(this.root, below("internal"))
+				.should()
+				.dependOnClassesThat(JavaClass.Predicates.resideInAPackage(this.root + ".*..")
+					.and(JavaClass.Predicates.resideOutsideOfPackage(below("internal")))))
 			.and(never(below("engine"), below("annotation"), below("interceptor"), below("autoconfigure")))
 			.and(never(below("interceptor"), below("engine"), below("store"), below("transaction"),
 					below("autoconfigure")))
@@ -87,6 +129,8 @@ final class ArchitectureRules {
 				below("observation"), below("reactive"), below("transaction"), below("web"), this.root + ".fencing",
 				below("fencing.jdbc") };
 		CompositeArchRule rule = CompositeArchRule.of(never(this.root, "org.springframework.."))
+			.and(never(below("internal"), "org.springframework.."))
+			.and(never(below("support"), "org.springframework.."))
 			.and(never(below("engine"), "org.springframework.."))
 			.and(never(below("store"), "org.springframework..", below("autoconfigure")))
 			.and(ArchRuleDefinition.noClasses()

@@ -60,7 +60,10 @@ class ArchitectureTests {
 		return Stream
 			.of(rules.packagesAreFreeOfCycles(), rules.layersPointInward(), rules.floorsAreKept(),
 					rules.storesDoNotKnowEachOther(), rules.onlyOneClassUsesInternalsOfRedisson(),
-					rules.engineAndStoresShowOneType(), rules.apiShowsNothingInternal(),
+					rules.engineAndStoresShowOneType(), rules.apiShowsNothingInternal(), rules.rootPackageHasOnlyApi(),
+					rules.methodsAre("LockLease", "key", "name", "token", "isValid", "ensureValid", "remaining",
+							"extend", "onLost", "detach", "holdAtLeast", "close", "closeAsync"),
+					rules.methodsAre("LockContext", "current", "find", "leases", "attach", "join"),
 					rules.autoConfigurationsAreClosed(), rules.classConditionsAreNotOnBeanMethods(),
 					rules.onlyTheTickerReadsAClock(), rules.nobodySleeps(), rules.keysAreShownThroughTheirDisplay(),
 					rules.onlyTheAnnotationIsCalledDistributedLock())
@@ -85,6 +88,10 @@ class ArchitectureTests {
 				bites(rules.engineAndStoresShowOneType(), "planted.store.one.OneParts"),
 				bites(rules.apiShowsNothingInternal(), "planted.RestlessLock.engine()"),
 				bites(rules.apiShowsNothingInternal(), "planted.engine.OpenEngine.parts()"),
+				bites(rules.rootPackageHasOnlyApi(), "planted.RestlessLock"),
+				bites(rules.rootPackageHasOnlyApi(), "planted.HookedLease>"),
+				bites(rules.rootPackageHasOnlyApi(), "planted.HookedLease$Part"),
+				bites(rules.methodsAre("HookedLease", "close"), "planted.HookedLease.hook()"),
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration", "FINAL"),
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration.bean()", "PUBLIC"),
 				bites(rules.classConditionsAreNotOnBeanMethods(), "OpenAutoConfiguration.bean()"),

@@ -40,5 +40,5 @@
 @NullMarked
 package dev.distributedlock.store.log;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

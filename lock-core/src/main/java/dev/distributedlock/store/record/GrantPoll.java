@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.Timeline;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 
 /**
  * Decides when waiters count as alive without writing. Times are in microseconds.

@@ -3,7 +3,7 @@ package dev.distributedlock.store.record;
 import java.time.Duration;
 import java.util.List;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 

@@ -1,6 +1,6 @@
 package dev.distributedlock.store.record;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.LockStore;
 
 /**

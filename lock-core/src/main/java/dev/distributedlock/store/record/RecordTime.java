@@ -1,6 +1,6 @@
 package dev.distributedlock.store.record;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 
 /**
  * The time on which a decision is based.

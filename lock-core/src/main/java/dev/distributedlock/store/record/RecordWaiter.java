@@ -2,7 +2,7 @@ package dev.distributedlock.store.record;
 
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireCommand;
 
 /**

@@ -4,7 +4,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 
 /**
  * Escapes keys and owners so that they contain no characters with a special meaning in a

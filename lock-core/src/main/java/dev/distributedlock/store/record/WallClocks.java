@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.record.SeenRecord.Now;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

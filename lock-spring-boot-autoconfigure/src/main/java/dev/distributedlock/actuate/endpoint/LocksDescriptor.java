@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.distributedlock.Deadlock;
-import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.LockDefinition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.InvalidLockKeyException;
-import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -24,6 +23,7 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
+import dev.distributedlock.internal.LockDefinition;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 

@@ -3,10 +3,10 @@ package dev.distributedlock.autoconfigure.observation;
 import java.util.Set;
 import java.util.TreeSet;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.LockStore;

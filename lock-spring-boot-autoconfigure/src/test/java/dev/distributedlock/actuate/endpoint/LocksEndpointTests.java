@@ -11,7 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLease;
@@ -26,6 +25,7 @@ import dev.distributedlock.actuate.endpoint.HolderDescriptor.Holder;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksEndpoint.State;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.LockDefinition;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;

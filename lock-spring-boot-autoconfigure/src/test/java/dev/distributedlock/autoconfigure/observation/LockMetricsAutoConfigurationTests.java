@@ -3,11 +3,11 @@ package dev.distributedlock.autoconfigure.observation;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.memory.InMemoryLockStore;

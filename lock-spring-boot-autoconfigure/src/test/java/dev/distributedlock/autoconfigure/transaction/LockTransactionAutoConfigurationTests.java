@@ -2,11 +2,11 @@ package dev.distributedlock.autoconfigure.transaction;
 
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTransactions;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
+import dev.distributedlock.internal.LockTransactions;
 import dev.distributedlock.transaction.CommitCheckRegistration;
 import dev.distributedlock.transaction.SpringLockTransactions;
 import dev.distributedlock.transaction.SpringReactiveLockTransactions;

@@ -10,11 +10,11 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockInterruptedException;
-import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
+import dev.distributedlock.internal.LockLosses;
 
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

@@ -5,7 +5,7 @@ import java.net.URI;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.RequestThreads;
+import dev.distributedlock.internal.RequestThreads;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;

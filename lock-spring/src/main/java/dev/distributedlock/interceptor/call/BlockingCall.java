@@ -3,13 +3,13 @@ package dev.distributedlock.interceptor.call;
 import java.util.List;
 import java.util.function.Supplier;
 
-import dev.distributedlock.LeaseGroup;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTemplate;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
+import dev.distributedlock.internal.LeaseGroup;
+import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.CallContext;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

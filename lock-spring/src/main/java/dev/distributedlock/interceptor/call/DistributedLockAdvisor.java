@@ -4,11 +4,11 @@ import java.lang.reflect.Method;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockRegistry;
-import dev.distributedlock.LockTemplate;
-import dev.distributedlock.LockTransactions;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.LockTransactions;
 import dev.distributedlock.job.JobLocks;
+import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.distributedlock.interceptor.call;
 
-import dev.distributedlock.LockTransactions;
+import dev.distributedlock.internal.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**

@@ -5,14 +5,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-import dev.distributedlock.LockLosses;
 import dev.distributedlock.LockLostException;
-import dev.distributedlock.LockTemplate;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.LockLosses;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.job.ScheduledRun;
+import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

@@ -11,10 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-import dev.distributedlock.LeaseGroup;
-import dev.distributedlock.LeaseHooks;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.LeaseGroup;
+import dev.distributedlock.internal.LeaseHooks;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

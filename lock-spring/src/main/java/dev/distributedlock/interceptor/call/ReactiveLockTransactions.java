@@ -2,11 +2,11 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
-import dev.distributedlock.HeldLeases;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTransactions;
+import dev.distributedlock.internal.HeldLeases;
+import dev.distributedlock.internal.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
 

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.RequestThreads;
 import dev.distributedlock.TooManyWaitersException;
+import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

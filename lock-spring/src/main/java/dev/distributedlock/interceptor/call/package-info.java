@@ -21,5 +21,5 @@
 @NullMarked
 package dev.distributedlock.interceptor.call;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

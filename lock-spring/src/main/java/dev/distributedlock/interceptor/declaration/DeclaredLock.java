@@ -2,11 +2,11 @@ package dev.distributedlock.interceptor.declaration;
 
 import java.util.List;
 
-import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.expression.LockKeys;
+import dev.distributedlock.internal.LockDefinition;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 
-import dev.distributedlock.LockDefinition;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
@@ -13,6 +12,7 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.KotlinFunctions;
 import dev.distributedlock.interceptor.expression.LockKeyExpression;
 import dev.distributedlock.interceptor.expression.LockKeys;
+import dev.distributedlock.internal.LockDefinition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

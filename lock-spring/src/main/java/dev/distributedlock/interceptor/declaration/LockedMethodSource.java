@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.KotlinFunctions;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import org.aopalliance.intercept.MethodInvocation;
 
 import org.springframework.beans.factory.BeanFactory;

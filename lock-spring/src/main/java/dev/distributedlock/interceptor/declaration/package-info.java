@@ -18,5 +18,5 @@
 @NullMarked
 package dev.distributedlock.interceptor.declaration;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

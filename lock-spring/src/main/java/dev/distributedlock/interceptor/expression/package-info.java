@@ -13,5 +13,5 @@
 @NullMarked
 package dev.distributedlock.interceptor.expression;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -17,5 +17,5 @@
 @NullMarked
 package dev.distributedlock.interceptor.validation;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.NullMarked;

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.concurrent.FutureTask;
 
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.RequestThreads;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
+import dev.distributedlock.internal.RequestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

@@ -13,9 +13,9 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockTemplate;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.memory.InMemoryLockStore;
+import dev.distributedlock.support.LockTemplate;
 
 /**
  * A JVM whose stack ends while it uses locks, and what is found afterwards.

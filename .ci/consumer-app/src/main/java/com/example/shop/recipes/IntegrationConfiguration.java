@@ -2,7 +2,7 @@ package com.example.shop.recipes;
 
 import java.util.concurrent.locks.Lock;
 
-import dev.distributedlock.LockAdapter;
+import dev.distributedlock.support.LockAdapter;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 

@@ -2,7 +2,6 @@ package dev.distributedlock.autoconfigure.actuate.endpoint;
 
 import java.util.Map;
 
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
@@ -11,6 +10,7 @@ import dev.distributedlock.actuate.endpoint.LocksEndpoint;
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;

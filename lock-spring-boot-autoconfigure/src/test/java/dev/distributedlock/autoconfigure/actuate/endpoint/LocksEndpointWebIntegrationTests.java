@@ -9,8 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import dev.distributedlock.LockDefinition;
-import dev.distributedlock.LockDefinitions;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
@@ -18,6 +16,8 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;

@@ -9,7 +9,7 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

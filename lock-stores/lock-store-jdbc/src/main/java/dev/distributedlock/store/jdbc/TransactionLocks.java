@@ -13,9 +13,9 @@ import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

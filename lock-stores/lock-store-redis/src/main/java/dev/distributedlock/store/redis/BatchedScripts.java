@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-import dev.distributedlock.CommandGroup;
+import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.Colocation.Scope;

@@ -3,8 +3,8 @@ package dev.distributedlock.store.redis;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.distributedlock.Internal;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Internal;
 import org.redisson.config.Config;
 
 /**

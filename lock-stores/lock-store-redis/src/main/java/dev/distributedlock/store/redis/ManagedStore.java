@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 
 /**
  * A store that owns its client, with the operations that the auto-configuration needs.

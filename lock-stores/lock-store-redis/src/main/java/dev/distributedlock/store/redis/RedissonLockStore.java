@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.redisson.api.RedissonClient;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import dev.distributedlock.CommandGroup;
+import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.Ticker;
 import org.junit.jupiter.api.Test;
 

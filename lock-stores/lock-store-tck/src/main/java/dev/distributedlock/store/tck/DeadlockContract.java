@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.CallContext;
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockContext;
@@ -15,6 +14,7 @@ import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.CallContext;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.junit.jupiter.api.Tag;

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.log.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
 

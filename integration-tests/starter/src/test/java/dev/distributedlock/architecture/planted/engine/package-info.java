@@ -4,4 +4,4 @@
 @Internal
 package dev.distributedlock.architecture.planted.engine;
 
-import dev.distributedlock.Internal;
+import dev.distributedlock.internal.Internal;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.store.DaemonThreads;
+import dev.distributedlock.internal.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

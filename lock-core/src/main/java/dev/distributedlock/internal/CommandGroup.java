@@ -1,0 +1,54 @@
+package dev.distributedlock.internal;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands that the current thread passes to a store in one go, for the locks of one
+ * call. A store that collects commands can send them as soon as the group is complete. A
+ * group is bound to the thread, so it reaches the store through any decorator.
+ */
+public final class CommandGroup {
+
+	private static final ThreadLocal<@Nullable Set<Runnable>> ACTIONS = new ThreadLocal<>();
+
+	private CommandGroup() {
+	}
+
+	/**
+	 * Runs code whose commands form a group.
+	 * @param <T> the type of the result
+	 * @param commands passes the commands to the store, without awaiting the responses
+	 * @return its result
+	 */
+	public static <T> T send(Supplier<T> commands) {
+		Set<Runnable> outer = ACTIONS.get();
+		Set<Runnable> actions = new LinkedHashSet<>();
+		ACTIONS.set(actions);
+		T result;
+		try {
+			result = commands.get();
+		}
+		finally {
+			ACTIONS.set(outer);
+		}
+		actions.forEach(Runnable::run);
+		return result;
+	}
+
+	/**
+	 * Registers an action for the end of the current thread's group. This is only a hint:
+	 * the action does not run if there is no group, or if the group fails.
+	 * @param action runs once, however often it is registered; must not block or throw
+	 */
+	public static void whenComplete(Runnable action) {
+		Set<Runnable> actions = ACTIONS.get();
+		if (actions != null) {
+			actions.add(action);
+		}
+	}
+
+}

@@ -1,0 +1,87 @@
+package dev.distributedlock.internal;
+
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+
+/**
+ * Creates the daemon threads of this library. They inherit nothing from the thread that
+ * happens to need them first.
+ *
+ * @param name the name of the threads, numbered if it ends with a hyphen
+ * @param count the number of threads so far
+ */
+public record DaemonThreads(String name, AtomicInteger count) implements ThreadFactory {
+
+	/**
+	 * Creates a factory.
+	 * @param name the name of the threads, numbered if it ends with a hyphen
+	 */
+	public DaemonThreads(String name) {
+		this(name, new AtomicInteger());
+	}
+
+	/**
+	 * Returns a factory for threads that run code which may block. They are virtual from
+	 * Java 24. In earlier versions, a virtual thread that blocks in a monitor can keep
+	 * all others from running.
+	 * @param name the name of the threads, to which their number is added
+	 * @return the factory
+	 */
+	public static ThreadFactory forBlockingCode(String name) {
+		DaemonThreads platform = new DaemonThreads(name);
+		if (!areVirtualForBlockingCode()) {
+			return platform;
+		}
+		try {
+			// This library also runs on versions without these methods.
+			Class<?> type = Class.forName("java.lang.Thread$Builder");
+			Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+			type.getMethod("name", String.class, long.class).invoke(builder, name, 1);
+			type.getMethod("inheritInheritableThreadLocals", boolean.class).invoke(builder, false);
+			ThreadFactory virtual = (ThreadFactory) type.getMethod("factory").invoke(builder);
+			return (task) -> withClassLoader(virtual.newThread(task));
+		}
+		// In a native image, for example.
+		catch (ReflectiveOperationException ex) {
+			return platform;
+		}
+	}
+
+	/**
+	 * Returns whether {@link #forBlockingCode(String)} uses virtual threads.
+	 * @return whether this version of Java is suitable for it
+	 */
+	public static boolean areVirtualForBlockingCode() {
+		return Runtime.version().feature() >= 24;
+	}
+
+	@Override
+	public Thread newThread(Runnable task) {
+		int number = this.count.incrementAndGet();
+		// A data source or a listener may depend on the user or tenant in such a
+		// variable.
+		Thread thread = new Thread(null, task, this.name.endsWith("-") ? this.name + number : this.name,
+				/* stackSize= */ 0, /* inheritThreadLocals= */ false);
+		thread.setDaemon(true);
+		return withClassLoader(thread);
+	}
+
+	private static Thread withClassLoader(Thread thread) {
+		// Otherwise, newer JDKs set the system class loader.
+		thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+		return thread;
+	}
+
+	/**
+	 * Returns whether a thread has called {@link System#exit}, which never returns.
+	 * @param thread the thread
+	 * @return whether it has
+	 */
+	public static boolean isExiting(Thread thread) {
+		return Stream.of(thread.getStackTrace())
+			.anyMatch((frame) -> frame.getClassName().equals("java.lang.Runtime")
+					&& frame.getMethodName().equals("exit"));
+	}
+
+}

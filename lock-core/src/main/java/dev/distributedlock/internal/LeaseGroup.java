@@ -1,0 +1,242 @@
+package dev.distributedlock.internal;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLeases;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockLostException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The {@link LockLeases} of one call, with the ways to release them that only the library
+ * uses.
+ */
+public final class LeaseGroup implements LockLeases {
+
+	private static final LeaseGroup NONE = new LeaseGroup(List.of());
+
+	private final List<LockLease> leases;
+
+	private final LockTransactions.Release release;
+
+	/**
+	 * Creates leases.
+	 * @param leases the leases, to which the caller may add until it passes this on
+	 */
+	public LeaseGroup(List<LockLease> leases) {
+		this(Collections.unmodifiableList(leases), LockTransactions.Release.AT_ONCE);
+	}
+
+	private LeaseGroup(List<LockLease> leases, LockTransactions.Release release) {
+		this.leases = leases;
+		this.release = release;
+	}
+
+	/**
+	 * Returns an empty instance for a call that needs no locks.
+	 * @return no leases
+	 */
+	public static LeaseGroup none() {
+		return NONE;
+	}
+
+	@Override
+	public List<LockLease> all() {
+		return this.leases;
+	}
+
+	/**
+	 * Returns the leases as {@link LockContext#leases()} does.
+	 * @return the leases, the last one first
+	 */
+	public List<LockLease> innermostFirst() {
+		List<LockLease> innermostFirst = new ArrayList<>(this.leases);
+		Collections.reverse(innermostFirst);
+		return innermostFirst;
+	}
+
+	@Override
+	public boolean areValid() {
+		return this.leases.stream().allMatch(LockLease::isValid);
+	}
+
+	/**
+	 * Returns the same leases with another way to release them.
+	 * @param release how to release each of them
+	 * @return the leases
+	 */
+	public LeaseGroup endingWith(LockTransactions.Release release) {
+		return (release != this.release) ? new LeaseGroup(this.leases, release) : this;
+	}
+
+	/**
+	 * Checks that all leases are still held, immediately before work starts under them.
+	 * @return {@code null} if they are held, otherwise the exception for the caller if
+	 * they cannot be acquired again
+	 */
+	public @Nullable LockBusyException lostBeforeUse() {
+		for (LockLease lease : this.leases) {
+			try {
+				lease.ensureValid();
+			}
+			// The latter if a listener has closed it.
+			catch (LockLostException | IllegalStateException ex) {
+				return new LockBusyException(
+						"Lock '" + lease.name()
+								+ "' was granted but lost before the work could start; all locks were released",
+						lease.name(), null, null);
+			}
+		}
+		return null;
+	}
+
+	@Override
+	public void onLost(Consumer<LockLostEvent> listener) {
+		this.leases.forEach((lease) -> lease.onLost(listener));
+	}
+
+	@Override
+	public void close() {
+		if (this.leases.size() == 1) {
+			this.release.release(this.leases.get(0));
+			return;
+		}
+		await(closeAsync());
+	}
+
+	@Override
+	public CompletionStage<Void> closeAsync() {
+		return end(/* used= */ true);
+	}
+
+	/**
+	 * Releases all leases after the work under them has failed, without blocking a
+	 * thread.
+	 * @param failure the failure, to which further failures are added as suppressed
+	 * @return a stage that completes when all are released, never exceptionally
+	 */
+	public CompletionStage<Void> closeAfterAsync(Throwable failure) {
+		return addingTo(failure, closeAsync());
+	}
+
+	/**
+	 * Releases all leases under which no work was done.
+	 * @param cause the reason, to which further failures are added as suppressed
+	 */
+	public void releaseUnused(Throwable cause) {
+		await(releaseUnusedAsync(cause));
+	}
+
+	/**
+	 * Releases all leases as {@link #releaseUnused(Throwable)} does, without blocking a
+	 * thread.
+	 * @param cause the reason, to which further failures are added as suppressed
+	 * @return a stage that completes when all are released, never exceptionally
+	 */
+	public CompletionStage<Void> releaseUnusedAsync(Throwable cause) {
+		return addingTo(cause, end(/* used= */ false));
+	}
+
+	private CompletionStage<Void> end(boolean used) {
+		try {
+			return (this.leases.size() > 1) ? CommandGroup.send(() -> endTogether(used)) : endTogether(used);
+		}
+		catch (Error ex) {
+			// There may be no memory for the futures. A lease needs none to note that it
+			// is closed, and its registry then releases the lock.
+			for (int i = 0; i < this.leases.size(); i++) {
+				endQuietly(this.leases.get(i), used);
+			}
+			throw ex;
+		}
+	}
+
+	private void endQuietly(LockLease lease, boolean used) {
+		try {
+			var ignored = end(lease, used);
+		}
+		catch (Error ex) {
+			// The caller gets the first one.
+		}
+	}
+
+	// Releases run concurrently, and each ends within the timeout of one command, so all
+	// of them do.
+	private CompletionStage<Void> endTogether(boolean used) {
+		List<CompletableFuture<Void>> ends = innermostFirst().stream().map((lease) -> end(lease, used)).toList();
+		CompletionStage<Void> all = CompletableFuture.allOf(ends.toArray(CompletableFuture[]::new));
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		all.whenComplete((done, failure) -> {
+			if (failure == null) {
+				result.complete(null);
+			}
+			else {
+				Throwable first = failure;
+				try {
+					first = firstWithOthers(ends);
+				}
+				finally {
+					// Also if there is no memory for the others: the caller waits for it.
+					result.completeExceptionally(first);
+				}
+			}
+		});
+		return result;
+	}
+
+	// The other leases must be released even if this call throws.
+	private CompletableFuture<Void> end(LockLease lease, boolean used) {
+		try {
+			return (used ? this.release.releaseAsync(lease) : LeaseHooks.of(lease).releaseUnusedAsync())
+				.toCompletableFuture();
+		}
+		catch (RuntimeException | Error ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	private static Throwable firstWithOthers(List<CompletableFuture<Void>> ends) {
+		List<Throwable> failures = ends.stream()
+			.filter(CompletableFuture::isCompletedExceptionally)
+			.map((end) -> AsyncLockSequence.unwrap(end.handle((done, failure) -> failure).join()))
+			.toList();
+		Throwable first = failures.get(0);
+		failures.stream().filter((other) -> other != first).forEach(first::addSuppressed);
+		return first;
+	}
+
+	private static CompletionStage<Void> addingTo(Throwable cause, CompletionStage<Void> end) {
+		return end.exceptionally((failure) -> {
+			// The caller cannot do anything about a further failure, such as a lost lock.
+			Throwable further = AsyncLockSequence.unwrap(failure);
+			if (further != cause) {
+				cause.addSuppressed(further);
+			}
+			return null;
+		});
+	}
+
+	/** Waits uninterruptibly. An interrupt stays pending. */
+	private static void await(CompletionStage<Void> end) {
+		try {
+			Futures.join(end.toCompletableFuture());
+		}
+		catch (CompletionException ex) {
+			Throwable failure = AsyncLockSequence.unwrap(ex);
+			if (failure instanceof Error error) {
+				throw error;
+			}
+			throw (failure instanceof RuntimeException known) ? known : ex;
+		}
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.distributedlock.internal;
+
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an acquisition that ends the span of its wait before it completes. A
+ * dependent action could run after those of the caller, and the span would then include
+ * the work under the lock.
+ *
+ * @param <T> the type of the result
+ */
+final class TracedFuture<T> extends CompletableFuture<T> {
+
+	private final Consumer<@Nullable Throwable> end;
+
+	TracedFuture(Consumer<@Nullable Throwable> end) {
+		this.end = end;
+	}
+
+	@Override
+	public boolean complete(@Nullable T value) {
+		this.end.accept((value != null) ? null : new CancellationException());
+		return super.complete(value);
+	}
+
+	@Override
+	public boolean completeExceptionally(Throwable failure) {
+		this.end.accept(failure);
+		return super.completeExceptionally(failure);
+	}
+
+	@Override
+	public boolean cancel(boolean mayInterruptIfRunning) {
+		if (!isDone()) {
+			this.end.accept(new CancellationException());
+		}
+		return super.cancel(mayInterruptIfRunning);
+	}
+
+}

@@ -1,0 +1,137 @@
+package dev.distributedlock.support;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockOperations;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.Internal;
+import dev.distributedlock.internal.LeaseGroup;
+import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.LockTransactions;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link LockOperations} based on a {@link LockRegistry}.
+ */
+public final class LockTemplate implements LockOperations {
+
+	private final LockRegistry registry;
+
+	private final LockTransactions transactions;
+
+	/**
+	 * Creates operations that ignore transactions.
+	 * @param registry grants the locks
+	 */
+	public LockTemplate(LockRegistry registry) {
+		this(registry, LockTransactions.NONE);
+	}
+
+	/**
+	 * Creates operations.
+	 * @param registry grants the locks
+	 * @param transactions decides when locks that were acquired in a transaction are
+	 * released
+	 */
+	@Internal
+	public LockTemplate(LockRegistry registry, LockTransactions transactions) {
+		this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
+		this.transactions = Objects.requireNonNull(transactions, "'transactions' must not be null");
+	}
+
+	@Override
+	public <T extends @Nullable Object, X extends Throwable> T execute(LockRequest request, Body<T, X> body) throws X {
+		this.transactions.beforeAcquire(describe(request), List.of(request));
+		return run(requireResult(request, this.registry.acquire(request)), body);
+	}
+
+	@Override
+	public <T, X extends Throwable> Optional<T> tryExecute(LockRequest request, Body<T, X> body) throws X {
+		this.transactions.beforeAcquire(describe(request), List.of(request));
+		Optional<LockLease> granted = requireResult(request, this.registry.tryAcquire(request));
+		return (granted.isPresent()) ? Optional.ofNullable(run(granted.get(), body)) : Optional.empty();
+	}
+
+	/**
+	 * Acquires the locks for a call that starts and ends on the current thread, and joins
+	 * them to its transaction if there is one.
+	 * @param call what is called, for messages
+	 * @param requests what to lock, at least one
+	 * @param arguments what the call was given
+	 * @return the leases, to be closed when the call is over; if there is a transaction,
+	 * closing them leaves the release to it
+	 * @throws DistributedLockException as for {@link LockRegistry#acquireAll(List)}
+	 */
+	@Internal
+	public LeaseGroup acquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {
+		LockSequence sequence = LockSequence.of(this.registry, requests);
+		this.transactions.beforeAcquire(call, sequence.requests(), arguments);
+		return join(sequence.acquire());
+	}
+
+	private <T extends @Nullable Object, X extends Throwable> T run(LockLease lease, Body<T, X> body) throws X {
+		LeaseGroup granted = checked(lease);
+		try (LeaseGroup held = join(granted)) {
+			return body.run(lease);
+		}
+		catch (LockLostException ex) {
+			throw LockLosses.outOfBody(ex);
+		}
+	}
+
+	/** The code must not start under a lock that is already lost. */
+	private static LeaseGroup checked(LockLease lease) {
+		try {
+			lease.ensureValid();
+			return new LeaseGroup(List.of(lease));
+		}
+		catch (LockLostException ex) {
+			try (lease) {
+				LockLostException lost = LockLosses.notBegun(
+						"Lock '" + lease.name() + "' was granted but lost before the code could run; it did not run",
+						lease.name());
+				lost.addSuppressed(ex);
+				throw lost;
+			}
+		}
+		// An open lease would be renewed for as long as this thread lives.
+		catch (Error ex) {
+			try (lease) {
+				throw ex;
+			}
+		}
+	}
+
+	private LeaseGroup join(LeaseGroup held) {
+		try {
+			held.all().forEach(CallContext::section);
+			return held.endingWith(this.transactions.join(held.all()));
+		}
+		// Nothing else would release them.
+		catch (RuntimeException | Error ex) {
+			held.releaseUnused(ex);
+			throw ex;
+		}
+	}
+
+	// In this class, because there may be no memory to load another one after a grant.
+	private static <T> T requireResult(LockRequest request, @Nullable T result) {
+		if (result == null) {
+			throw LockSequence.nullFromRegistry(request);
+		}
+		return result;
+	}
+
+	private static String describe(LockRequest request) {
+		return "LockOperations of lock '" + request.name() + "'";
+	}
+
+}

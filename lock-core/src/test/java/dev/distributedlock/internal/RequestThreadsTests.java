@@ -1,0 +1,66 @@
+package dev.distributedlock.internal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link RequestThreads}.
+ */
+class RequestThreadsTests {
+
+	private final RequestThreads threads = new RequestThreads(200);
+
+	@Test
+	void waitersAndTheirHoldersOccupyThreeQuartersUntilTheyLeave() {
+		List<Runnable> waiters = fill("orders", (i) -> LockRequest.of("orders", i % 5).key());
+		assertThat(waiters).hasSize(145);
+		waiters.forEach(Runnable::run);
+		assertThat(fill("orders", (i) -> null)).hasSize(150);
+	}
+
+	@Test
+	void floodOnOneNameLeavesRoomForOtherNamesButNotAllThreads() {
+		fill("orders", (i) -> null);
+		assertThat(List.of("a", "b", "c")).map((name) -> fill(name, (i) -> null).size()).containsExactly(13, 12, 0);
+	}
+
+	@Test
+	void unlimitedWaitersAreAdmittedAndCounted() {
+		for (int i = 0; i < 190; i++) {
+			assertThat(this.threads.enter("sale", null, false)).isNotNull();
+		}
+		assertThat(fill("orders", (i) -> null)).isEmpty();
+	}
+
+	@Test
+	void smallPoolKeepsHalfOfItsThreadsInReserve() {
+		assertThat(new RequestThreads(10).rejection("orders")).contains("5 of the web server's 10",
+				"distributed-lock.locks.orders.max-waiting");
+	}
+
+	@Test
+	void oneCallerMayAlwaysWait() {
+		assertThat(new RequestThreads(1).enter("orders", null, true)).isNotNull();
+	}
+
+	private List<Runnable> fill(String name, IntFunction<@Nullable LockKey> heldHere) {
+		List<Runnable> waiters = new ArrayList<>();
+		while (waiters.size() < 1_000) {
+			Runnable waiter = this.threads.enter(name, heldHere.apply(waiters.size()), true);
+			if (waiter == null) {
+				break;
+			}
+			waiters.add(waiter);
+		}
+		return waiters;
+	}
+
+}

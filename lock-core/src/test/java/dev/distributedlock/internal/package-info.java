@@ -1,0 +1,4 @@
+@NullMarked
+package dev.distributedlock.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.distributedlock.support;
+
+import org.jspecify.annotations.NullMarked;
