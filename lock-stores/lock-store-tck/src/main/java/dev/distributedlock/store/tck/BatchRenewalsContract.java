@@ -2,9 +2,9 @@ package dev.distributedlock.store.tck;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
@@ -36,15 +36,17 @@ public interface BatchRenewalsContract extends StoreSubject {
 				grants.forEach(this::await);
 			}
 		}
-		assertThat(grants).allSatisfy((grant) -> assertThat(await(grant)).isInstanceOf(Acquired.class));
-		assertThat(renewed(batch)).isEqualTo(Collections.nCopies(batch.size(), true));
+		eachCompletesWith("acquisition", grants, Acquired.class::isInstance);
+		List<CompletionStage<Boolean>> renewals = store().renewAll(batch);
+		assertThat(renewals.size()).as("renewals").isEqualTo(batch.size());
+		eachCompletesWith("renewal", renewals, Boolean.TRUE::equals);
 		for (int i = 0; i < batch.size(); i += 67) {
 			isKeptForMoreThan(batch.get(i).key(), lease);
 		}
 		List<CompletionStage<Boolean>> releases = batch.stream()
 			.map((command) -> store().release(command.key(), command.owner()))
 			.toList();
-		assertThat(releases).allSatisfy((release) -> assertThat(await(release)).isTrue());
+		eachCompletesWith("release", releases, Boolean.TRUE::equals);
 	}
 
 	@Test
@@ -85,6 +87,20 @@ public interface BatchRenewalsContract extends StoreSubject {
 	@Test
 	default void emptyBatchIsAnswered() {
 		assertThat(renewed(List.of())).isEmpty();
+	}
+
+	/** Reports the first stage that does not, instead of printing thousands. */
+	private <T> void eachCompletesWith(String command, List<CompletionStage<T>> stages, Predicate<T> expected) {
+		for (int i = 0; i < stages.size(); i++) {
+			try {
+				assertThat(await(stages.get(i))).matches(expected, "successful");
+			}
+			catch (AssertionError | RuntimeException ex) {
+				long incomplete = stages.stream().filter((stage) -> !stage.toCompletableFuture().isDone()).count();
+				throw new AssertionError("%s: %s %d of %d has failed, and %d are incomplete: %s"
+					.formatted(getClass().getSimpleName(), command, i + 1, stages.size(), incomplete, ex), ex);
+			}
+		}
 	}
 
 	private List<Boolean> renewed(List<RenewCommand> batch) {
