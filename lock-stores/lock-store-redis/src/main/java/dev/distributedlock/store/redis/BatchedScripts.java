@@ -41,12 +41,9 @@ final class BatchedScripts {
 
 	private static final long MAX_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-	/** Limits the queue for calls without a deadline, such as those of a quorum. */
-	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
-
 	private final RedisTransport transport;
 
-	private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+	private final Queue<WaitingCall> waiting = new ConcurrentLinkedQueue<>();
 
 	private final Ticker ticker = Ticker.system();
 
@@ -79,7 +76,7 @@ final class BatchedScripts {
 			send(call, place);
 		}
 		else {
-			this.waiting.add(new Waiting(call, this.ticker.nanos(), CommandDeadline.current()));
+			this.waiting.add(new WaitingCall(call, this.ticker.nanos(), CommandDeadline.current()));
 			CommandGroup.whenComplete(this.endOfGroup);
 			sendWaiting(MAX_IN_FLIGHT);
 		}
@@ -146,15 +143,15 @@ final class BatchedScripts {
 	private List<ScriptCall> next(int most) {
 		List<ScriptCall> calls = new ArrayList<>();
 		while (calls.size() < most) {
-			Waiting next = this.waiting.poll();
+			WaitingCall next = this.waiting.poll();
 			if (next == null) {
 				break;
 			}
-			if (!next.deadline.hasPassed() && this.ticker.nanos() - next.since < MAX_NANOS) {
-				calls.add(next.call);
+			if (!next.isOverdue(this.ticker.nanos())) {
+				calls.add(next.call());
 			}
 			else {
-				next.call.answer().fail(CommandDeadline.exceeded());
+				next.call().answer().fail(CommandDeadline.exceeded());
 			}
 		}
 		return calls;
@@ -206,9 +203,6 @@ final class BatchedScripts {
 
 	private static String couldNot(ScriptCall call) {
 		return "Redis could not " + call.script().action() + ": ";
-	}
-
-	private record Waiting(ScriptCall call, long since, CommandDeadline deadline) {
 	}
 
 }

@@ -40,6 +40,24 @@ final class DemotedMaster {
 		}
 	}
 
+	/**
+	 * Returns an object that identifies the current master of a key, or the client if the
+	 * master is unknown. The client must be connected.
+	 */
+	static Object masterOf(RedissonClient client, RedissonNameMapper mapper, String key) {
+		try {
+			if (client instanceof Redisson redisson) {
+				ConnectionManager connections = redisson.getCommandExecutor().getConnectionManager();
+				MasterSlaveEntry node = connections.getWriteEntry(connections.calcSlot(mapper.map(key)));
+				return (node != null) ? node : client;
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("The master of a key is unknown", ex);
+		}
+		return client;
+	}
+
 	private static void leave(ConnectionManager connections, String name) {
 		MasterSlaveEntry node = connections.getServiceManager().isShuttingDown() ? null
 				: connections.getWriteEntry(connections.calcSlot(name));

@@ -4,13 +4,16 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.store.BlockingCalls;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.Ticker;
 import org.redisson.api.RKeys;
 import org.redisson.api.RScript;
 import org.redisson.api.RScript.Mode;
@@ -39,6 +42,8 @@ final class RedissonTransport implements RedisTransport {
 
 	private final NameMapping mapping;
 
+	private final RedissonNameMapper mapper;
+
 	private final LazyConnector contact;
 
 	private final RScript scripts;
@@ -57,6 +62,12 @@ final class RedissonTransport implements RedisTransport {
 	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MAX_SEARCHES,
 			(ex) -> RedisFailure.of(LockScript.DESCRIBE.action(), ex));
 
+	/** The limit of a client with only one master. */
+	private final InFlightLimit limit = newLimit();
+
+	/** The limits by master of a cluster. Redisson discards masters that have left. */
+	private final Map<Object, InFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
+
 	private volatile boolean metReplica;
 
 	RedissonTransport(RedissonClient client, RedisKeys keys, int replicas) {
@@ -64,6 +75,7 @@ final class RedissonTransport implements RedisTransport {
 		this.cluster = client.getConfig().isClusterConfig();
 		this.single = client.getConfig().isSingleConfig();
 		this.mapping = new NameMapping(client, keys);
+		this.mapper = RedissonApi.nameMapper(client.getConfig());
 		this.contact = new LazyConnector(client);
 		this.scripts = client.getScript(OptionalOptions.defaults().codec(StringCodec.INSTANCE).retryAttempts(0));
 		this.replicated = new ReplicatedScripts(client, this.mapping, replicas);
@@ -76,7 +88,7 @@ final class RedissonTransport implements RedisTransport {
 	@Override
 	public void send(ScriptCall call) {
 		if (this.contact.isMade()) {
-			run(call, /* bySha1= */ true);
+			limit(call).send(call);
 			return;
 		}
 		this.contact.make().whenComplete((made, ex) -> {
@@ -84,9 +96,20 @@ final class RedissonTransport implements RedisTransport {
 				failed(call, ex);
 			}
 			else {
-				run(call, /* bySha1= */ true);
+				limit(call).send(call);
 			}
 		});
+	}
+
+	private InFlightLimit limit(ScriptCall call) {
+		return (this.cluster && !call.keys().isEmpty())
+				? this.limits.computeIfAbsent(DemotedMaster.masterOf(this.client, this.mapper, call.keys().get(0)),
+						(master) -> newLimit())
+				: this.limit;
+	}
+
+	private InFlightLimit newLimit() {
+		return new InFlightLimit((call) -> run(call, /* bySha1= */ true), Ticker.system());
 	}
 
 	private void run(ScriptCall call, boolean bySha1) {

@@ -1,0 +1,113 @@
+package dev.distributedlock.store.redis;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+import dev.distributedlock.store.CommandDeadline;
+import dev.distributedlock.store.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits the commands that Redisson has in flight to one master. Further calls wait for a
+ * response, renewals ahead of the others. Thread-safe.
+ */
+final class InFlightLimit {
+
+	/*-
+	 * With a pool of fewer than ten connections, Redisson returns a connection as soon as it
+	 * has written a command, and sends the next waiting command by recursion. When some
+	 * hundred commands wait, for example while connections are being opened, the stack
+	 * overflows. Redisson swallows the error, and the affected command has no timeout yet,
+	 * so its stage never completes. Redisson 4.8 overflows a stack of 1 MB after about 170
+	 * commands, and interrupts the recursion after 25, then after 50, and so on.
+	 *
+	 * Each master has its own limit, so that one that hangs does not delay the others.
+	 */
+
+	static final int MAX_IN_FLIGHT = 128;
+
+	private final Consumer<ScriptCall> sender;
+
+	private final Ticker ticker;
+
+	// This and the following fields are guarded by 'this'.
+	private final Deque<WaitingCall> waiting = new ArrayDeque<>();
+
+	private int inFlight;
+
+	/** Keeps a call that is answered immediately from sending the next by recursion. */
+	private boolean draining;
+
+	InFlightLimit(Consumer<ScriptCall> sender, Ticker ticker) {
+		this.sender = sender;
+		this.ticker = ticker;
+	}
+
+	void send(ScriptCall call) {
+		if (admitOrQueue(call)) {
+			this.sender.accept(counted(call));
+		}
+		else {
+			drain();
+		}
+	}
+
+	private synchronized boolean admitOrQueue(ScriptCall call) {
+		if (this.inFlight < MAX_IN_FLIGHT && this.waiting.isEmpty()) {
+			this.inFlight++;
+			return true;
+		}
+		WaitingCall queued = new WaitingCall(call, this.ticker.nanos(), CommandDeadline.current());
+		if (call.script() == LockScript.RENEW) {
+			this.waiting.addFirst(queued);
+		}
+		else {
+			this.waiting.addLast(queued);
+		}
+		return false;
+	}
+
+	private ScriptCall counted(ScriptCall call) {
+		return call.answering((reply, failure) -> {
+			try {
+				call.answer().accept(reply, failure);
+			}
+			finally {
+				synchronized (this) {
+					this.inFlight--;
+				}
+				drain();
+			}
+		});
+	}
+
+	private void drain() {
+		for (WaitingCall next = beginNext(); next != null; next = beginNext()) {
+			try {
+				ScriptCall call = counted(next.call());
+				if (next.isOverdue(this.ticker.nanos())) {
+					call.answer().fail(CommandDeadline.exceeded());
+				}
+				else {
+					this.sender.accept(call);
+				}
+			}
+			finally {
+				synchronized (this) {
+					this.draining = false;
+				}
+			}
+		}
+	}
+
+	private synchronized @Nullable WaitingCall beginNext() {
+		if (this.waiting.isEmpty() || this.draining || this.inFlight == MAX_IN_FLIGHT) {
+			return null;
+		}
+		this.draining = true;
+		this.inFlight++;
+		return this.waiting.removeFirst();
+	}
+
+}

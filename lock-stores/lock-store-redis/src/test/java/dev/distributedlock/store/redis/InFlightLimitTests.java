@@ -1,0 +1,94 @@
+package dev.distributedlock.store.redis;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.distributedlock.store.CommandDeadline;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link InFlightLimit}. Each begins with the limit reached.
+ */
+class InFlightLimitTests {
+
+	private final AtomicLong now = new AtomicLong(42);
+
+	private final List<ScriptCall> inFlight = new ArrayList<>();
+
+	private final List<String> answered = new ArrayList<>();
+
+	private final List<String> failed = new ArrayList<>();
+
+	private boolean answersImmediately;
+
+	private final InFlightLimit limit = new InFlightLimit((call) -> {
+		if (this.answersImmediately) {
+			call.answer().accept(List.of(), null);
+		}
+		else {
+			this.inFlight.add(call);
+		}
+	}, this.now::get);
+
+	@BeforeEach
+	void reachTheLimit() {
+		for (int i = 0; i < InFlightLimit.MAX_IN_FLIGHT; i++) {
+			send(LockScript.TAKE, "early");
+		}
+	}
+
+	@Test
+	void eachResponseAdmitsOneCallAndRenewalsComeFirst() {
+		send(LockScript.TAKE, "take");
+		send(LockScript.RELEASE, "release");
+		send(LockScript.RENEW, "renew");
+		for (String expected : List.of("renew", "take", "release")) {
+			answerOne();
+			assertThat(this.inFlight).hasSize(InFlightLimit.MAX_IN_FLIGHT);
+			assertThat(this.inFlight.get(InFlightLimit.MAX_IN_FLIGHT - 1).keys()).containsExactly(expected);
+		}
+	}
+
+	@Test
+	void callsThatAreAnsweredImmediatelyDoNotOverflowTheStack() {
+		for (int i = 0; i < 50_000; i++) {
+			send(LockScript.RELEASE, "late");
+		}
+		this.answersImmediately = true;
+		answerOne();
+		assertThat(this.answered.size()).isEqualTo(50_001);
+	}
+
+	@Test
+	void overdueCallsFailWithoutBeingSent() {
+		send(LockScript.TAKE, "old");
+		this.now.addAndGet(Duration.ofSeconds(10).toNanos());
+		new CommandDeadline() {
+			@Override
+			public boolean hasPassed() {
+				return true;
+			}
+		}.applyTo(() -> send(LockScript.TAKE, "abandoned"));
+		send(LockScript.TAKE, "wanted");
+		this.answersImmediately = true;
+		answerOne();
+		assertThat(this.failed).containsExactly("old", "abandoned");
+		assertThat(this.answered).containsExactly("early", "wanted");
+	}
+
+	private String send(LockScript script, String key) {
+		this.limit.send(new ScriptCall(script, List.of(key), new String[0],
+				(reply, failure) -> ((failure != null) ? this.failed : this.answered).add(key)));
+		return key;
+	}
+
+	private void answerOne() {
+		this.inFlight.remove(0).answer().accept(List.of(), null);
+	}
+
+}
