@@ -6,7 +6,7 @@ shop:
   # The time of the price calculation and the payment provider, between reading and writing the stock.
   work-time: 20ms
   # Other instances that take part in a race if they answer.
-  instances: [ "http://127.0.0.1:8080", "http://127.0.0.1:8081" ]
+  instances: http://127.0.0.1:8080, http://127.0.0.1:8081
   # Start the server of the locks (Redis, ZooKeeper) if none answers at its address. Only on this machine.
   embedded-servers: true
 
@@ -74,7 +74,13 @@ management:
     web:
       exposure:
         include: health, info, metrics, prometheus, locks, lockevents, lockspage
+      # The live page of one instance reads the endpoints of the others.
+      cors:
+        allowed-origin-patterns: [ "http://localhost:[*]", "http://127.0.0.1:[*]" ]
+        allow-credentials: true
   endpoint:
+    lockspage:
+      instances: ${shop.instances}
     health:
       show-details: always
   info:

@@ -129,7 +129,7 @@ final class LockEventRing implements LockListener {
 				events.add(entry.describe(display));
 			}
 		}
-		return new LockEventsDescriptor(instance, last, events);
+		return new LockEventsDescriptor(instance, this.clock.instant(), last, events);
 	}
 
 	private static final class Entry {

@@ -13,11 +13,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * ISO-8601 text.
  *
  * @param instance the name of this instance, {@code null} if it has none
+ * @param time the current time of this instance, from which a client can derive the clock
+ * offset
  * @param last the number of the last event so far, from which the next request continues;
  * a smaller number than before means that the instance was restarted
  * @param events the events, oldest first
  */
-record LockEventsDescriptor(@Nullable String instance, long last,
+record LockEventsDescriptor(@Nullable String instance, Instant time, long last,
 		List<EventDescriptor> events) implements OperationResponseBody {
 
 	/**

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.stream.Collectors;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -27,9 +28,15 @@ final class LocksPageEndpoint {
 
 	/**
 	 * Creates an endpoint.
+	 * @param properties the other instances that the page reads
 	 */
-	LocksPageEndpoint() {
-		this.page = withPolicy(read());
+	LocksPageEndpoint(LocksPageProperties properties) {
+		String origins = properties.instances()
+			.stream()
+			.map((instance) -> instance.getScheme() + "://" + instance.getAuthority())
+			.distinct()
+			.collect(Collectors.joining(" "));
+		this.page = withPolicy(read().replace("{instances}", origins), origins);
 	}
 
 	/**
@@ -56,10 +63,11 @@ final class LocksPageEndpoint {
 	 * Inserts a policy that allows the page's own style and script only. It is part of
 	 * the page since an operation cannot set headers.
 	 */
-	private static String withPolicy(String page) {
+	private static String withPolicy(String page, String origins) {
 		return page.replace("{policy}",
-				"default-src 'none'; connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; script-src '"
-						+ hash(page, "script") + "'; style-src '" + hash(page, "style") + "'");
+				"default-src 'none'; connect-src " + ("'self' " + origins).strip()
+						+ "; img-src data:; base-uri 'none'; form-action 'none'; script-src '" + hash(page, "script")
+						+ "'; style-src '" + hash(page, "style") + "'");
 	}
 
 	private static String hash(String page, String element) {

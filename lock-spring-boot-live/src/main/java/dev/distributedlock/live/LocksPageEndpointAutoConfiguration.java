@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
@@ -21,13 +22,14 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
 @ConditionalOnBean(LockMonitor.class)
 @ConditionalOnAvailableEndpoint(endpoint = LocksPageEndpoint.class, exposure = EndpointExposure.WEB)
+@EnableConfigurationProperties(LocksPageProperties.class)
 @ImportRuntimeHints(LocksPageEndpointAutoConfiguration.PageHints.class)
 public final class LocksPageEndpointAutoConfiguration {
 
 	@Bean("dev.distributedlock.locksPageEndpoint")
 	@ConditionalOnMissingBean
-	LocksPageEndpoint distributedLocksPageEndpoint() {
-		return new LocksPageEndpoint();
+	LocksPageEndpoint distributedLocksPageEndpoint(LocksPageProperties properties) {
+		return new LocksPageEndpoint(properties);
 	}
 
 	/** Includes the page in native images. */

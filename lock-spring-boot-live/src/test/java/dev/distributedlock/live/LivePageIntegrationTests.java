@@ -6,21 +6,28 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,8 +35,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.io.ClassPathResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
  * Tests for the live page in a browser, which is controlled through its debugging port.
@@ -39,10 +48,28 @@ class LivePageIntegrationTests {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(1);
 
+	private static Browser browser;
+
+	@BeforeAll
+	static void openBrowser() throws IOException {
+		browser = Browser.open(LocksPageEndpointTests.browser());
+	}
+
+	@AfterAll
+	static void closeBrowser() throws InterruptedException {
+		if (browser != null) {
+			browser.close();
+		}
+	}
+
+	@AfterEach
+	void resetViewport() {
+		browser.send("Emulation.clearDeviceMetricsOverride", "{}");
+	}
+
 	@Test
-	void eventsAppearOnThePageUnlessItIsPaused() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void eventsAppearOnThePageUnlessItIsPaused() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", "alice")).close();
 			browser.await("document.getElementById('feed').innerText", "orders");
@@ -58,32 +85,29 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void pageForgetsManyLocksTogetherWithWhatItHasDrawnOfThem() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void pageForgetsManyLocksTogetherWithWhatItHasDrawnOfThem() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			String drawn = "draw(); String(document.getElementById('lanes').childElementCount)";
-			assertThat(browser.evaluate("for (let i = 0; i < 600; i++) laneOf('a', 'a:' + i).here = 1;" + drawn))
+			assertThat(browser
+				.evaluate("for (let i = 0; i < 600; i++) laneOf('a', 'a:' + i).callers.set(own, 1);" + drawn))
 				.contains("\"8\"");
-			assertThat(browser.evaluate("learnState({ definitions: [], held: [], waiting: [] }, true);" + drawn))
-				.contains("\"0\"");
+			assertThat(browser.evaluate("combine();" + drawn)).contains("\"0\"");
 		}
 	}
 
 	@Test
-	void pageFollowsAClockThatIsSet() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void pageFollowsAClockThatIsSet() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
-			browser.evaluate("skew = told = -3600000");
-			browser.await("String(skew > -1800000)", "\"true\"");
+			browser.evaluate("reporters.get(own).offset -= 3600000");
+			browser.await("String(Math.abs(Date.now() + reporters.get(own).offset - now()) < 1800000)", "\"true\"");
 		}
 	}
 
 	@Test
-	void storeThatIsSilentForLongerThanThePageWaitsIsNotAnApplicationThatIsAway() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void storeThatIsSilentForLongerThanThePageWaitsIsNotAnApplicationThatIsAway() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster/.test(path) "
 					+ "? Promise.reject(new DOMException('', 'TimeoutError')) : real(path, options); }");
@@ -92,11 +116,10 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void callersWithPlacesOfTheirOwnInTheQueueAreCountedOnce() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void callersWithPlacesOfTheirOwnInTheQueueAreCountedOnce() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
-			String waiting = "queue({ here: 3, waiters: %s }).map((waiter) => waiter === own ? 'here' : waiter).join()";
+			String waiting = "queue({ callers: new Map([[own, 3]]), waiters: %s }).map((waiter) => waiter === own ? 'here' : waiter).join()";
 			assertThat(browser.evaluate(waiting.formatted("[own, 'other', own, own]")))
 				.contains("\"here,other,here,here\"");
 			assertThat(browser.evaluate(waiting.formatted("['other', own]"))).contains("\"other,here,here,here\"");
@@ -105,9 +128,8 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void lockOfUnknownNameIsTakenAwayByItsKey() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void lockOfUnknownNameIsTakenAwayByItsKey() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			String sent = browser.evaluate("{ const lane = laneOf(null, 'sha256/01234567'), real = fetch; let path; "
 					+ "lane.holders = [{ token: '7' }]; const form = revocation(lane).querySelector('form'); "
@@ -119,9 +141,8 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void detailsOfALockFitAPhoneAndAreOpenedByKeys() throws Exception {
-		String program = LocksPageEndpointTests.browser();
-		try (ConfigurableApplicationContext context = start(); Browser browser = Browser.open(program)) {
+	void detailsOfALockFitAPhoneAndAreOpenedByKeys() {
+		try (ConfigurableApplicationContext context = start()) {
 			browser.send("Emulation.setDeviceMetricsOverride",
 					"{\"width\":390,\"height\":844,\"deviceScaleFactor\":1,\"mobile\":true}");
 			browser.show(context);
@@ -137,12 +158,64 @@ class LivePageIntegrationTests {
 		}
 	}
 
+	@Test
+	void barsOverlapOnlyIfHoldsAreSharedOrALockWasLost() throws IOException {
+		try (ConfigurableApplicationContext context = application()
+			.run("--management.endpoint.lockspage.instances=http://127.0.0.1:1")) {
+			browser.show(context);
+			browser
+				.evaluate(new ClassPathResource("timelines.js", getClass()).getContentAsString(StandardCharsets.UTF_8));
+			browser.await("timeline('skewed')", "2 colors");
+			assertSoftly((softly) -> Map
+				.of("dense", "in turn, 1 colors", "slow-release", "in turn, 1 colors", "skewed", "in turn, 2 colors",
+						"open", "in turn, 2 colors", "writers", "in turn, 1 colors", "permits", "stacked, 1 colors",
+						"lost", "in turn, 2 colors, hatched below the next holder", "unaware",
+						"in turn, 2 colors, hatched below the next holder")
+				.forEach((lock, expected) -> softly.assertThat(browser.evaluate("timeline('" + lock + "')"))
+					.as(lock)
+					.contains('"' + expected + '"')));
+		}
+	}
+
+	@Test
+	void holdsAndWaitersOfAListedInstanceAreShown() {
+		LockRequest stock = LockRequest.of("stock", "grinder").waitTime(PATIENCE);
+		try (ConfigurableApplicationContext other = application().run("--distributed-lock.instance-name=shop-2",
+				"--management.endpoints.web.cors.allowed-origin-patterns=http://localhost:[*]",
+				"--management.endpoints.web.cors.allow-credentials=true");
+				ConfigurableApplicationContext context = application()
+					.run("--management.endpoint.lockspage.instances=" + origin(other))) {
+			// The instances share no store, so the page can only know this from shop-2.
+			LockRegistry locks = other.getBean(LockRegistry.class);
+			locks.acquire(stock).close();
+			LockLease holder = locks.acquire(stock).detach();
+			List<CompletionStage<Void>> waiters = Stream
+				.generate(() -> locks.acquireAsync(stock).thenAccept(LockLease::close))
+				.limit(3)
+				.toList();
+			browser.show(context);
+			browser.await("document.getElementById('lanes').innerText", "3 waiting");
+			browser.await("document.getElementById('lanes').textContent", "shop-2, token " + holder.token());
+			holder.close();
+			waiters.forEach((waiter) -> waiter.toCompletableFuture().join());
+			browser.await("document.getElementById('waiting').innerText", "\"0 waiting");
+			assertThat(browser.evaluate("document.getElementById('feed').innerText")).contains("shop-2");
+		}
+	}
+
+	private static String origin(ConfigurableApplicationContext context) {
+		return "http://localhost:" + context.getEnvironment().getProperty("local.server.port");
+	}
+
 	private static ConfigurableApplicationContext start() {
-		return new SpringApplicationBuilder(Application.class)
-			.properties("server.port=0", "management.endpoints.web.exposure.include=locks,lockevents,lockspage",
-					"distributed-lock.store=in-memory", "spring.main.web-application-type=servlet",
-					"spring.main.banner-mode=off")
-			.run();
+		return application().run();
+	}
+
+	private static SpringApplicationBuilder application() {
+		return new SpringApplicationBuilder(Application.class).properties("server.port=0",
+				"management.endpoints.web.exposure.include=locks,lockevents,lockspage",
+				"distributed-lock.store=in-memory", "spring.main.web-application-type=servlet",
+				"spring.main.banner-mode=off");
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -185,14 +258,14 @@ class LivePageIntegrationTests {
 		}
 
 		void show(ConfigurableApplicationContext context) {
-			evaluate("location = 'http://localhost:" + context.getEnvironment().getProperty("local.server.port")
-					+ "/actuator/lockspage'");
-			await("document.getElementById('state').innerText", "UP");
+			evaluate("window.previous = true; location = '" + origin(context) + "/actuator/lockspage'");
+			await("!window.previous && document.getElementById('state').innerText", "UP");
 		}
 
 		/** Returns the answer of the browser, which contains the value. */
 		String evaluate(String expression) {
-			return send("Runtime.evaluate", "{\"expression\":\"" + expression + "\"}");
+			String escaped = expression.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+			return send("Runtime.evaluate", "{\"expression\":\"" + escaped.replaceAll("[\t\r]", " ") + "\"}");
 		}
 
 		/** Presses and releases a key that types a text, or none. */

@@ -79,7 +79,7 @@ class LockEventRingTests {
 	void answerContinuesAfterTheGivenNumber() {
 		lose(1, 2, 3);
 		assertThat(tokens(after(1))).containsExactly(2L, 3L);
-		assertThat(after(3)).isEqualTo(new LockEventsDescriptor("shop-1", 3, List.of()));
+		assertThat(after(3)).isEqualTo(new LockEventsDescriptor("shop-1", NOW, 3, List.of()));
 	}
 
 	@Test

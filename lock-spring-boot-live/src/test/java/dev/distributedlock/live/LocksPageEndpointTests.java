@@ -54,10 +54,33 @@ class LocksPageEndpointTests {
 			.run((context) -> assertThat(context).hasSingleBean(LocksPageEndpoint.class));
 	}
 
+	@Test
+	void policyAllowsConnectionsToTheListedInstancesOnly() {
+		assertThat(page()).contains("connect-src 'self';");
+		this.runner
+			.withPropertyValues("management.endpoints.web.exposure.include=lockspage",
+					"management.endpoint.lockspage.instances=https://shop-1/, http://10.0.0.2:8080")
+			.run((context) -> assertThat(context.getBean(LocksPageEndpoint.class).page())
+				.contains("connect-src 'self' https://shop-1 http://10.0.0.2:8080;"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "shop-2:8080", "http://shop-2/actuator", "http://admin:secret@shop-2",
+			"http://shop-2;script-src" })
+	void instanceThatIsNotAnOriginFailsAtStartup(String instance) {
+		this.runner
+			.withPropertyValues("management.endpoints.web.exposure.include=lockspage",
+					"management.endpoint.lockspage.instances=http://shop-1," + instance)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("instances[1] must be an origin")
+				.hasMessageNotContaining("secret"));
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "script", "style" })
 	void policyAllowsTheContentOfThePage(String element) throws Exception {
-		String page = new LocksPageEndpoint().page();
+		String page = page();
 		Matcher content = Pattern.compile("<" + element + ">(.*?)</" + element + ">", Pattern.DOTALL).matcher(page);
 		assertThat(content.find()).isTrue();
 		byte[] hash = MessageDigest.getInstance("SHA-256").digest(content.group(1).getBytes(StandardCharsets.UTF_8));
@@ -67,7 +90,7 @@ class LocksPageEndpointTests {
 
 	@Test
 	void pageNeitherLoadsAnythingElseNorInterpretsDataAsMarkup() {
-		assertThat(new LocksPageEndpoint().page()).contains("default-src 'none'")
+		assertThat(page()).contains("default-src 'none'")
 			.doesNotContain("{policy}", "innerHTML", "insertAdjacentHTML", "document.write", "style=\"", "https://",
 					"src=\"");
 	}
@@ -79,7 +102,7 @@ class LocksPageEndpointTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void colorsStandOutFromTheirBackground(boolean dark) {
-		String style = new LocksPageEndpoint().page().split("prefers-color-scheme: dark|box-sizing")[dark ? 1 : 0];
+		String style = page().split("prefers-color-scheme: dark|box-sizing")[dark ? 1 : 0];
 		List<MatchResult> colors = Pattern.compile("--(\\w+): (#\\w+)").matcher(style).results().toList();
 		assertThat(colors).hasSize(15);
 		for (MatchResult background : colors) {
@@ -89,6 +112,10 @@ class LocksPageEndpointTests {
 						.isGreaterThan(Set.of("edge", "focus", "c").contains(color.group(1)) ? 3 : 4.5));
 			}
 		}
+	}
+
+	private static String page() {
+		return new LocksPageEndpoint(new LocksPageProperties(List.of())).page();
 	}
 
 	private static double contrast(String one, String other) {
@@ -120,7 +147,7 @@ class LocksPageEndpointTests {
 			assertThat(response.statusCode()).isEqualTo(200);
 			assertThat(response.headers().firstValue("Content-Type").orElseThrow()).startsWith("text/html")
 				.containsIgnoringCase("charset=utf-8");
-			assertThat(response.body()).isEqualTo(new LocksPageEndpoint().page());
+			assertThat(response.body()).isEqualTo(page());
 		}
 	}
 

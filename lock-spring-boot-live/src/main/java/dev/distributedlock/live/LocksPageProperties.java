@@ -1,0 +1,30 @@
+package dev.distributedlock.live;
+
+import java.net.URI;
+import java.util.List;
+
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * Configuration properties for the live page.
+ *
+ * @param instances Origins of the instances whose holds and waiters the page shows in
+ * full, such as 'https://shop-2:8080'. The browser reads their endpoints directly, so
+ * they must allow CORS requests. Other instances are only sampled in the store.
+ */
+@ConfigurationProperties("management.endpoint.lockspage")
+record LocksPageProperties(@DefaultValue List<URI> instances) {
+
+	LocksPageProperties {
+		// The values become part of the page and of its Content Security Policy.
+		for (int i = 0; i < instances.size(); i++) {
+			if (!instances.get(i).toString().matches("https?://[\\w.-]+(:\\d{1,5})?/?")) {
+				throw new IllegalArgumentException("management.endpoint.lockspage.instances[" + i
+						+ "] must be an origin such as 'https://shop-2:8080': http or https, a host name or IPv4 address, and an optional port, without a path or credentials");
+			}
+		}
+		instances = List.copyOf(instances);
+	}
+
+}
