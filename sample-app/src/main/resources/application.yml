@@ -4,7 +4,7 @@ shop:
   # Database and embedded servers live here. Instances that share the directory share the stock.
   data-dir: ./data
   # The time of the price calculation and the payment provider, between reading and writing the stock.
-  work-time: 20ms
+  work-time: 50ms
   # Other instances that take part in a race if they answer.
   instances: http://127.0.0.1:8080, http://127.0.0.1:8081
   # Start the server of the locks (Redis, ZooKeeper) if none answers at its address. Only on this machine.

@@ -15,6 +15,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param instances the other instances that may take part in a race
  */
 @ConfigurationProperties("shop")
-public record ShopProperties(@DefaultValue("shop") String instance, @DefaultValue("20ms") Duration workTime,
+public record ShopProperties(@DefaultValue("shop") String instance, @DefaultValue("50ms") Duration workTime,
 		@DefaultValue List<URI> instances) {
 }

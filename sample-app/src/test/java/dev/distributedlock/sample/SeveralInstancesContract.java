@@ -70,8 +70,9 @@ abstract class SeveralInstancesContract {
 		this.database = DriverManager.getConnection("jdbc:h2:file:" + directory + "/shop;AUTO_SERVER=TRUE", "sa", "");
 		List<Integer> ports = Stream.generate(Buyers::freePort).limit(count()).toList();
 		List<String> options = new ArrayList<>(options(ports));
-		options.addAll(List.of("--shop.instances=", "--distributed-lock.locks.stock.lease-time=" + LEASE,
-				"--distributed-lock.locks.stock.wait-time=4m", "--distributed-lock.locks.rehearsal.wait-time=2m",
+		options.addAll(List.of("--shop.instances=", "--shop.work-time=20ms",
+				"--distributed-lock.locks.stock.lease-time=" + LEASE, "--distributed-lock.locks.stock.wait-time=4m",
+				"--distributed-lock.locks.rehearsal.wait-time=2m",
 				"--distributed-lock.locks.rehearsal.lease-time=" + LEASE, "--distributed-lock.deadlock-detection=fail",
 				"--distributed-lock.leader.elections=" + ELECTION));
 		this.options = options;
