@@ -4,7 +4,7 @@ const SKU = "espresso-machine";
 const BUYERS = 200;
 const byId = (id) => document.getElementById(id);
 
-// Text always goes in as text: keys and names come from requests.
+// To prevent XSS, strings are only inserted as text: keys and names come from requests.
 function element(tag, attributes, ...children) {
 	const made = Object.assign(document.createElement(tag), attributes);
 	made.append(...children.map((child) => (child instanceof Node) ? child : String(child)));
@@ -42,7 +42,7 @@ function raceRow(race) {
 	const { stock } = race;
 	return element("tr", {},
 		cell(new Date().toLocaleTimeString("en-GB")),
-		cell(race.locked ? "locked" : "unlocked"),
+		cell(race.locked ? "yes" : "no"),
 		cell(race.purchases, "n"),
 		cell(stock.sold, "n"),
 		cell(stock.oversold, `n ${stock.oversold > 0 ? "wrong" : "right"}`),
@@ -62,20 +62,20 @@ async function race(locked) {
 	byId("races").prepend(raceRow(result));
 	label(byId("races"));
 	return element("strong", { className: result.stock.oversold > 0 ? "wrong" : "right" },
-		`${result.stock.sold} sold, ${result.stock.oversold} too many.`);
+		`${result.stock.sold} sold, ${result.stock.oversold} oversold.`);
 }
 
 const quote = (text) => `“${text.split(". ")[0]}.”`;
 
-/** What became of a purchase. */
+/** Describes the outcome of a purchase. */
 function outcome(purchase) {
 	return purchase.then((sale) => `sold, ${sale.left} left.`, (problem) => quote(problem.message));
 }
 
-/** Waits until somebody holds the lock, on any instance, or is through with it. */
+/** Waits until the lock is held on any instance, or the holder's request has completed. */
 async function held(holder) {
-	const through = holder.then(() => true);
-	while (!await Promise.race([through, json(`actuator/locks/stock?key=${SKU}`).then((lock) => lock.held)])) {
+	const finished = holder.then(() => true);
+	while (!await Promise.race([finished, json(`actuator/locks/stock?key=${SKU}`).then((lock) => lock.held)])) {
 		await new Promise((resolve) => setTimeout(resolve, 100));
 	}
 }
@@ -83,7 +83,7 @@ async function held(holder) {
 async function buyerHere() {
 	const start = performance.now();
 	const answer = await outcome(buy());
-	return `A buyer here, after ${((performance.now() - start) / 1000).toFixed(1)} s: ${answer}`;
+	return `The buyer on this instance, after ${((performance.now() - start) / 1000).toFixed(1)} s: ${answer}`;
 }
 
 async function accident(kind) {
@@ -108,8 +108,8 @@ const scenes = {
 	deadlock: async () => {
 		const start = performance.now();
 		const transfers = await post("transfers/opposite");
-		const told = transfers.map((each) => `${each.from} to ${each.to} on ${each.instance}: ${quote(each.detail)}`);
-		return `After ${((performance.now() - start) / 1000).toFixed(1)} s: ${told.join(" ")}`;
+		const outcomes = transfers.map((each) => `${each.from} to ${each.to} on ${each.instance}: ${quote(each.detail)}`);
+		return `After ${((performance.now() - start) / 1000).toFixed(1)} s: ${outcomes.join(" ")}`;
 	},
 	pause: () => accident("PAUSE"),
 	kill: () => accident("KILL"),
@@ -125,7 +125,7 @@ async function play(scene) {
 	const buttons = document.querySelectorAll("[data-scene]");
 	const status = document.querySelector(`[data-scene=${scene}] ~ [role=status]`);
 	buttons.forEach((button) => { button.disabled = true; });
-	status.textContent = "Running …";
+	status.textContent = "Running…";
 	try {
 		await post(`products/${SKU}/reset`);
 		status.replaceChildren(await scenes[scene]());
@@ -151,7 +151,7 @@ async function refreshHealth() {
 	byId("health").className = `pill ${(lock || health).status === "UP" ? "up" : "down"}`;
 }
 
-/** For the layout on a phone, which has no heads of columns. */
+/** Labels each cell for the phone layout, which hides the column headers. */
 function label(body) {
 	const heads = body.parentNode.tHead.rows[0].cells;
 	for (const row of body.rows) {
@@ -159,8 +159,8 @@ function label(body) {
 	}
 }
 
-function often(refresh, millis, onFailure) {
-	const again = () => refresh().catch(onFailure).finally(() => setTimeout(again, millis));
+function poll(refresh, millis, onError) {
+	const again = () => refresh().catch(onError).finally(() => setTimeout(again, millis));
 	again();
 }
 
@@ -169,13 +169,13 @@ json("actuator/info").then(({ shop }) => {
 	byId("without-redis").textContent = shop["without-redis"];
 	byId("without-redis").hidden = !shop["without-redis"];
 });
-often(refreshStock, 1000, () => {});
-often(refreshHealth, 3000, () => {
-	byId("health").textContent = "no answer";
+poll(refreshStock, 1000, () => {});
+poll(refreshHealth, 3000, () => {
+	byId("health").textContent = "not responding";
 	byId("health").className = "pill down";
 });
 
-// index.html?scene=locked,unlocked plays scenes at once: for a link, and for a screenshot.
+// index.html?scene=locked,unlocked runs these scenarios when the page loads, which is useful for links and screenshots.
 (async () => {
 	for (const scene of (new URLSearchParams(location.search).get("scene") ?? "").split(",")) {
 		if (scene in scenes) {

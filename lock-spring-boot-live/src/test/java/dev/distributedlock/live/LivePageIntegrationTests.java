@@ -111,7 +111,7 @@ class LivePageIntegrationTests {
 			browser.show(context);
 			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster/.test(path) "
 					+ "? Promise.reject(new DOMException('', 'TimeoutError')) : real(path, options); }");
-			browser.await("document.getElementById('state').innerText", "store silent");
+			browser.await("document.getElementById('state').innerText", "store unavailable");
 		}
 	}
 
@@ -152,7 +152,7 @@ class LivePageIntegrationTests {
 			browser.press("Tab", 9, "");
 			assertThat(browser.evaluate("document.activeElement.innerText")).contains("orders");
 			browser.press("Enter", 13, "\\r");
-			browser.await("document.querySelector('.panel').innerText", "Held now by");
+			browser.await("document.querySelector('.panel').innerText", "Current holders");
 			browser.evaluate("document.querySelectorAll('details').forEach((part) => part.open = true)");
 			assertThat(browser.evaluate("String(document.documentElement.scrollWidth)")).contains("\"390\"");
 		}
