@@ -178,6 +178,20 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
+	void holderThatHasStoppedRenewingIsReported() {
+		try (ConfigurableApplicationContext context = start()) {
+			browser.show(context);
+			String feed = browser.evaluate("""
+					definitions = [{ name: 'stock', options: { leaseTime: 'PT10S' } }];
+					for (const [instance, remaining] of [['healthy', 'PT7S'], ['paused', 'PT4S']]) {
+						reportMissedRenewal({ name: 'stock', waiters: ['other'] }, { instance, remaining, heldFor: 'PT6S' }, {});
+					}
+					document.getElementById('feed').innerText""");
+			assertThat(feed).contains("paused has stopped renewing").doesNotContain("healthy");
+		}
+	}
+
+	@Test
 	void holdsAndWaitersOfAListedInstanceAreShown() {
 		LockRequest stock = LockRequest.of("stock", "grinder").waitTime(PATIENCE);
 		try (ConfigurableApplicationContext other = application().run("--distributed-lock.instance-name=shop-2",
