@@ -181,12 +181,13 @@ class LivePageIntegrationTests {
 	void holderThatHasStoppedRenewingIsReported() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
-			String feed = browser.evaluate("""
-					definitions = [{ name: 'stock', options: { leaseTime: 'PT10S' } }];
-					for (const [instance, remaining] of [['healthy', 'PT7S'], ['paused', 'PT4S']]) {
-						reportMissedRenewal({ name: 'stock', waiters: ['other'] }, { instance, remaining, heldFor: 'PT6S' }, {});
-					}
-					document.getElementById('feed').innerText""");
+			String feed = browser.evaluate(
+					"""
+							definitions = [{ name: 'stock', options: { leaseTime: 'PT10S' } }];
+							for (const [instance, remaining] of [['healthy', 'PT7S'], ['paused', 'PT4S']]) {
+								reportMissedRenewal({ name: 'stock', waiters: ['other'] }, { instance, remaining, heldFor: 'PT6S' }, {});
+							}
+							document.getElementById('feed').innerText""");
 			assertThat(feed).contains("paused has stopped renewing").doesNotContain("healthy");
 		}
 	}

@@ -57,8 +57,10 @@ class UnknownPropertiesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "DISTRIBUTEDLOCK_BACKEND", "DISTRIBUTED_LOCK_BACKEND" })
 	void formerNameOfTheStoreVariableFailsStartup(String variable) {
-		this.runner.withInitializer((context) -> context.getEnvironment().getPropertySources()
-			.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", Map.of(variable, "jdbc"))))
+		this.runner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", Map.of(variable, "jdbc"))))
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll("distributed-lock.store=jdbc", "DISTRIBUTEDLOCK_STORE"));
 	}
