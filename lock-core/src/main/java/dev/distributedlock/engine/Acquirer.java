@@ -48,7 +48,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	Acquirer(Engine engine, LockSettings settings, DeadlockWatch deadlocks, Supplier<@Nullable HeldPool> pools) {
 		this.engine = engine;
-		this.refusals = engine.policy.refusals;
+		this.refusals = engine.refusals();
 		this.settings = settings;
 		this.reentry = new Reentry(engine);
 		this.deadlocks = deadlocks;
@@ -254,7 +254,7 @@ final class Acquirer implements LockBatches.Factory {
 	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockCall call = LockCall.of(request, (waitLimit != null) ? options.withWaitLimit(waitLimit) : options, thread);
-		StoreTraits traits = this.engine.gateway.traits;
+		StoreTraits traits = this.engine.traits();
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
 		if (request.maxHolders() > 1 && !traits.has(sharing)) {

@@ -155,7 +155,7 @@ final class Batch {
 
 	/** Does the same for a caller that was interrupted or has cancelled its future. */
 	private void cancel() {
-		Rejections refusals = this.engine.policy.refusals;
+		Rejections refusals = this.engine.refusals();
 		this.waiters.forEach((waiter) -> this.engine.leave(waiter, refusals.interrupted(waiter.call.request())));
 	}
 

@@ -133,9 +133,8 @@ final class Bid implements Admission.Turn {
 
 	/** Sends the next attempt as soon as it is admitted. */
 	void ask(Waiter waiter, long now, Queue<Runnable> then) {
-		Engine engine = this.lock.engine;
 		Ticket ticket = new Ticket((this.trouble != null) ? Kind.RETRY : Kind.ATTEMPT, this);
-		if (engine.admit(ticket, now, then)) {
+		if (this.lock.admit(ticket, now, then)) {
 			send(waiter, ticket, now, then);
 		}
 		else {
@@ -150,23 +149,22 @@ final class Bid implements Admission.Turn {
 
 	private void send(Waiter waiter, Ticket ticket, long now, Queue<Runnable> then) {
 		Attempt next = attempt(waiter, now);
-		then.add(() -> this.lock.engine.ask(next, ticket));
+		then.add(() -> this.lock.sendAttempt(next, ticket));
 	}
 
 	@Override
 	public void takeTurn(Ticket ticket, boolean admitted) {
-		this.lock.engine.happen(this.lock, (now, then) -> sendQueued(ticket, admitted, now, then));
+		this.lock.dispatch((now, then) -> sendQueued(ticket, admitted, now, then));
 	}
 
 	/** Sends a queued attempt, unless its response would come too late for the caller. */
 	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> then) {
-		Engine engine = this.lock.engine;
 		Waiter caller = (this.lock.asking == this && this.queued == ticket) ? caller() : null;
-		if (caller != null && admitted && caller.timeForResponse(now) > engine.admission.timeForResponse()) {
+		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime()) {
 			send(caller, ticket, now, then);
 			return;
 		}
-		engine.admission.leave(ticket, now, then);
+		this.lock.leaveAdmission(ticket, now, then);
 		if (caller == null) {
 			return;
 		}
@@ -179,7 +177,7 @@ final class Bid implements Admission.Turn {
 		Rejections refusals = this.lock.policy.refusals;
 		LockStoreException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
 		this.trouble = failure;
-		then.add(() -> engine.gateway.failed(Command.ACQUIRE, failure));
+		then.add(() -> this.lock.commandFailed(Command.ACQUIRE, failure));
 		retry(backoff().afterFailure(), now, then);
 	}
 
@@ -282,7 +280,7 @@ final class Bid implements Admission.Turn {
 		boolean waited = caller.waiting;
 		this.lock.beginWaiting(caller, now, then);
 		if (caller.waiting && !waited) {
-			Listeners listeners = this.lock.engine.listeners;
+			Listeners listeners = this.lock.listeners();
 			then.add(() -> listeners.report(caller, () -> listeners.tellWait(caller)));
 		}
 	}
@@ -332,7 +330,7 @@ final class Bid implements Admission.Turn {
 
 	/** Releases whatever the store has of the owner, in the background. */
 	void releaseLater(long now, Queue<Runnable> then) {
-		this.lock.engine.pendingReleases.add(this, now, then);
+		this.lock.releaseLater(this, now, then);
 	}
 
 	/**

@@ -69,7 +69,7 @@ final class DeadlockWatch {
 	void watch(Waiter waiter, HeldLeases held) {
 		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
 			waiter.decided().thenRun(this.engine.time.after(PATIENCE, () -> look(new Wait(waiter, sections(held)))));
-			if (this.mode == DeadlockDetection.FAIL && this.engine.gateway.traits.has(StoreFeature.HOLDER)) {
+			if (this.mode == DeadlockDetection.FAIL && this.engine.traits().has(StoreFeature.HOLDER)) {
 				waiter.decided()
 					.thenRun(this.engine.time.after(DeadlockSearch.PATIENCE,
 							() -> this.search.add(waiter, sections(held))));
@@ -149,7 +149,7 @@ final class DeadlockWatch {
 		LockRequest request = last.call.request();
 		listeners.tell((listener) -> listener.deadlocked(request, deadlock));
 		if (fails) {
-			this.engine.leave(last, this.engine.policy.refusals.deadlock(request, callers));
+			this.engine.leave(last, this.engine.refusals().deadlock(request, callers));
 		}
 	}
 

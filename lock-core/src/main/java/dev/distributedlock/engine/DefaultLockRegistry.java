@@ -186,7 +186,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public Optional<LockHolder> findHolder(LockKey key) {
-		return (this.engine.gateway.traits.has(StoreFeature.HOLDER) && !StoredNotes.isNote(key))
+		return (this.engine.traits().has(StoreFeature.HOLDER) && !StoredNotes.isNote(key))
 				? this.engine.gateway.ask(null, (store) -> store.holder(key)) : Optional.empty();
 	}
 

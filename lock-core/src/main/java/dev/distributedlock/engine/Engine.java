@@ -21,6 +21,7 @@ import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,6 +94,14 @@ final class Engine {
 
 	long now() {
 		return this.time.nanos();
+	}
+
+	StoreTraits traits() {
+		return this.gateway.traits;
+	}
+
+	Rejections refusals() {
+		return this.policy.refusals;
 	}
 
 	String nextOwner() {

@@ -107,13 +107,12 @@ final class Grant implements Admission.Turn {
 	@Override
 	public void takeTurn(Ticket ticket, boolean admitted) {
 		LocalLock lock = this.bid.lock;
-		Engine engine = lock.engine;
-		engine.happen(lock, (now, then) -> {
+		lock.dispatch((now, then) -> {
 			if (admitted && lock.releasing == this) {
-				then.add(() -> engine.release(this, ticket, now));
+				then.add(() -> lock.sendRelease(this, ticket, now));
 			}
 			else {
-				engine.admission.leave(ticket, now, then);
+				lock.leaveAdmission(ticket, now, then);
 			}
 		});
 	}
@@ -132,7 +131,7 @@ final class Grant implements Admission.Turn {
 		}
 		Section section = this.last;
 		if (section != null && failure != null) {
-			then.add(() -> lock.engine.listeners.later(() -> LockMessages.unconfirmed(section, failure)));
+			then.add(() -> lock.listeners().later(() -> LockMessages.unconfirmed(section, failure)));
 			section.conclude(Outcome.UNCONFIRMED, then);
 		}
 		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {
@@ -150,7 +149,7 @@ final class Grant implements Admission.Turn {
 	void releaseTimedOut(long now, Queue<Runnable> then) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing == this) {
-			then.add(() -> lock.engine.gateway.timedOut(StoreState.Command.RELEASE));
+			then.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
 			released(/* held= */ null, lock.policy.refusals.noAnswer(), now, then);
 		}
 	}

@@ -150,7 +150,7 @@ final class Heartbeat {
 					section.renewer.collect(renewals, early, now, then);
 				}
 				if (section != null && now - section.grant.grantedAt >= PERIOD && !this.engine.gateway.isSubscribed()
-						&& this.engine.gateway.traits.has(StoreFeature.REVOCATION)) {
+						&& this.engine.traits().has(StoreFeature.REVOCATION)) {
 					// An operator may take away a lock that is held for long.
 					then.add(() -> this.engine.gateway.subscribe(this.engine.messages));
 				}

@@ -49,7 +49,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 	long keptBefore;
 
 	HeldLease(Section section, String name) {
-		this.engine = section.lock.engine;
+		this.engine = section.engine();
 		this.section = section;
 		this.name = name;
 	}
@@ -191,9 +191,9 @@ final class HeldLease implements LockLease, LeaseHooks {
 		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
 		// LockOptions checks the bounds.
 		LockOptions.builder().leaseTime(leaseTime).build();
-		Duration longest = this.engine.gateway.traits.maxLease();
+		Duration longest = this.engine.traits().maxLease();
 		if (leaseTime.compareTo(longest) > 0) {
-			throw this.engine.policy.refusals.leaseTooLong(leaseTime, longest);
+			throw this.engine.refusals().leaseTooLong(leaseTime, longest);
 		}
 		ensureValid();
 		extendNow(leaseTime);
@@ -360,7 +360,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 	}
 
 	private String described() {
-		return this.engine.policy.refusals.describe(this.name, key());
+		return this.engine.refusals().describe(this.name, key());
 	}
 
 	@Override

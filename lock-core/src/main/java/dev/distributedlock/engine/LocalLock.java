@@ -1,10 +1,12 @@
 package dev.distributedlock.engine;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.BiConsumer;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockListener.Origin;
@@ -16,7 +18,9 @@ import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.StoreState.Command;
 import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +45,7 @@ final class LocalLock {
 	 * after the monitor has been left, in any order with those of other threads.
 	 */
 
-	final Engine engine;
+	private final Engine engine;
 
 	final Policy policy;
 
@@ -389,6 +393,65 @@ final class LocalLock {
 			return grant.dueAt - now;
 		}
 		return (this.asking != null && !this.policy.closed) ? this.asking.pause(now) : Long.MAX_VALUE;
+	}
+
+	// The bids, grants and sections of this lock use the engine through these methods.
+
+	Engine engine() {
+		return this.engine;
+	}
+
+	long now() {
+		return this.engine.now();
+	}
+
+	Listeners listeners() {
+		return this.engine.listeners;
+	}
+
+	/** Runs an event under the monitor of this lock, and then its effects. */
+	void dispatch(Engine.Event event) {
+		this.engine.happen(this, event);
+	}
+
+	boolean admit(Ticket ticket, long now, Queue<Runnable> then) {
+		return this.engine.admit(ticket, now, then);
+	}
+
+	/** Returns the ticket of a command that will not be sent. */
+	void leaveAdmission(Ticket ticket, long now, Queue<Runnable> then) {
+		this.engine.admission.leave(ticket, now, then);
+	}
+
+	long expectedResponseTime() {
+		return this.engine.admission.timeForResponse();
+	}
+
+	void sendAttempt(Attempt attempt, Ticket ticket) {
+		this.engine.ask(attempt, ticket);
+	}
+
+	void sendRelease(Grant grant, Ticket ticket, long sentAt) {
+		this.engine.release(grant, ticket, sentAt);
+	}
+
+	void sendExtension(Grant grant, Duration time,
+			BiConsumer<@Nullable Boolean, @Nullable LockStoreException> response) {
+		this.engine.gateway.send(Command.RENEW, CommandDeadline.NONE,
+				(store) -> store.renew(this.key, grant.bid.owner(), grant.firstToken(), time), response);
+	}
+
+	/** Releases whatever the store has granted to a bid, in the background. */
+	void releaseLater(Bid bid, long now, Queue<Runnable> then) {
+		this.engine.pendingReleases.add(bid, now, then);
+	}
+
+	void commandFailed(Command command, Throwable failure) {
+		this.engine.gateway.failed(command, failure);
+	}
+
+	void commandTimedOut(Command command) {
+		this.engine.gateway.timedOut(command);
 	}
 
 }

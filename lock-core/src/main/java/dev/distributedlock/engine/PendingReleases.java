@@ -298,7 +298,7 @@ final class PendingReleases {
 				}
 				else {
 					engine.admission.leave(ticket, now, then);
-					failed(engine.policy.refusals.noAnswer(), now);
+					failed(engine.refusals().noAnswer(), now);
 				}
 			});
 		}

@@ -145,7 +145,7 @@ final class PoolWatch {
 	private void fail(Waiter waiter) {
 		LockRequest request = waiter.call.request();
 		this.engine.listeners.tell((listener) -> listener.deadlocked(request));
-		this.engine.leave(waiter, this.engine.policy.refusals.poolDeadlock(request, this.pool));
+		this.engine.leave(waiter, this.engine.refusals().poolDeadlock(request, this.pool));
 	}
 
 }

@@ -111,7 +111,7 @@ final class Reentry {
 			return null;
 		}
 		if (section.request().maxHolders() > request.maxHolders()) {
-			throw this.engine.policy.refusals.upgrade(request);
+			throw this.engine.refusals().upgrade(request);
 		}
 		return section;
 	}

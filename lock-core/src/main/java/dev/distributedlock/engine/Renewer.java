@@ -182,7 +182,7 @@ final class Renewer {
 	}
 
 	private void log(Runnable line, Queue<Runnable> then) {
-		then.add(() -> this.section.lock.engine.listeners.later(line));
+		then.add(() -> this.section.logLater(line));
 	}
 
 	/**

@@ -16,8 +16,6 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.engine.StoreState.Command;
-import dev.distributedlock.store.CommandDeadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +97,7 @@ final class Section {
 	/** Returns whether a request cannot be granted before this section has ended. */
 	boolean excludes(LockRequest wanted) {
 		return key().equals(wanted.key()) && (request().maxHolders() == 1 || wanted.maxHolders() == 1)
-				&& isValid(this.lock.engine.now());
+				&& isValid(this.lock.now());
 	}
 
 	List<HeldLease> leases() {
@@ -183,26 +181,23 @@ final class Section {
 
 	/** Asks the store to keep the lock for at least the given time from now. */
 	CompletableFuture<Void> extend(Duration time) {
-		Engine engine = this.lock.engine;
 		long lease = time.toNanos();
-		long sentAt = engine.now();
+		long sentAt = this.lock.now();
 		synchronized (this.lock) {
 			this.grant.requested(lease);
 		}
 		CompletableFuture<Void> answered = new CompletableFuture<>();
-		engine.gateway.send(Command.RENEW, CommandDeadline.NONE,
-				(store) -> store.renew(key(), this.grant.bid.owner(), this.grant.firstToken(), time),
-				(held, failure) -> {
-					engine.happen(this.lock, (now, then) -> {
-						if (Boolean.FALSE.equals(held)) {
-							this.lock.lose(this.grant, Reason.NOT_HELD, now, then);
-						}
-						else if (held != null && this.lock.section == this) {
-							this.grant.confirmed(sentAt, lease, now);
-						}
-					});
-					var ignored = (failure != null) ? answered.completeExceptionally(failure) : answered.complete(null);
-				});
+		this.lock.sendExtension(this.grant, time, (held, failure) -> {
+			this.lock.dispatch((now, then) -> {
+				if (Boolean.FALSE.equals(held)) {
+					this.lock.lose(this.grant, Reason.NOT_HELD, now, then);
+				}
+				else if (held != null && this.lock.section == this) {
+					this.grant.confirmed(sentAt, lease, now);
+				}
+			});
+			var ignored = (failure != null) ? answered.completeExceptionally(failure) : answered.complete(null);
+		});
 		return answered;
 	}
 
@@ -236,16 +231,25 @@ final class Section {
 	/** Tells all listeners of an event, if its caller has received it. */
 	void tell(Consumer<LockListener> event, Queue<Runnable> then) {
 		if (this.delivered) {
-			then.add(() -> report(/* here= */ false, () -> this.lock.engine.listeners.tellHere(event)));
+			then.add(() -> report(/* here= */ false, () -> this.lock.listeners().tellHere(event)));
 		}
+	}
+
+	/** Runs a task that logs, on the thread of the listeners. */
+	void logLater(Runnable line) {
+		this.lock.listeners().later(line);
+	}
+
+	Engine engine() {
+		return this.lock.engine();
 	}
 
 	private void report(boolean here, Runnable report) {
 		if (here) {
-			this.lock.engine.listeners.reportHere(this.waiter, report);
+			this.lock.listeners().reportHere(this.waiter, report);
 		}
 		else {
-			this.lock.engine.listeners.report(this.waiter, report);
+			this.lock.listeners().report(this.waiter, report);
 		}
 	}
 
@@ -273,7 +277,7 @@ final class Section {
 		if (event == null) {
 			return;
 		}
-		Listeners listeners = this.lock.engine.listeners;
+		Listeners listeners = this.lock.listeners();
 		List<LossListener> untold;
 		boolean tellsAll;
 		synchronized (this) {
@@ -284,7 +288,7 @@ final class Section {
 		}
 		untold.forEach((listener) -> listeners.tellLoss(listener, event));
 		if (tellsAll) {
-			long now = this.lock.engine.now();
+			long now = this.lock.now();
 			report(here, () -> {
 				LockMessages.logLoss(this, now);
 				listeners.tellHere((listener) -> listener.lost(event));
@@ -299,8 +303,8 @@ final class Section {
 		tellLoss(here);
 		Outcome outcome = this.outcome;
 		if (outcome != null && this.delivered && markEndTold()) {
-			Duration held = heldFor(this.lock.engine.now());
-			Listeners listeners = this.lock.engine.listeners;
+			Duration held = heldFor(this.lock.now());
+			Listeners listeners = this.lock.listeners();
 			report(here, () -> listeners.tellHere((listener) -> listener.ended(this.first, held, outcome)));
 		}
 	}

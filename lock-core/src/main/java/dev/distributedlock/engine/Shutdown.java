@@ -53,7 +53,7 @@ final class Shutdown {
 	void run() {
 		try {
 			this.engine.policy.closed = true;
-			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.policy.refusals.closed()));
+			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.refusals().closed()));
 			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
 			List<Section> used = this.engine.sections().stream().filter(this::isUsed).toList();
 			if (!used.isEmpty()) {

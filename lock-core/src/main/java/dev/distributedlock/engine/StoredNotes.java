@@ -49,7 +49,7 @@ final class StoredNotes {
 	private final Map<LockKey, Reading> readings = new ConcurrentHashMap<>();
 
 	StoredNotes(Engine engine) {
-		StoreTraits traits = engine.gateway.traits;
+		StoreTraits traits = engine.traits();
 		this.engine = engine;
 		this.lease = Collections.min(List.of(Collections.max(List.of(LEASE, traits.minLease())), traits.maxLease()));
 	}

@@ -65,7 +65,7 @@ class PlantedBugsTests {
 				new Bug("a repeated message releases what is in use", "LocalLock", "!isHeldBy(owner) &&", ""),
 				new Bug("a late answer releases what is in use", "Bid", "if (granted == null) {", "if (true) {"),
 				new Bug("the attempt of somebody who has left is forgotten", "Bid",
-						"this.lock.engine.pendingReleases.add(this, now, then);", ""),
+						"this.lock.releaseLater(this, now, then);", ""),
 				new Bug("a pending release is forgotten too early", "PendingReleases",
 						"return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;", "return true;"),
 				new Bug("a stale message is believed", "Bid", "&& message.acquired().token() > this.deniedToken", ""),
