@@ -34,7 +34,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final Engine engine;
 
-	private final Rejections refusals;
+	private final Rejections rejections;
 
 	private final LockSettings settings;
 
@@ -48,7 +48,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	Acquirer(Engine engine, LockSettings settings, DeadlockWatch deadlocks, Supplier<@Nullable HeldPool> pools) {
 		this.engine = engine;
-		this.refusals = engine.refusals();
+		this.rejections = engine.rejections();
 		this.settings = settings;
 		this.reentry = new Reentry(engine);
 		this.deadlocks = deadlocks;
@@ -115,7 +115,7 @@ final class Acquirer implements LockBatches.Factory {
 			// completing it.
 			CompletionStage<LockLease> stage = result;
 			stage.whenComplete(
-					(lease, failure) -> this.engine.leave(waiter, this.refusals.interrupted(waiter.call.request())));
+					(lease, failure) -> this.engine.leave(waiter, this.rejections.interrupted(waiter.call.request())));
 			if (waiter.isInLine()) {
 				waiter.decided().thenRun(leaveInTime(waiter));
 			}
@@ -161,14 +161,14 @@ final class Acquirer implements LockBatches.Factory {
 	private void join(Waiter waiter) {
 		this.engine.join(waiter);
 		if (waiter.waiting) {
-			this.engine.listeners.tellWait(waiter);
+			this.engine.listeners.publishWait(waiter);
 		}
 	}
 
 	private Decision await(Waiter waiter) {
 
 		if (Thread.currentThread().isInterrupted()) {
-			return this.refusals.interrupted(waiter.call.request());
+			return this.rejections.interrupted(waiter.call.request());
 		}
 		waiter.pool = heldPool();
 		join(waiter);
@@ -185,7 +185,7 @@ final class Acquirer implements LockBatches.Factory {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			this.engine.leave(waiter, this.refusals.interrupted(waiter.call.request()));
+			this.engine.leave(waiter, this.rejections.interrupted(waiter.call.request()));
 		}
 		finally {
 			if (resume != null) {
@@ -204,8 +204,8 @@ final class Acquirer implements LockBatches.Factory {
 		LockRequest request = waiter.call.request();
 		Listeners listeners = this.engine.listeners;
 		// If listeners have not heard of the wait yet, they never will.
-		if (waiter.waiting && !waiter.waitTold.compareAndSet(false, true)) {
-			listeners.reportHere(waiter, () -> listeners.tellHere((listener) -> listener.waitEnded(request)));
+		if (waiter.waiting && !waiter.waitPublished.compareAndSet(false, true)) {
+			listeners.reportHere(waiter, () -> listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
 		if (outcome instanceof Refused refused) {
 			throw notAcquired(waiter, refused.exception().get());
@@ -216,7 +216,7 @@ final class Acquirer implements LockBatches.Factory {
 		}
 		lease.drop();
 		if (waiter.isTimeUp(this.engine.now())) {
-			throw notAcquired(waiter, this.refusals.expired(request));
+			throw notAcquired(waiter, this.rejections.expired(request));
 		}
 		return null;
 	}
@@ -228,9 +228,9 @@ final class Acquirer implements LockBatches.Factory {
 		}
 		Section section = lease.section();
 		section.delivered = true;
-		this.engine.listeners.tellHere((listener) -> listener.acquired(lease, waited, section.origin));
+		this.engine.listeners.publishHere((listener) -> listener.acquired(lease, waited, section.origin));
 		// It may have been lost before it was delivered.
-		section.tellLoss(/* here= */ true);
+		section.publishLoss(/* here= */ true);
 		return true;
 	}
 
@@ -241,7 +241,7 @@ final class Acquirer implements LockBatches.Factory {
 		// The wait time may be configured, and distinguishes a call that did not wait.
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockRequest complete = request.waitTime(Objects.requireNonNull(options.waitTime()));
-		this.engine.listeners.tellHere((listener) -> listener.notAcquired(complete, failure, waited));
+		this.engine.listeners.publishHere((listener) -> listener.notAcquired(complete, failure, waited));
 		return failure;
 	}
 
@@ -258,13 +258,13 @@ final class Acquirer implements LockBatches.Factory {
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
 		if (request.maxHolders() > 1 && !traits.has(sharing)) {
-			throw this.refusals.unsupported(request, "allows several holders");
+			throw this.rejections.unsupported(request, "allows several holders");
 		}
 		if (request.fair() && !traits.has(StoreFeature.QUEUE)) {
-			throw this.refusals.unsupported(request, "is fair");
+			throw this.rejections.unsupported(request, "is fair");
 		}
 		if (call.leaseTime().compareTo(traits.minLease()) < 0 || call.firstLease().compareTo(traits.maxLease()) > 0) {
-			throw this.refusals.leaseOutOfRange(request, call.firstLease(), traits);
+			throw this.rejections.leaseOutOfRange(request, call.firstLease(), traits);
 		}
 		return call;
 	}

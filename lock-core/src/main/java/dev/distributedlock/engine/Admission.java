@@ -116,7 +116,7 @@ final class Admission {
 	}
 
 	/** Records the response to an admitted command. */
-	synchronized void completed(Ticket ticket, boolean succeeded, long now, Queue<Runnable> then) {
+	synchronized void completed(Ticket ticket, boolean succeeded, long now, Queue<Runnable> effects) {
 		long duration = now - ticket.since;
 		if (succeeded) {
 			this.aliveAt = now;
@@ -128,7 +128,7 @@ final class Admission {
 		else if (succeeded) {
 			fast(ticket, now);
 		}
-		leave(ticket, now, then);
+		leave(ticket, now, effects);
 	}
 
 	private void fast(Ticket ticket, long now) {
@@ -171,20 +171,20 @@ final class Admission {
 	}
 
 	/** Passes on the place of a command that has completed, or is not sent after all. */
-	synchronized void leave(Ticket ticket, long now, Queue<Runnable> then) {
+	synchronized void leave(Ticket ticket, long now, Queue<Runnable> effects) {
 		if (ticket.epoch == this.epoch) {
 			ticket.epoch = 0;
 			this.inFlight--;
 		}
-		admitWaiting(now, then);
+		admitWaiting(now, effects);
 	}
 
-	private void admitWaiting(long now, Queue<Runnable> then) {
+	private void admitWaiting(long now, Queue<Runnable> effects) {
 		while (this.waiting > 0 && this.inFlight < this.limit) {
 			Ticket next = nextQueue().remove();
 			this.waiting--;
 			admit(next, now);
-			then.add(() -> next.turn.takeTurn(next, /* admitted= */ true));
+			effects.add(() -> next.turn.takeTurn(next, /* admitted= */ true));
 		}
 	}
 
@@ -209,12 +209,12 @@ final class Admission {
 	}
 
 	/** Keeps the queues moving while the store is silent. */
-	synchronized void due(long now, Queue<Runnable> then) {
+	synchronized void due(long now, Queue<Runnable> effects) {
 		if (pause(now) > 0) {
 			return;
 		}
 		if (now - this.aliveAt >= this.timeout) {
-			List.of(this.releases, this.attempts, this.retries).forEach((queue) -> rejectOverdue(queue, now, then));
+			List.of(this.releases, this.attempts, this.retries).forEach((queue) -> rejectOverdue(queue, now, effects));
 			// Not every store reports a timeout.
 			if (now - this.reducedAt >= this.timeout) {
 				reduce(0.25, now);
@@ -223,14 +223,14 @@ final class Admission {
 		this.epoch++;
 		this.inFlight = 0;
 		this.writtenOffAt = now;
-		admitWaiting(now, then);
+		admitWaiting(now, effects);
 	}
 
-	private void rejectOverdue(Queue<Ticket> queue, long now, Queue<Runnable> then) {
+	private void rejectOverdue(Queue<Ticket> queue, long now, Queue<Runnable> effects) {
 		while (!queue.isEmpty() && now - queue.element().since >= this.timeout) {
 			Ticket overdue = queue.remove();
 			this.waiting--;
-			then.add(() -> overdue.turn.takeTurn(overdue, /* admitted= */ false));
+			effects.add(() -> overdue.turn.takeTurn(overdue, /* admitted= */ false));
 		}
 	}
 

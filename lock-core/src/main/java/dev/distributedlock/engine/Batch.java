@@ -80,10 +80,11 @@ final class Batch {
 	 * Acquires the locks without blocking, and adds their leases to a list.
 	 * @param call ends the batch early when it completes
 	 * @param last runs after the leases were added
-	 * @param then receives the failure of the batch or of {@code last}, if there is one
+	 * @param effects receives the failure of the batch or of {@code last}, if there is
+	 * one
 	 */
 	void acquireAsync(List<LockLease> leases, CompletionStage<?> call, Runnable last,
-			Consumer<@Nullable Throwable> then) {
+			Consumer<@Nullable Throwable> effects) {
 		try {
 			CompletableFuture<?> ended = CommandGroup.send(() -> send(/* pool= */ null));
 			Runnable timer = this.engine.time.after(timeLeft(), this::giveUp);
@@ -100,7 +101,7 @@ final class Batch {
 					giveBackRest();
 				}
 				finally {
-					then.accept(failure);
+					effects.accept(failure);
 				}
 			});
 			ready.complete(true);
@@ -144,7 +145,7 @@ final class Batch {
 			return DONE;
 		}
 		Section section = granted.lease().section();
-		this.engine.happen(section.lock, (now, then) -> section.lock.releaseUnused(section, now, then));
+		this.engine.dispatch(section.lock, (now, effects) -> section.lock.releaseUnused(section, now, effects));
 		return section.released.thenApply(Objects::requireNonNull);
 	}
 
@@ -155,8 +156,8 @@ final class Batch {
 
 	/** Does the same for a caller that was interrupted or has cancelled its future. */
 	private void cancel() {
-		Rejections refusals = this.engine.refusals();
-		this.waiters.forEach((waiter) -> this.engine.leave(waiter, refusals.interrupted(waiter.call.request())));
+		Rejections rejections = this.engine.rejections();
+		this.waiters.forEach((waiter) -> this.engine.leave(waiter, rejections.interrupted(waiter.call.request())));
 	}
 
 	/** Passes the confirmed locks to the caller, up to the first one that has expired. */

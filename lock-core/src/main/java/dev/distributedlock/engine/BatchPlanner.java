@@ -72,11 +72,12 @@ final class BatchPlanner implements LockBatches {
 	}
 
 	@Override
-	public boolean acquireAsync(List<LockLease> leases, CompletionStage<?> call, Consumer<@Nullable Throwable> then) {
+	public boolean acquireAsync(List<LockLease> leases, CompletionStage<?> call,
+			Consumer<@Nullable Throwable> effects) {
 		int from = leases.size();
 		Batch batch = plan(from, /* thread= */ null);
 		if (batch != null) {
-			batch.acquireAsync(leases, call, () -> ended(batch, from, leases.size()), then);
+			batch.acquireAsync(leases, call, () -> ended(batch, from, leases.size()), effects);
 		}
 		return batch != null;
 	}

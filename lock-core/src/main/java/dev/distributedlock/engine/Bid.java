@@ -81,7 +81,7 @@ final class Bid implements Admission.Turn {
 	@Nullable LockHolder holder;
 
 	/** The failure of the latest attempt. */
-	@Nullable LockStoreException trouble;
+	@Nullable LockStoreException lastFailure;
 
 	private @Nullable Grant grant;
 
@@ -132,10 +132,10 @@ final class Bid implements Admission.Turn {
 	}
 
 	/** Sends the next attempt as soon as it is admitted. */
-	void ask(Waiter waiter, long now, Queue<Runnable> then) {
-		Ticket ticket = new Ticket((this.trouble != null) ? Kind.RETRY : Kind.ATTEMPT, this);
-		if (this.lock.admit(ticket, now, then)) {
-			send(waiter, ticket, now, then);
+	void ask(Waiter waiter, long now, Queue<Runnable> effects) {
+		Ticket ticket = new Ticket((this.lastFailure != null) ? Kind.RETRY : Kind.ATTEMPT, this);
+		if (this.lock.admit(ticket, now, effects)) {
+			send(waiter, ticket, now, effects);
 		}
 		else {
 			this.unanswered |= this.attempt != null;
@@ -147,38 +147,38 @@ final class Bid implements Admission.Turn {
 		}
 	}
 
-	private void send(Waiter waiter, Ticket ticket, long now, Queue<Runnable> then) {
+	private void send(Waiter waiter, Ticket ticket, long now, Queue<Runnable> effects) {
 		Attempt next = attempt(waiter, now);
-		then.add(() -> this.lock.sendAttempt(next, ticket));
+		effects.add(() -> this.lock.sendAttempt(next, ticket));
 	}
 
 	@Override
 	public void takeTurn(Ticket ticket, boolean admitted) {
-		this.lock.dispatch((now, then) -> sendQueued(ticket, admitted, now, then));
+		this.lock.dispatch((now, effects) -> sendQueued(ticket, admitted, now, effects));
 	}
 
 	/** Sends a queued attempt, unless its response would come too late for the caller. */
-	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> then) {
+	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> effects) {
 		Waiter caller = (this.lock.asking == this && this.queued == ticket) ? caller() : null;
 		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime()) {
-			send(caller, ticket, now, then);
+			send(caller, ticket, now, effects);
 			return;
 		}
-		this.lock.leaveAdmission(ticket, now, then);
+		this.lock.leaveAdmission(ticket, now, effects);
 		if (caller == null) {
 			return;
 		}
 		this.queued = null;
 		if (admitted && this.denied) {
 			// The store works and has denied the lock, so the caller finds it busy.
-			this.dueAt = now + caller.patience(now) + Backoff.SHORTEST;
+			this.dueAt = now + caller.remainingWait(now) + Backoff.SHORTEST;
 			return;
 		}
-		Rejections refusals = this.lock.policy.refusals;
-		LockStoreException failure = admitted ? refusals.overloaded() : refusals.noAnswer();
-		this.trouble = failure;
-		then.add(() -> this.lock.commandFailed(Command.ACQUIRE, failure));
-		retry(backoff().afterFailure(), now, then);
+		Rejections rejections = this.lock.policy.rejections;
+		LockStoreException failure = admitted ? rejections.overloaded() : rejections.noAnswer();
+		this.lastFailure = failure;
+		effects.add(() -> this.lock.commandFailed(Command.ACQUIRE, failure));
+		retry(backoff().afterFailure(), now, effects);
 	}
 
 	/** Records that an attempt is about to be sent. */
@@ -204,27 +204,27 @@ final class Bid implements Admission.Turn {
 	/** Processes the answer to an attempt: a result, or else a failure. */
 	@SuppressWarnings("ReferenceEquality")
 	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
-			Queue<Runnable> then) {
+			Queue<Runnable> effects) {
 		this.responded |= result instanceof Acquired || (result != null && this.stored);
 		if (this.lock.asking != this) {
-			answeredLate(result, now, then);
+			answeredLate(result, now, effects);
 		}
 		else if (answered == this.attempt) {
 			this.attempt = null;
-			this.trouble = failure;
+			this.lastFailure = failure;
 			if (result instanceof Acquired acquired) {
-				acquired(new Grant(this, acquired, answered.sentAt, this.command.lease().toNanos(), now), now, then);
+				acquired(new Grant(this, acquired, answered.sentAt, this.command.lease().toNanos(), now), now, effects);
 			}
 			else if (result instanceof Denied denial) {
 				this.denied = true;
 				this.deniedAt = answered.sentAt;
 				this.deniedToken = denial.lastToken();
 				this.holder = denial.holder();
-				retry(backoff().afterDenial(denial.holder()), now, then);
+				retry(backoff().afterDenial(denial.holder()), now, effects);
 			}
 			else {
 				this.unanswered = true;
-				retry(backoff().afterFailure(), now, then);
+				retry(backoff().afterFailure(), now, effects);
 			}
 		}
 	}
@@ -242,12 +242,12 @@ final class Bid implements Admission.Turn {
 		return (first != null && suits(first) && !this.lock.policy.closed) ? first : null;
 	}
 
-	private void acquired(Grant granted, long now, Queue<Runnable> then) {
+	private void acquired(Grant granted, long now, Queue<Runnable> effects) {
 		Waiter caller = caller();
 		this.stored = true;
 		if (caller == null) {
 			this.grant = granted;
-			this.lock.release(granted, now, then);
+			this.lock.release(granted, now, effects);
 		}
 		else if (this.ended || granted.isExpired(now)) {
 			// The same owner gets a new lease, whether or not the store has ended this
@@ -255,46 +255,47 @@ final class Bid implements Admission.Turn {
 			this.dueAt = now;
 		}
 		else {
-			use(granted, caller, now, then);
+			use(granted, caller, now, effects);
 		}
 	}
 
-	private void use(Grant granted, Waiter caller, long now, Queue<Runnable> then) {
+	private void use(Grant granted, Waiter caller, long now, Queue<Runnable> effects) {
 		this.grant = granted;
-		this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, then);
+		this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, effects);
 	}
 
 	/** Plans the next attempt, and lets the caller wait for it or refuses the caller. */
-	private void retry(long pause, long now, Queue<Runnable> then) {
+	private void retry(long pause, long now, Queue<Runnable> effects) {
 		Waiter caller = caller();
 		if (caller == null) {
 			return;
 		}
-		if (this.trouble != null && !this.trouble.isRetryable()) {
+		if (this.lastFailure != null && !this.lastFailure.isRetryable()) {
 			this.dueAt = now;
-			this.lock.decide(caller, this.lock.timeout(caller, now), then);
+			this.lock.decide(caller, this.lock.timeout(caller, now), effects);
 			return;
 		}
 		// The next attempt comes after half of the remaining wait time at the latest.
-		this.dueAt = now + (this.signalled ? 0 : Math.min(pause, Math.max(caller.patience(now) / 2, Backoff.SHORTEST)));
+		this.dueAt = now
+				+ (this.signalled ? 0 : Math.min(pause, Math.max(caller.remainingWait(now) / 2, Backoff.SHORTEST)));
 		boolean waited = caller.waiting;
-		this.lock.beginWaiting(caller, now, then);
+		this.lock.beginWaiting(caller, now, effects);
 		if (caller.waiting && !waited) {
 			Listeners listeners = this.lock.listeners();
-			then.add(() -> listeners.report(caller, () -> listeners.tellWait(caller)));
+			effects.add(() -> listeners.report(caller, () -> listeners.publishWait(caller)));
 		}
 	}
 
 	/** Processes an answer after a message was faster, or after the bid was given up. */
-	private void answeredLate(@Nullable AcquireResult result, long now, Queue<Runnable> then) {
+	private void answeredLate(@Nullable AcquireResult result, long now, Queue<Runnable> effects) {
 		Grant granted = this.grant;
 		if (granted == null) {
-			releaseLater(now, then);
+			releaseLater(now, effects);
 		}
 		else if (result instanceof Acquired acquired && acquired.token() != granted.firstToken()) {
 			// The store has lost the grant, and has made a new one that nobody needs.
-			this.lock.lose(granted, Reason.NOT_HELD, now, then);
-			releaseLater(now, then);
+			this.lock.lose(granted, Reason.NOT_HELD, now, effects);
+			releaseLater(now, effects);
 		}
 	}
 
@@ -303,7 +304,7 @@ final class Bid implements Admission.Turn {
 	 * time in the message, or else from the last denial. If the message may be older than
 	 * that denial, or too little of the lease is left, another attempt asks the store.
 	 */
-	void pushed(StoreListener.Grant message, long now, Queue<Runnable> then) {
+	void pushed(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		Long since = message.since();
 		boolean later = this.denied && message.acquired().token() > this.deniedToken;
 		boolean proved = later || (since != null && (!this.denied || since - this.deniedAt > 0));
@@ -313,7 +314,7 @@ final class Bid implements Admission.Turn {
 		if (proved && !this.ended && caller != null && this.lock.releasing == null
 				&& granted.isEnoughFor(caller.call, now)) {
 			this.unanswered |= this.attempt != null;
-			use(granted, caller, now, then);
+			use(granted, caller, now, effects);
 		}
 		else {
 			wake(now);
@@ -321,16 +322,16 @@ final class Bid implements Admission.Turn {
 	}
 
 	/** Ends a bid that the store has not granted, as far as this JVM knows. */
-	void giveUp(long now, Queue<Runnable> then) {
+	void giveUp(long now, Queue<Runnable> effects) {
 		this.unanswered |= this.attempt != null;
 		if (this.stored || this.unanswered) {
-			releaseLater(now, then);
+			releaseLater(now, effects);
 		}
 	}
 
 	/** Releases whatever the store has of the owner, in the background. */
-	void releaseLater(long now, Queue<Runnable> then) {
-		this.lock.releaseLater(this, now, then);
+	void releaseLater(long now, Queue<Runnable> effects) {
+		this.lock.releaseLater(this, now, effects);
 	}
 
 	/**

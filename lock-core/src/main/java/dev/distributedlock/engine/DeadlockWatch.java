@@ -147,9 +147,9 @@ final class DeadlockWatch {
 				"Deadlock: {}. {}. Next step: acquire these locks in the same order everywhere, or together", callers,
 				fails ? "The call of the last holder fails" : "They wait until a wait time has passed"));
 		LockRequest request = last.call.request();
-		listeners.tell((listener) -> listener.deadlocked(request, deadlock));
+		listeners.publish((listener) -> listener.deadlocked(request, deadlock));
 		if (fails) {
-			this.engine.leave(last, this.engine.refusals().deadlock(request, callers));
+			this.engine.leave(last, this.engine.rejections().deadlock(request, callers));
 		}
 	}
 

@@ -78,16 +78,16 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
 		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
-		Rejections refusals = new Rejections(builder.keys, builder.storeName, timeout);
+		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout);
 		// They run code of callers, which may block or wait for another lock. The common
 		// pool has too few threads for that.
 		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");
 		Stream<LockListener> all = Stream.concat(Stream.of(new LockLog(builder.keys)), builder.listeners.stream());
 		Listeners listeners = new Listeners(all.toList(),
 				new EventQueue((time == this.timer) ? this.eventThread : time), threads);
-		Gateway gateway = new Gateway(builder.store, builder.storeName, time, timeout, refusals, listeners);
+		Gateway gateway = new Gateway(builder.store, builder.storeName, time, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
-		Policy policy = new Policy(builder.instance, handOver, refusals, Deadline.nanos(timeout), gateway.traits,
+		Policy policy = new Policy(builder.instance, handOver, rejections, Deadline.nanos(timeout), gateway.traits,
 				Backoff.RANDOM, builder.mdc ? builder.keys : null,
 				new WaitLimits(this.settings, builder.requestThreads));
 		// Two queues, so that a release never waits behind the work of new holders.

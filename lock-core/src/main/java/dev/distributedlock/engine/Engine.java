@@ -100,8 +100,8 @@ final class Engine {
 		return this.gateway.traits;
 	}
 
-	Rejections refusals() {
-		return this.policy.refusals;
+	Rejections rejections() {
+		return this.policy.rejections;
 	}
 
 	String nextOwner() {
@@ -122,21 +122,21 @@ final class Engine {
 	}
 
 	/** Runs an event of a lock under its monitor, and then its effects. */
-	void happen(LocalLock lock, Event event) {
-		Queue<Runnable> then = new ArrayDeque<>(3);
+	void dispatch(LocalLock lock, Event event) {
+		Queue<Runnable> effects = new ArrayDeque<>(3);
 		long now;
 		long pause;
 		synchronized (lock) {
 			now = now();
-			event.happen(now, then);
-			lock.proceed(now, then);
+			event.apply(now, effects);
+			lock.proceed(now, effects);
 			pause = lock.pause(now);
 		}
 		try {
-			this.heartbeat.lookWithin(pause, now);
+			this.heartbeat.tickWithin(pause, now);
 		}
 		finally {
-			perform(then);
+			perform(effects);
 		}
 	}
 
@@ -178,9 +178,9 @@ final class Engine {
 		while (waiter.lock == null) {
 			LocalLock lock = this.locks.computeIfAbsent(id, (missing) -> new LocalLock(this, key, id));
 			this.heartbeat.start();
-			happen(lock, (now, then) -> {
+			dispatch(lock, (now, effects) -> {
 				if (!lock.removed) {
-					lock.join(waiter, now, then);
+					lock.join(waiter, now, effects);
 				}
 			});
 		}
@@ -193,7 +193,7 @@ final class Engine {
 	void leave(Waiter waiter, @Nullable Refused reason) {
 		LocalLock lock = waiter.lock;
 		if (lock != null && !waiter.outcome.isDone()) {
-			happen(lock, (now, then) -> lock.leave(waiter, reason, now, then));
+			dispatch(lock, (now, effects) -> lock.leave(waiter, reason, now, effects));
 		}
 	}
 
@@ -201,7 +201,7 @@ final class Engine {
 	void wake(LockKey key) {
 		LocalLock lock = this.locks.get(key);
 		if (lock != null) {
-			happen(lock, lock::wake);
+			dispatch(lock, lock::wake);
 		}
 	}
 
@@ -209,11 +209,11 @@ final class Engine {
 	 * Admits a command, or queues it until its turn.
 	 * @return whether it may be sent now
 	 */
-	boolean admit(Ticket ticket, long now, Queue<Runnable> then) {
+	boolean admit(Ticket ticket, long now, Queue<Runnable> effects) {
 		if (this.admission.enter(ticket, now)) {
 			return true;
 		}
-		then.add(() -> this.heartbeat.lookWithin(this.admission.pause(now), now));
+		effects.add(() -> this.heartbeat.tickWithin(this.admission.pause(now), now));
 		return false;
 	}
 
@@ -223,9 +223,9 @@ final class Engine {
 		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
 				(store) -> store.acquire(bid.command), (result, failure) -> {
 					subscribeIfDenied(bid.command, result);
-					happen(bid.lock, (now, then) -> {
-						this.admission.completed(ticket, failure == null, now, then);
-						bid.answered(attempt, result, failure, now, then);
+					dispatch(bid.lock, (now, effects) -> {
+						this.admission.completed(ticket, failure == null, now, effects);
+						bid.answered(attempt, result, failure, now, effects);
 					});
 				});
 	}
@@ -234,9 +234,9 @@ final class Engine {
 		Bid bid = grant.bid;
 		this.gateway.send(Command.RELEASE, this.gateway.deadline(sentAt, /* waiter= */ null),
 				(store) -> store.release(bid.lock.key, bid.owner(), grant.firstToken()),
-				(held, failure) -> happen(bid.lock, (now, then) -> {
-					this.admission.completed(ticket, failure == null, now, then);
-					grant.released(held, failure, now, then);
+				(held, failure) -> dispatch(bid.lock, (now, effects) -> {
+					this.admission.completed(ticket, failure == null, now, effects);
+					grant.released(held, failure, now, effects);
 				}));
 	}
 
@@ -248,10 +248,10 @@ final class Engine {
 				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (answer, failure) -> {
 					AcquireResult result = (answer != null) ? answer.next() : null;
 					subscribeIfDenied(next.command, result);
-					happen(next.lock, (now, then) -> {
-						this.admission.completed(ticket, failure == null, now, then);
-						grant.released((answer != null) ? answer.released() : null, failure, now, then);
-						next.answered(attempt, result, failure, now, then);
+					dispatch(next.lock, (now, effects) -> {
+						this.admission.completed(ticket, failure == null, now, effects);
+						grant.released((answer != null) ? answer.released() : null, failure, now, effects);
+						next.answered(attempt, result, failure, now, effects);
 					});
 				});
 	}
@@ -297,7 +297,7 @@ final class Engine {
 	@FunctionalInterface
 	interface Event {
 
-		void happen(long now, Queue<Runnable> then);
+		void apply(long now, Queue<Runnable> effects);
 
 	}
 

@@ -53,7 +53,7 @@ final class Gateway {
 
 	private final Duration timeout;
 
-	private final Rejections refusals;
+	private final Rejections rejections;
 
 	private final Listeners listeners;
 
@@ -65,13 +65,13 @@ final class Gateway {
 
 	private volatile boolean closed;
 
-	Gateway(LockStore store, String name, Timeline time, Duration timeout, Rejections refusals, Listeners listeners) {
+	Gateway(LockStore store, String name, Timeline time, Duration timeout, Rejections rejections, Listeners listeners) {
 		this.store = store;
 		this.traits = store.traits();
 		this.name = name;
 		this.time = time;
 		this.timeout = timeout;
-		this.refusals = refusals;
+		this.rejections = rejections;
 		this.listeners = listeners;
 		this.state = new StoreState(name, store, time, timeout, listeners);
 	}
@@ -154,7 +154,7 @@ final class Gateway {
 		}
 		CompletableFuture<T> answer = CompletableFuture.completedFuture(this.store).thenCompose(question);
 		if (!Deadline.await(answer, Deadline.nanos(this.timeout), this.time)) {
-			throw this.refusals.noAnswer();
+			throw this.rejections.noAnswer();
 		}
 		try {
 			return answer.join();
@@ -166,7 +166,7 @@ final class Gateway {
 
 	/** Records that the store has not answered in time, and returns the failure. */
 	LockStoreException timedOut(Command kind) {
-		return failed(kind, this.refusals.noAnswer());
+		return failed(kind, this.rejections.noAnswer());
 	}
 
 	/** Records that a command has failed, and returns the failure. */

@@ -107,12 +107,12 @@ final class Grant implements Admission.Turn {
 	@Override
 	public void takeTurn(Ticket ticket, boolean admitted) {
 		LocalLock lock = this.bid.lock;
-		lock.dispatch((now, then) -> {
+		lock.dispatch((now, effects) -> {
 			if (admitted && lock.releasing == this) {
-				then.add(() -> lock.sendRelease(this, ticket, now));
+				effects.add(() -> lock.sendRelease(this, ticket, now));
 			}
 			else {
-				lock.leaveAdmission(ticket, now, then);
+				lock.leaveAdmission(ticket, now, effects);
 			}
 		});
 	}
@@ -120,43 +120,43 @@ final class Grant implements Admission.Turn {
 	/**
 	 * Processes the answer to its release: whether it was still held, or else a failure.
 	 */
-	void released(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> then) {
+	void released(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing != this) {
 			return;
 		}
 		lock.releasing = null;
 		if (held == null || this.bid.unanswered) {
-			this.bid.releaseLater(now, then);
+			this.bid.releaseLater(now, effects);
 		}
 		Section section = this.last;
 		if (section != null && failure != null) {
-			then.add(() -> lock.listeners().later(() -> LockMessages.unconfirmed(section, failure)));
-			section.conclude(Outcome.UNCONFIRMED, then);
+			effects.add(() -> lock.listeners().later(() -> LockMessages.unconfirmed(section, failure)));
+			section.conclude(Outcome.UNCONFIRMED, effects);
 		}
 		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {
-			section.lose(Reason.NOT_HELD, now, then);
-			section.conclude(Outcome.LOST, then);
+			section.lose(Reason.NOT_HELD, now, effects);
+			section.conclude(Outcome.LOST, effects);
 		}
 		else {
 			// A holder that closes in time has not lost the lock, however late the
 			// release arrives. During a shutdown, a second release may have been faster.
-			concludeLast(Outcome.RELEASED, then);
+			concludeLast(Outcome.RELEASED, effects);
 		}
 	}
 
 	/** Stops waiting for the answer to its release. */
-	void releaseTimedOut(long now, Queue<Runnable> then) {
+	void releaseTimedOut(long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing == this) {
-			then.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
-			released(/* held= */ null, lock.policy.refusals.noAnswer(), now, then);
+			effects.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
+			released(/* held= */ null, lock.policy.rejections.noAnswer(), now, effects);
 		}
 	}
 
-	void concludeLast(Outcome outcome, Queue<Runnable> then) {
+	void concludeLast(Outcome outcome, Queue<Runnable> effects) {
 		if (this.last != null) {
-			this.last.conclude(outcome, then);
+			this.last.conclude(outcome, effects);
 		}
 	}
 

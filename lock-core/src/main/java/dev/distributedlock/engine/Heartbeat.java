@@ -95,7 +95,7 @@ final class Heartbeat {
 	}
 
 	/** Ensures that all locks are looked at within the given time. */
-	void lookWithin(long pause, long now) {
+	void tickWithin(long pause, long now) {
 		if (pause >= PERIOD || this.ended) {
 			return;
 		}
@@ -133,26 +133,26 @@ final class Heartbeat {
 		if (!renewals.isEmpty()) {
 			send(renewals);
 		}
-		Queue<Runnable> then = new ArrayDeque<>();
-		this.engine.admission.due(start, then);
-		this.engine.perform(then);
-		lookWithin(this.engine.admission.pause(start), start);
+		Queue<Runnable> effects = new ArrayDeque<>();
+		this.engine.admission.due(start, effects);
+		this.engine.perform(effects);
+		tickWithin(this.engine.admission.pause(start), start);
 		this.engine.pendingReleases.sendDue();
 		this.rest = Math.min(MAX_REST, 4 * (this.engine.now() - start));
 	}
 
 	private void look(LocalLock lock, List<Renewal> renewals, boolean early) {
 		try {
-			this.engine.happen(lock, (now, then) -> {
-				lock.due(now, then);
+			this.engine.dispatch(lock, (now, effects) -> {
+				lock.due(now, effects);
 				Section section = lock.section;
 				if (section != null) {
-					section.renewer.collect(renewals, early, now, then);
+					section.renewer.collect(renewals, early, now, effects);
 				}
 				if (section != null && now - section.grant.grantedAt >= PERIOD && !this.engine.gateway.isSubscribed()
 						&& this.engine.traits().has(StoreFeature.REVOCATION)) {
 					// An operator may take away a lock that is held for long.
-					then.add(() -> this.engine.gateway.subscribe(this.engine.messages));
+					effects.add(() -> this.engine.gateway.subscribe(this.engine.messages));
 				}
 			});
 		}
@@ -171,7 +171,7 @@ final class Heartbeat {
 			CompletionStage<Boolean> answer = answers.get(i);
 			LocalLock lock = renewal.grant().bid.lock;
 			gateway.send(Command.RENEW, CommandDeadline.NONE, (store) -> answer, (held, failure) -> this.engine
-				.happen(lock, (now, then) -> renewal.answered(held, failure, now, then)));
+				.dispatch(lock, (now, effects) -> renewal.answered(held, failure, now, effects)));
 		}
 	}
 

@@ -178,7 +178,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 	}
 
 	void expire() {
-		this.engine.happen(this.section.lock, (now, then) -> this.section.lock.expire(this.section, now, then));
+		this.engine.dispatch(this.section.lock, (now, effects) -> this.section.lock.expire(this.section, now, effects));
 	}
 
 	@Override
@@ -193,7 +193,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 		LockOptions.builder().leaseTime(leaseTime).build();
 		Duration longest = this.engine.traits().maxLease();
 		if (leaseTime.compareTo(longest) > 0) {
-			throw this.engine.refusals().leaseTooLong(leaseTime, longest);
+			throw this.engine.rejections().leaseTooLong(leaseTime, longest);
 		}
 		ensureValid();
 		extendNow(leaseTime);
@@ -250,7 +250,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 
 	@Override
 	public void staleWrite(StaleTokenException refusal) {
-		this.engine.listeners.tellHere((listener) -> listener.staleWrite(this, refusal));
+		this.engine.listeners.publishHere((listener) -> listener.staleWrite(this, refusal));
 	}
 
 	@Override
@@ -275,9 +275,9 @@ final class HeldLease implements LockLease, LeaseHooks {
 		if (markClosed()) {
 			if (end(used)) {
 				if (!Deadline.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
-					this.engine.happen(this.section.lock, this.section.grant::releaseTimedOut);
+					this.engine.dispatch(this.section.lock, this.section.grant::releaseTimedOut);
 				}
-				this.section.tellEnd(/* here= */ true);
+				this.section.publishEnd(/* here= */ true);
 			}
 			if (this.section.loss != null) {
 				throw LockMessages.lostException(this.section, this.engine.now());
@@ -320,7 +320,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 
 	private void complete(CompletableFuture<Void> result, boolean last) {
 		if (last) {
-			this.section.tellEnd(/* here= */ true);
+			this.section.publishEnd(/* here= */ true);
 		}
 		if (this.section.loss != null) {
 			result.completeExceptionally(LockMessages.lostException(this.section, this.engine.now()));
@@ -338,29 +338,29 @@ final class HeldLease implements LockLease, LeaseHooks {
 		Thread holder = this.acquirer;
 		endScope();
 		if (holder != null && holder != Thread.currentThread()) {
-			this.engine.listeners.tellHere(
+			this.engine.listeners.publishHere(
 					(listener) -> listener.closedElsewhere(this, holder.getName(), Thread.currentThread().getName()));
 		}
 		LocalLock lock = this.section.lock;
 		boolean[] last = new boolean[1];
-		this.engine.happen(lock, (now, then) -> {
+		this.engine.dispatch(lock, (now, effects) -> {
 			if (!used) {
 				this.section.unused(this, now);
 			}
 			last[0] = this.section.allClosed();
 			if (last[0]) {
 				this.section.closing = true;
-				lock.closed(this.section, now, then);
+				lock.closed(this.section, now, effects);
 			}
 			else {
-				lock.expire(this.section, now, then);
+				lock.expire(this.section, now, effects);
 			}
 		});
 		return last[0];
 	}
 
 	private String described() {
-		return this.engine.refusals().describe(this.name, key());
+		return this.engine.rejections().describe(this.name, key());
 	}
 
 	@Override

@@ -52,23 +52,23 @@ final class Listeners {
 	}
 
 	/** Calls all registered listeners on the current thread, which must be a caller's. */
-	void tellHere(Consumer<LockListener> event) {
+	void publishHere(Consumer<LockListener> event) {
 		for (LockListener listener : this.registered) {
 			runSafely(event, listener);
 		}
 	}
 
 	/** Calls all registered listeners later, on the thread for events. */
-	void tell(Consumer<LockListener> event) {
-		later(() -> tellHere(event));
+	void publish(Consumer<LockListener> event) {
+		later(() -> publishHere(event));
 	}
 
 	/**
 	 * Tells listeners that a caller waits, unless they were told or it no longer does.
 	 */
-	void tellWait(Waiter waiter) {
-		if (waiter.waitTold.compareAndSet(false, true)) {
-			tellHere((listener) -> listener.waitStarted(waiter.call.request()));
+	void publishWait(Waiter waiter) {
+		if (waiter.waitPublished.compareAndSet(false, true)) {
+			publishHere((listener) -> listener.waitStarted(waiter.call.request()));
 		}
 	}
 
@@ -78,7 +78,7 @@ final class Listeners {
 	 * them there.
 	 */
 	void reportHere(Waiter subject, Runnable report) {
-		if (subject.untold.get() == 0 || !report(subject, report)) {
+		if (subject.pendingEvents.get() == 0 || !report(subject, report)) {
 			report.run();
 		}
 	}
@@ -88,13 +88,13 @@ final class Listeners {
 	 * @return {@code false} if too many reports are waiting, so that it was dropped
 	 */
 	boolean report(Waiter subject, Runnable report) {
-		subject.untold.incrementAndGet();
+		subject.pendingEvents.incrementAndGet();
 		boolean waits = later(() -> {
 			report.run();
-			subject.untold.decrementAndGet();
+			subject.pendingEvents.decrementAndGet();
 		});
 		if (!waits) {
-			subject.untold.decrementAndGet();
+			subject.pendingEvents.decrementAndGet();
 		}
 		return waits;
 	}
@@ -109,20 +109,20 @@ final class Listeners {
 	}
 
 	/** Notifies a holder of the loss of its lock, on a thread of its own. */
-	void tellLoss(Section.LossListener listener, LockLostEvent loss) {
-		Runnable telling = () -> {
+	void publishLoss(Section.LossListener listener, LockLostEvent loss) {
+		Runnable notification = () -> {
 			if (!listener.lease().isClosed()) {
 				runSafely(listener.listener(), loss);
 			}
 		};
 		try {
-			CompletionStage<Void> told = CompletableFuture.runAsync(telling, this.threads);
-			this.losses.put(telling, told.toCompletableFuture());
-			told.thenRun(() -> this.losses.remove(telling));
+			CompletionStage<Void> published = CompletableFuture.runAsync(notification, this.threads);
+			this.losses.put(notification, published.toCompletableFuture());
+			published.thenRun(() -> this.losses.remove(notification));
 		}
 		// If no thread can be created, a late notification is better than none.
 		catch (Error ex) {
-			later(telling);
+			later(notification);
 		}
 	}
 

@@ -88,28 +88,28 @@ final class LocalLock {
 	}
 
 	/** Adds a caller to the line. */
-	void join(Waiter waiter, long now, Queue<Runnable> then) {
+	void join(Waiter waiter, long now, Queue<Runnable> effects) {
 		if (waiter.call.triesOnce() && !waiter.tentative) {
-			displaceTentative(now, then);
+			displaceTentative(now, effects);
 		}
 		waiter.lock = this;
 		this.line.add(waiter);
 		if (this.policy.closed) {
-			decide(waiter, this.policy.refusals.closed(), then);
+			decide(waiter, this.policy.rejections.closed(), effects);
 		}
 		else if (this.section != null || this.line.peekFirst() != waiter) {
-			beginWaiting(waiter, now, then);
+			beginWaiting(waiter, now, effects);
 		}
 	}
 
 	/** A caller that tries once must not fail because of a lock that nobody may use. */
-	private void displaceTentative(long now, Queue<Runnable> then) {
+	private void displaceTentative(long now, Queue<Runnable> effects) {
 		Waiter first = this.line.peekFirst();
 		if (this.section != null && this.section.waiter.tentative) {
-			releaseUnused(this.section, now, then);
+			releaseUnused(this.section, now, effects);
 		}
 		else if (first != null && first.tentative) {
-			decide(first, this.policy.refusals.busy(first.call, null, null, null), then);
+			decide(first, this.policy.rejections.busy(first.call, null, null, null), effects);
 		}
 	}
 
@@ -120,9 +120,9 @@ final class LocalLock {
 	}
 
 	/** Ends a section that its batch does not use, without a minimum hold time. */
-	void releaseUnused(Section unused, long now, Queue<Runnable> then) {
+	void releaseUnused(Section unused, long now, Queue<Runnable> effects) {
 		unused.keptUntil = now;
-		closed(unused, now, then);
+		closed(unused, now, effects);
 	}
 
 	synchronized boolean isWanted() {
@@ -132,23 +132,23 @@ final class LocalLock {
 	/**
 	 * Lets a caller wait for a lock that is not free, if its time and the limits allow.
 	 */
-	void beginWaiting(Waiter waiter, long now, Queue<Runnable> then) {
+	void beginWaiting(Waiter waiter, long now, Queue<Runnable> effects) {
 		if (waiter.isTimeUp(now)) {
-			decide(waiter, timeout(waiter, now), then);
+			decide(waiter, timeout(waiter, now), effects);
 		}
 		else if (!waiter.waiting) {
 			Bid bid = this.asking;
-			LockStoreException trouble = (bid != null) ? bid.trouble : null;
-			boolean forStore = bid != null && trouble != null && !bid.denied && this.line.peekFirst() == waiter;
+			LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
+			boolean forStore = bid != null && lastFailure != null && !bid.denied && this.line.peekFirst() == waiter;
 			String reason = this.policy.waitLimits.enter(waiter, this.section, forStore);
 			waiter.waiting = reason == null;
 			if (reason != null) {
-				decide(waiter, (trouble != null) ? this.policy.refusals.storeTrouble(waiter, now, trouble)
-						: this.policy.refusals.tooManyWaiters(waiter.call.request(), reason), then);
+				decide(waiter, (lastFailure != null) ? this.policy.rejections.storeFailure(waiter, now, lastFailure)
+						: this.policy.rejections.tooManyWaiters(waiter.call.request(), reason), effects);
 			}
 			else if (waiter.pool != null) {
 				PoolWatch pool = this.engine.watchOf(waiter.pool);
-				then.add(() -> pool.watch(waiter));
+				effects.add(() -> pool.watch(waiter));
 			}
 		}
 	}
@@ -158,16 +158,16 @@ final class LocalLock {
 	 * @param reason why, {@code null} if its time is up; it then stays if the first
 	 * answer of the store is on its way
 	 */
-	void leave(Waiter waiter, @Nullable Refused reason, long now, Queue<Runnable> then) {
+	void leave(Waiter waiter, @Nullable Refused reason, long now, Queue<Runnable> effects) {
 		if (!waiter.isInLine()) {
 			// The thread that has decided may not have delivered the outcome yet.
-			then.add(waiter::deliver);
+			effects.add(waiter::deliver);
 		}
 		else if (reason == null && !waiter.stays && waiter.mayStay(now) && awaitsFirstAnswer(waiter)) {
 			waiter.stays = true;
 		}
 		else {
-			decide(waiter, (reason != null) ? reason : timeout(waiter, now), then);
+			decide(waiter, (reason != null) ? reason : timeout(waiter, now), effects);
 		}
 	}
 
@@ -178,11 +178,11 @@ final class LocalLock {
 
 	/** Returns the refusal for a caller whose time is up. */
 	Refused timeout(Waiter waiter, long now) {
-		Rejections refusals = this.policy.refusals;
+		Rejections rejections = this.policy.rejections;
 		Section user = this.section;
 		HeldPool drained = (waiter.pool != null && this.policy.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
 		if (user != null) {
-			return refusals.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
+			return rejections.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
 					LockMessages.thread(user), drained);
 		}
 		Bid bid = this.asking;
@@ -190,34 +190,34 @@ final class LocalLock {
 		// has had enough time to answer since.
 		boolean silent = awaitsFirstAnswer(waiter)
 				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
-		LockStoreException trouble = (bid != null) ? bid.trouble : null;
-		return (silent || trouble != null) ? refusals.storeTrouble(waiter, now, trouble) : refusals.busy(waiter.call,
-				(bid != null) ? bid.holder : null, /* thread= */ null, drained);
+		LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
+		return (silent || lastFailure != null) ? rejections.storeFailure(waiter, now, lastFailure) : rejections
+			.busy(waiter.call, (bid != null) ? bid.holder : null, /* thread= */ null, drained);
 	}
 
 	/** Removes a caller from the line, with the lock or without it. */
-	void decide(Waiter waiter, Decision decision, Queue<Runnable> then) {
+	void decide(Waiter waiter, Decision decision, Queue<Runnable> effects) {
 		this.line.remove(waiter);
 		if (waiter.waiting) {
 			this.policy.waitLimits.leave(waiter);
 		}
 		waiter.decision = decision;
-		then.add(waiter::deliver);
+		effects.add(waiter::deliver);
 	}
 
 	/** Follows each event: gives up what nobody wants, and asks for the first caller. */
-	void proceed(long now, Queue<Runnable> then) {
+	void proceed(long now, Queue<Runnable> effects) {
 		Waiter first = this.line.peekFirst();
 		Bid bid = this.asking;
 		if (bid != null && !bid.isNeeded(first, now)) {
 			this.asking = null;
-			bid.giveUp(now, then);
+			bid.giveUp(now, effects);
 		}
 		if (this.section != null || this.releasing != null) {
 			return;
 		}
 		if (first != null && !this.policy.closed && (this.asking == null || this.asking.pause(now) <= 0)) {
-			bid(first, now).ask(first, now, then);
+			bid(first, now).ask(first, now, effects);
 		}
 		else if (first == null && this.asking == null && this.lost.isEmpty() && !this.removed) {
 			this.engine.locks.remove(this.id, this);
@@ -236,13 +236,13 @@ final class LocalLock {
 	/**
 	 * Processes a message that the store has granted the lock to an owner in its queue.
 	 */
-	void pushed(StoreListener.Grant message, long now, Queue<Runnable> then) {
+	void pushed(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		String owner = message.owner();
 		if (this.asking != null && this.asking.owner().equals(owner)) {
-			this.asking.pushed(message, now, then);
+			this.asking.pushed(message, now, effects);
 		}
 		else if (!isHeldBy(owner) && (this.releasing == null || !this.releasing.bid.owner().equals(owner))) {
-			this.engine.pendingReleases.add(message, now, then);
+			this.engine.pendingReleases.add(message, now, effects);
 		}
 	}
 
@@ -251,107 +251,107 @@ final class LocalLock {
 	}
 
 	/** Asks the store again, because the lock may be free. */
-	void wake(long now, Queue<Runnable> then) {
+	void wake(long now, Queue<Runnable> effects) {
 		if (this.asking != null) {
 			this.asking.wake(now);
 		}
 	}
 
 	/** Gives the lock to a caller. */
-	void begin(Waiter waiter, Grant grant, Origin origin, long now, Queue<Runnable> then) {
+	void begin(Waiter waiter, Grant grant, Origin origin, long now, Queue<Runnable> effects) {
 		Section begun = new Section(this, grant, waiter, origin, now);
 		this.asking = null;
 		this.section = begun;
-		decide(waiter, new Granted(begun.first), then);
+		decide(waiter, new Granted(begun.first), effects);
 		this.policy.waitLimits.beginHolding(waiter);
 	}
 
 	/** Ends a section whose leases are all closed. */
-	void closed(Section closed, long now, Queue<Runnable> then) {
-		expire(closed, now, then);
+	void closed(Section closed, long now, Queue<Runnable> effects) {
+		expire(closed, now, effects);
 		closed.over = true;
 		this.policy.waitLimits.leaveServer(closed.waiter);
 		Grant grant = closed.grant;
 		if (this.lost.remove(closed)) {
-			releaseLost(closed, now, then);
-			closed.conclude(Outcome.LOST, then);
+			releaseLost(closed, now, effects);
+			closed.conclude(Outcome.LOST, effects);
 		}
 		else if (this.section == closed) {
 			this.section = null;
 			grant.last = closed;
 			Waiter next = this.line.peekFirst();
 			if (closed.keptUntil - now > 0) {
-				this.engine.pendingReleases.add(grant, closed.keptUntil, now, then);
-				closed.conclude(Outcome.RELEASED, then);
+				this.engine.pendingReleases.add(grant, closed.keptUntil, now, effects);
+				closed.conclude(Outcome.RELEASED, effects);
 			}
 			else if (next != null && mayHandOver(grant, next, now)) {
-				closed.conclude(Outcome.RELEASED, then);
+				closed.conclude(Outcome.RELEASED, effects);
 				grant.passes++;
-				begin(next, grant, Origin.HANDED_OVER, now, then);
+				begin(next, grant, Origin.HANDED_OVER, now, effects);
 			}
 			else {
-				release(grant, now, then);
+				release(grant, now, effects);
 			}
 		}
 	}
 
 	/** Releases a lost grant, which a renewal without an answer may have extended. */
-	void releaseLost(Section closed, long now, Queue<Runnable> then) {
+	void releaseLost(Section closed, long now, Queue<Runnable> effects) {
 		boolean ended = closed.loss == Reason.NOT_HELD || closed.loss == Reason.REVOKED;
 		if (!ended || closed.grant.bid.unanswered) {
-			this.engine.pendingReleases.add(closed.grant, closed.keptUntil, now, then);
+			this.engine.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
 		}
 	}
 
 	private boolean mayHandOver(Grant grant, Waiter next, long now) {
-		return !this.policy.closed && next.patience(now) > 0 && this.policy.handOver.allows(grant, next.call, now);
+		return !this.policy.closed && next.remainingWait(now) > 0 && this.policy.handOver.allows(grant, next.call, now);
 	}
 
 	/** Releases a grant, together with the attempt of the next caller if there is one. */
-	void release(Grant grant, long now, Queue<Runnable> then) {
+	void release(Grant grant, long now, Queue<Runnable> effects) {
 		this.asking = null;
 		this.releasing = grant;
 		grant.dueAt = now + this.policy.timeout;
 		if (this.policy.handOver.asynchronous()) {
-			grant.concludeLast(Outcome.RELEASED, then);
+			grant.concludeLast(Outcome.RELEASED, effects);
 		}
 		Ticket ticket = new Ticket(Kind.RELEASE, grant);
-		if (!this.engine.admit(ticket, now, then)) {
+		if (!this.engine.admit(ticket, now, effects)) {
 			return;
 		}
 		Waiter next = this.line.peekFirst();
 		if (next != null && this.policy.queues && !this.policy.closed) {
 			Attempt attempt = bid(next, now).attempt(next, now);
-			then.add(() -> this.engine.exchange(grant, attempt, ticket));
+			effects.add(() -> this.engine.exchange(grant, attempt, ticket));
 		}
 		else {
-			then.add(() -> this.engine.release(grant, ticket, now));
+			effects.add(() -> this.engine.release(grant, ticket, now));
 		}
 	}
 
-	void expire(Section used, long now, Queue<Runnable> then) {
+	void expire(Section used, long now, Queue<Runnable> effects) {
 		if (this.section == used && used.grant.isExpired(now)) {
-			lose(used.grant, Reason.EXPIRED, now, then);
+			lose(used.grant, Reason.EXPIRED, now, effects);
 		}
 	}
 
 	/** Ends a grant that was lost before its holder released it. */
-	void lose(Grant grant, Reason reason, long now, Queue<Runnable> then) {
+	void lose(Grant grant, Reason reason, long now, Queue<Runnable> effects) {
 		Section holder = this.section;
 		if (holder != null && holder.grant == grant) {
-			holder.lose(reason, now, then);
+			holder.lose(reason, now, effects);
 			this.section = null;
 			this.lost.add(holder);
 			if (!holder.delivered || holder.ownerIsGone()) {
-				closed(holder, now, then);
+				closed(holder, now, effects);
 			}
 		}
 	}
 
 	/** Processes a message that the store has ended the grant of an owner. */
-	void ended(String owner, Reason reason, long now, Queue<Runnable> then) {
+	void ended(String owner, Reason reason, long now, Queue<Runnable> effects) {
 		if (this.section != null && isHeldBy(owner)) {
-			lose(this.section.grant, reason, now, then);
+			lose(this.section.grant, reason, now, effects);
 		}
 		else if (this.asking != null && this.asking.owner().equals(owner)) {
 			this.asking.ended = true;
@@ -359,19 +359,19 @@ final class LocalLock {
 	}
 
 	/** Does what is due, and ends what callers have abandoned. */
-	void due(long now, Queue<Runnable> then) {
+	void due(long now, Queue<Runnable> effects) {
 		for (Section open : sections()) {
-			expire(open, now, then);
+			expire(open, now, effects);
 			if (open.isAbandoned() || (open.loss != null && open.ownerIsGone())) {
-				closed(open, now, then);
+				closed(open, now, effects);
 			}
 		}
 		Waiter first = this.line.peekFirst();
 		if (first != null && first.abandoned) {
-			decide(first, timeout(first, now), then);
+			decide(first, timeout(first, now), effects);
 		}
 		if (this.releasing != null && this.releasing.dueAt - now <= 0) {
-			this.releasing.releaseTimedOut(now, then);
+			this.releasing.releaseTimedOut(now, effects);
 		}
 	}
 
@@ -411,16 +411,16 @@ final class LocalLock {
 
 	/** Runs an event under the monitor of this lock, and then its effects. */
 	void dispatch(Engine.Event event) {
-		this.engine.happen(this, event);
+		this.engine.dispatch(this, event);
 	}
 
-	boolean admit(Ticket ticket, long now, Queue<Runnable> then) {
-		return this.engine.admit(ticket, now, then);
+	boolean admit(Ticket ticket, long now, Queue<Runnable> effects) {
+		return this.engine.admit(ticket, now, effects);
 	}
 
 	/** Returns the ticket of a command that will not be sent. */
-	void leaveAdmission(Ticket ticket, long now, Queue<Runnable> then) {
-		this.engine.admission.leave(ticket, now, then);
+	void leaveAdmission(Ticket ticket, long now, Queue<Runnable> effects) {
+		this.engine.admission.leave(ticket, now, effects);
 	}
 
 	long expectedResponseTime() {
@@ -442,8 +442,8 @@ final class LocalLock {
 	}
 
 	/** Releases whatever the store has granted to a bid, in the background. */
-	void releaseLater(Bid bid, long now, Queue<Runnable> then) {
-		this.engine.pendingReleases.add(bid, now, then);
+	void releaseLater(Bid bid, long now, Queue<Runnable> effects) {
+		this.engine.pendingReleases.add(bid, now, effects);
 	}
 
 	void commandFailed(Command command, Throwable failure) {

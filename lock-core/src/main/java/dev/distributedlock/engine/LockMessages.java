@@ -57,7 +57,7 @@ final class LockMessages {
 
 	/** Returns the description of a section's lock for use in a sentence. */
 	static String describe(Section section) {
-		return section.lock.policy.refusals.describe(section.request().name(), section.key());
+		return section.lock.policy.rejections.describe(section.request().name(), section.key());
 	}
 
 	/** Returns a section as a part of a deadlock, without its key. */

@@ -87,31 +87,31 @@ final class PendingReleases {
 	}
 
 	/** Releases a bid. */
-	void add(Bid bid, long now, Queue<Runnable> then) {
+	void add(Bid bid, long now, Queue<Runnable> effects) {
 		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.maxLease, bid.unanswered);
 		if (!bid.isKnownToBeStored()) {
 			release.need = Need.POSSIBLE;
 			release.cleanup = true;
 		}
-		add(release, now, then);
+		add(release, now, effects);
 	}
 
 	/** Releases a grant, but not before the given time. */
-	void add(Grant grant, long notBefore, long now, Queue<Runnable> then) {
+	void add(Grant grant, long notBefore, long now, Queue<Runnable> effects) {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
 		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.maxLease, bid.unanswered);
 		release.toShorten = notBefore - now > 0;
-		add(release, now, then);
+		add(release, now, effects);
 	}
 
 	/** Releases a grant from the store's queue whose bid has ended. */
-	void add(StoreListener.Grant message, long now, Queue<Runnable> then) {
+	void add(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		add(new Release(message.key(), message.owner(), now, now + message.lease().toNanos(),
-				/* twice= */ true), now, then);
+				/* twice= */ true), now, effects);
 	}
 
-	private synchronized void add(Release release, long now, Queue<Runnable> then) {
+	private synchronized void add(Release release, long now, Queue<Runnable> effects) {
 		// A release that is in flight may have been sent too early, so it is replaced.
 		Release known = this.releases.put(release.owner, release);
 		release.number = this.added++;
@@ -119,23 +119,23 @@ final class PendingReleases {
 			known.unlist();
 			release.replace(known);
 		}
-		release.start(now, then);
-		then.add(this.engine.heartbeat::start);
-		sendCleanup(now, then);
+		release.start(now, effects);
+		effects.add(this.engine.heartbeat::start);
+		sendCleanup(now, effects);
 		long pause = pause(now);
-		then.add(() -> this.engine.heartbeat.lookWithin(pause, now));
+		effects.add(() -> this.engine.heartbeat.tickWithin(pause, now));
 	}
 
 	/** Sends what is due. */
 	void sendDue() {
-		dispatch((now, then) -> {
+		dispatch((now, effects) -> {
 			while (!this.schedule.isEmpty() && this.schedule.first().dueAt - now <= 0) {
 				Release release = this.schedule.first();
 				if (release.isObsolete(now)) {
 					release.forget();
 				}
 				else {
-					release.start(now, then);
+					release.start(now, effects);
 				}
 			}
 		});
@@ -143,34 +143,34 @@ final class PendingReleases {
 
 	/** Sends everything once more, without the limit for cleanup. */
 	void sendAll() {
-		dispatch((now, then) -> {
+		dispatch((now, effects) -> {
 			for (Release release : all()) {
 				release.cleanup = false;
-				release.start(now, then);
+				release.start(now, effects);
 			}
 		});
 	}
 
 	/** Runs an event under the monitor, and then its effects. */
 	private void dispatch(Engine.Event event) {
-		Queue<Runnable> then = new ArrayDeque<>();
+		Queue<Runnable> effects = new ArrayDeque<>();
 		long now;
 		long pause;
 		synchronized (this) {
 			now = this.engine.now();
-			event.happen(now, then);
-			sendCleanup(now, then);
+			event.apply(now, effects);
+			sendCleanup(now, effects);
 			pause = pause(now);
 		}
 		try {
-			this.engine.heartbeat.lookWithin(pause, now);
+			this.engine.heartbeat.tickWithin(pause, now);
 		}
 		finally {
-			this.engine.perform(then);
+			this.engine.perform(effects);
 		}
 	}
 
-	private void sendCleanup(long now, Queue<Runnable> then) {
+	private void sendCleanup(long now, Queue<Runnable> effects) {
 		this.inFlight.values().removeIf((until) -> until - now <= 0);
 		while (!this.backlog.isEmpty() && this.inFlight
 			.size() < ((this.backlog.first().need == Need.CERTAIN) ? MAX_IN_FLIGHT : MAX_DOUBTFUL_IN_FLIGHT)) {
@@ -180,7 +180,7 @@ final class PendingReleases {
 			}
 			else {
 				this.inFlight.put(release, now + this.engine.policy.timeout);
-				release.send(/* ticket= */ null, now, then);
+				release.send(/* ticket= */ null, now, effects);
 			}
 		}
 	}
@@ -269,7 +269,7 @@ final class PendingReleases {
 			return (this.notBefore - now > 0) ? !this.toShorten || this.failure != null : this.leaseEnd - now <= 0;
 		}
 
-		private void start(long now, Queue<Runnable> then) {
+		private void start(long now, Queue<Runnable> effects) {
 			awaitResponse(now);
 			if (this.notBefore - now > 0 && !this.toShorten) {
 				return;
@@ -285,38 +285,38 @@ final class PendingReleases {
 			}
 			this.failure = null;
 			Ticket ticket = new Ticket(Kind.RELEASE, this::takeTurn);
-			if (PendingReleases.this.engine.admit(ticket, now, then)) {
-				send(ticket, now, then);
+			if (PendingReleases.this.engine.admit(ticket, now, effects)) {
+				send(ticket, now, effects);
 			}
 		}
 
 		private void takeTurn(Ticket ticket, boolean admitted) {
 			Engine engine = PendingReleases.this.engine;
-			dispatch((now, then) -> {
+			dispatch((now, effects) -> {
 				if (admitted && isCurrent()) {
-					send(ticket, now, then);
+					send(ticket, now, effects);
 				}
 				else {
-					engine.admission.leave(ticket, now, then);
-					failed(engine.refusals().noAnswer(), now);
+					engine.admission.leave(ticket, now, effects);
+					failed(engine.rejections().noAnswer(), now);
 				}
 			});
 		}
 
-		private void send(@Nullable Ticket ticket, long sentAt, Queue<Runnable> then) {
+		private void send(@Nullable Ticket ticket, long sentAt, Queue<Runnable> effects) {
 			Engine engine = PendingReleases.this.engine;
 			long rest = this.notBefore - sentAt;
 			awaitResponse(sentAt);
-			then.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
+			effects.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
-					(done, ex) -> dispatch((now, effects) -> answered(ticket, sentAt, rest > 0, ex, now, effects))));
+					(done, ex) -> dispatch((now, next) -> answered(ticket, sentAt, rest > 0, ex, now, next))));
 		}
 
 		private void answered(@Nullable Ticket ticket, long sentAt, boolean shortening,
-				@Nullable LockStoreException failure, long now, Queue<Runnable> then) {
+				@Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 			if (ticket != null) {
-				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, then);
+				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, effects);
 			}
 			long rest = (this.need != Need.CERTAIN) ? Math.min(REST * (now - sentAt), Heartbeat.PERIOD) : 0;
 			// A store that fails immediately must not be flooded either.
@@ -330,7 +330,7 @@ final class PendingReleases {
 				this.cleanup = false;
 			}
 			else {
-				released(now, then);
+				released(now, effects);
 			}
 		}
 
@@ -342,7 +342,7 @@ final class PendingReleases {
 			dueAt(now + ((this.notBefore - now > 0) ? Math.min(current, this.notBefore - now) : current));
 		}
 
-		private void released(long now, Queue<Runnable> then) {
+		private void released(long now, Queue<Runnable> effects) {
 			Engine engine = PendingReleases.this.engine;
 			if (this.twice) {
 				// After a long outage, the second release would be obsolete before it is
@@ -356,7 +356,7 @@ final class PendingReleases {
 			else {
 				forget();
 			}
-			then.add(() -> engine.wake(this.key));
+			effects.add(() -> engine.wake(this.key));
 		}
 
 		/** Plans the release after the minimum hold time, or else a repetition. */

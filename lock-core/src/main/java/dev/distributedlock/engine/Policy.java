@@ -18,7 +18,7 @@ final class Policy {
 
 	final HandOver handOver;
 
-	final Rejections refusals;
+	final Rejections rejections;
 
 	/** Counts the callers that wait. */
 	final WaitLimits waitLimits;
@@ -39,11 +39,11 @@ final class Policy {
 	/** Whether the registry is closed and grants no more locks. */
 	volatile boolean closed;
 
-	Policy(String instance, HandOver handOver, Rejections refusals, long timeout, StoreTraits traits,
+	Policy(String instance, HandOver handOver, Rejections rejections, long timeout, StoreTraits traits,
 			LongUnaryOperator random, @Nullable LockKeyDisplay mdc, WaitLimits waitLimits) {
 		this.instance = instance;
 		this.handOver = handOver;
-		this.refusals = refusals;
+		this.rejections = rejections;
 		this.timeout = timeout;
 		this.queues = traits.has(StoreFeature.QUEUE);
 		this.signals = this.queues || traits.has(StoreFeature.SIGNALS);

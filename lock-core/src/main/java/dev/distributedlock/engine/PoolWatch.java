@@ -144,8 +144,8 @@ final class PoolWatch {
 
 	private void fail(Waiter waiter) {
 		LockRequest request = waiter.call.request();
-		this.engine.listeners.tell((listener) -> listener.deadlocked(request));
-		this.engine.leave(waiter, this.engine.refusals().poolDeadlock(request, this.pool));
+		this.engine.listeners.publish((listener) -> listener.deadlocked(request));
+		this.engine.leave(waiter, this.engine.rejections().poolDeadlock(request, this.pool));
 	}
 
 }

@@ -90,7 +90,7 @@ final class Reentry {
 
 	private long raise(Section section, LockCall call) {
 		long[] longer = new long[1];
-		this.engine.happen(section.lock, (now, then) -> longer[0] = section.renewer.raise(call, now));
+		this.engine.dispatch(section.lock, (now, effects) -> longer[0] = section.renewer.raise(call, now));
 		return longer[0];
 	}
 
@@ -111,7 +111,7 @@ final class Reentry {
 			return null;
 		}
 		if (section.request().maxHolders() > request.maxHolders()) {
-			throw this.engine.refusals().upgrade(request);
+			throw this.engine.rejections().upgrade(request);
 		}
 		return section;
 	}

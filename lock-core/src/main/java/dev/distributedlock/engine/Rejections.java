@@ -82,7 +82,7 @@ final class Rejections {
 	 * Returns the refusal if the store failed or, with a {@code null} cause, did not
 	 * answer.
 	 */
-	Refused storeTrouble(Waiter waiter, long now, @Nullable Throwable cause) {
+	Refused storeFailure(Waiter waiter, long now, @Nullable Throwable cause) {
 		LockRequest request = waiter.call.request();
 		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";

@@ -134,12 +134,12 @@ final class Renewer {
 	 * Adds a renewal to those that are sent together, if it is due.
 	 * @param early whether it is enough that it is nearly due
 	 */
-	void collect(List<Renewal> renewals, boolean early, long now, Queue<Runnable> then) {
+	void collect(List<Renewal> renewals, boolean early, long now, Queue<Runnable> effects) {
 		boolean claims = isUnclaimed();
 		if (this.grant.dueAt - now > ((early && !claims) ? covered() / 24 : 0) || this.grant.isExpired(now)) {
 			return;
 		}
-		if ((!claims && !renews(now)) || !isAttended(now, then)) {
+		if ((!claims && !renews(now)) || !isAttended(now, effects)) {
 			this.grant.dueAt = this.grant.validUntil;
 			return;
 		}
@@ -151,7 +151,7 @@ final class Renewer {
 	}
 
 	/** Returns whether there is a caller that will close the section. */
-	private boolean isAttended(long now, Queue<Runnable> then) {
+	private boolean isAttended(long now, Queue<Runnable> effects) {
 		Thread thread = this.section.thread();
 		// A closed lease also counts as gone, and its holder may have closed it just now.
 		if (thread == null || !this.section.ownerIsGone() || this.section.allClosed()) {
@@ -159,30 +159,30 @@ final class Renewer {
 		}
 		if (!this.ownerGoneLogged) {
 			this.ownerGoneLogged = true;
-			log(() -> LockMessages.ownerGone(this.section, thread), then);
+			log(() -> LockMessages.ownerGone(this.section, thread), effects);
 		}
 		return false;
 	}
 
-	private void confirmed(Renewal renewal, boolean again, long now, Queue<Runnable> then) {
+	private void confirmed(Renewal renewal, boolean again, long now, Queue<Runnable> effects) {
 		if (again) {
-			log(() -> LockMessages.renewedAgain(this.section), then);
+			log(() -> LockMessages.renewedAgain(this.section), effects);
 		}
 		if (!renewal.claim) {
-			this.section.tell((listener) -> listener.renewed(this.section.first), then);
+			this.section.publish((listener) -> listener.renewed(this.section.first), effects);
 		}
 		plan(renewal.sentAt, now);
 	}
 
-	private void failed(LockStoreException failure, long now, Queue<Runnable> then) {
+	private void failed(LockStoreException failure, long now, Queue<Runnable> effects) {
 		if (!this.grant.suspect) {
-			log(() -> LockMessages.renewalFailed(this.section, failure, now), then);
+			log(() -> LockMessages.renewalFailed(this.section, failure, now), effects);
 		}
-		this.section.tell((listener) -> listener.renewalFailed(this.section.first, failure), then);
+		this.section.publish((listener) -> listener.renewalFailed(this.section.first, failure), effects);
 	}
 
-	private void log(Runnable line, Queue<Runnable> then) {
-		then.add(() -> this.section.logLater(line));
+	private void log(Runnable line, Queue<Runnable> effects) {
+		effects.add(() -> this.section.logLater(line));
 	}
 
 	/**
@@ -203,22 +203,22 @@ final class Renewer {
 		/**
 		 * Processes the answer, which concerns the section that uses the grant by now.
 		 */
-		void answered(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> then) {
+		void answered(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 			LocalLock lock = this.grant.bid.lock;
 			Section user = lock.section;
 			if (user == null || user.grant != this.grant) {
 				return;
 			}
 			if (Boolean.FALSE.equals(held)) {
-				lock.lose(this.grant, Reason.NOT_HELD, now, then);
+				lock.lose(this.grant, Reason.NOT_HELD, now, effects);
 			}
 			else if (failure == null) {
 				boolean suspect = this.grant.suspect;
 				this.grant.confirmed(this.sentAt, this.lease, now);
-				user.renewer.confirmed(this, suspect && !this.grant.suspect, now, then);
+				user.renewer.confirmed(this, suspect && !this.grant.suspect, now, effects);
 			}
 			else if (!this.claim) {
-				user.renewer.failed(failure, now, then);
+				user.renewer.failed(failure, now, effects);
 				this.grant.suspect = true;
 			}
 		}

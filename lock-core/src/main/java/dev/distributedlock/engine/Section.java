@@ -46,9 +46,9 @@ final class Section {
 	// These three are guarded by the monitor of this object.
 	private List<LossListener> lossListeners = List.of();
 
-	private boolean lossTold;
+	private boolean lossPublished;
 
-	private boolean endTold;
+	private boolean endPublished;
 
 	private volatile List<HeldLease> leases;
 
@@ -188,9 +188,9 @@ final class Section {
 		}
 		CompletableFuture<Void> answered = new CompletableFuture<>();
 		this.lock.sendExtension(this.grant, time, (held, failure) -> {
-			this.lock.dispatch((now, then) -> {
+			this.lock.dispatch((now, effects) -> {
 				if (Boolean.FALSE.equals(held)) {
-					this.lock.lose(this.grant, Reason.NOT_HELD, now, then);
+					this.lock.lose(this.grant, Reason.NOT_HELD, now, effects);
 				}
 				else if (held != null && this.lock.section == this) {
 					this.grant.confirmed(sentAt, lease, now);
@@ -202,36 +202,36 @@ final class Section {
 	}
 
 	/** Records its loss, and reports it unless a caller is about to do so. */
-	void lose(Reason reason, long now, Queue<Runnable> then) {
+	void lose(Reason reason, long now, Queue<Runnable> effects) {
 		this.lostAt = now;
 		this.loss = reason;
-		then.add(() -> {
+		effects.add(() -> {
 			if (!this.closing) {
-				tellLoss(/* here= */ false);
+				publishLoss(/* here= */ false);
 			}
 		});
 	}
 
 	/** Records how it has ended. Only the first call has an effect. */
-	void conclude(Outcome outcome, Queue<Runnable> then) {
+	void conclude(Outcome outcome, Queue<Runnable> effects) {
 		if (this.outcome == null) {
 			this.outcome = outcome;
-			then.add(() -> {
+			effects.add(() -> {
 				// The caller that is closing it continues as soon as the future
 				// completes.
-				boolean told = this.closing;
+				boolean published = this.closing;
 				this.released.complete(outcome);
-				if (!told) {
-					tellEnd(/* here= */ false);
+				if (!published) {
+					publishEnd(/* here= */ false);
 				}
 			});
 		}
 	}
 
 	/** Tells all listeners of an event, if its caller has received it. */
-	void tell(Consumer<LockListener> event, Queue<Runnable> then) {
+	void publish(Consumer<LockListener> event, Queue<Runnable> effects) {
 		if (this.delivered) {
-			then.add(() -> report(/* here= */ false, () -> this.lock.listeners().tellHere(event)));
+			effects.add(() -> report(/* here= */ false, () -> this.lock.listeners().publishHere(event)));
 		}
 	}
 
@@ -265,53 +265,53 @@ final class Section {
 			}
 			this.lossListeners.add(new LossListener(lease, listener));
 		}
-		tellLoss(/* here= */ true);
+		publishLoss(/* here= */ true);
 	}
 
 	/**
 	 * Tells its holder and, if it was delivered, all listeners of its loss, once.
 	 * @param here whether the current thread is a caller's, which may wait for them
 	 */
-	void tellLoss(boolean here) {
+	void publishLoss(boolean here) {
 		LockLostEvent event = lossEvent();
 		if (event == null) {
 			return;
 		}
 		Listeners listeners = this.lock.listeners();
-		List<LossListener> untold;
-		boolean tellsAll;
+		List<LossListener> pendingEvents;
+		boolean publishToAll;
 		synchronized (this) {
-			untold = this.lossListeners;
+			pendingEvents = this.lossListeners;
 			this.lossListeners = List.of();
-			tellsAll = this.delivered && !this.lossTold;
-			this.lossTold |= tellsAll;
+			publishToAll = this.delivered && !this.lossPublished;
+			this.lossPublished |= publishToAll;
 		}
-		untold.forEach((listener) -> listeners.tellLoss(listener, event));
-		if (tellsAll) {
+		pendingEvents.forEach((listener) -> listeners.publishLoss(listener, event));
+		if (publishToAll) {
 			long now = this.lock.now();
 			report(here, () -> {
 				LockMessages.logLoss(this, now);
-				listeners.tellHere((listener) -> listener.lost(event));
+				listeners.publishHere((listener) -> listener.lost(event));
 			});
 		}
 	}
 
 	/** Tells all listeners of its end, after its loss if there is one. */
-	void tellEnd(boolean here) {
+	void publishEnd(boolean here) {
 		// From now on, the engine reports a loss that a later answer reveals.
 		this.closing = false;
-		tellLoss(here);
+		publishLoss(here);
 		Outcome outcome = this.outcome;
-		if (outcome != null && this.delivered && markEndTold()) {
+		if (outcome != null && this.delivered && markEndPublished()) {
 			Duration held = heldFor(this.lock.now());
 			Listeners listeners = this.lock.listeners();
-			report(here, () -> listeners.tellHere((listener) -> listener.ended(this.first, held, outcome)));
+			report(here, () -> listeners.publishHere((listener) -> listener.ended(this.first, held, outcome)));
 		}
 	}
 
-	private synchronized boolean markEndTold() {
-		boolean first = !this.endTold;
-		this.endTold = true;
+	private synchronized boolean markEndPublished() {
+		boolean first = !this.endPublished;
+		this.endPublished = true;
 		return first;
 	}
 

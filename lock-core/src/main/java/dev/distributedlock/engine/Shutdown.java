@@ -53,7 +53,7 @@ final class Shutdown {
 	void run() {
 		try {
 			this.engine.policy.closed = true;
-			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.refusals().closed()));
+			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.rejections().closed()));
 			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
 			List<Section> used = this.engine.sections().stream().filter(this::isUsed).toList();
 			if (!used.isEmpty()) {
@@ -84,26 +84,26 @@ final class Shutdown {
 	/** Gives a last chance to the releases that the store has not confirmed. */
 	private void repeatReleases() {
 		this.engine.pendingReleases.sendAll();
-		this.engine.forEach((lock) -> this.engine.happen(lock, (now, then) -> {
+		this.engine.forEach((lock) -> this.engine.dispatch(lock, (now, effects) -> {
 			if (lock.releasing != null) {
-				lock.releasing.bid.releaseLater(now, then);
+				lock.releasing.bid.releaseLater(now, effects);
 			}
 		}));
 	}
 
 	private void takeAway(Section section) {
 		LocalLock lock = section.lock;
-		this.engine.happen(lock, (now, then) -> {
+		this.engine.dispatch(lock, (now, effects) -> {
 			if (section.outlives(this.outer)) {
-				section.conclude(Outcome.RELEASED, then);
+				section.conclude(Outcome.RELEASED, effects);
 			}
 			else if (section.isAbandoned() || section.isLeft(DaemonThreads::isExiting)) {
-				lock.closed(section, now, then);
+				lock.closed(section, now, effects);
 			}
 			else {
-				lock.lose(section.grant, Reason.SHUTDOWN, now, then);
+				lock.lose(section.grant, Reason.SHUTDOWN, now, effects);
 				if (section.loss != null && !section.over) {
-					lock.releaseLost(section, now, then);
+					lock.releaseLost(section, now, effects);
 				}
 			}
 		});

@@ -27,12 +27,12 @@ final class StoreMessages implements StoreListener {
 		}
 		LocalLock lock = find(message.key(), message.owner());
 		if (lock != null) {
-			this.engine.happen(lock, (now, then) -> lock.pushed(message, now, then));
+			this.engine.dispatch(lock, (now, effects) -> lock.pushed(message, now, effects));
 		}
 		else {
-			Queue<Runnable> then = new ArrayDeque<>(1);
-			this.engine.pendingReleases.add(message, this.engine.now(), then);
-			this.engine.perform(then);
+			Queue<Runnable> effects = new ArrayDeque<>(1);
+			this.engine.pendingReleases.add(message, this.engine.now(), effects);
+			this.engine.perform(effects);
 		}
 	}
 
@@ -40,14 +40,14 @@ final class StoreMessages implements StoreListener {
 	public void mayBeFree(LockKey key) {
 		this.engine.forEach((lock) -> {
 			if (lock.key.equals(key)) {
-				this.engine.happen(lock, lock::wake);
+				this.engine.dispatch(lock, lock::wake);
 			}
 		});
 	}
 
 	@Override
 	public void resumed() {
-		this.engine.forEach((lock) -> this.engine.happen(lock, lock::wake));
+		this.engine.forEach((lock) -> this.engine.dispatch(lock, lock::wake));
 	}
 
 	@Override
@@ -63,7 +63,7 @@ final class StoreMessages implements StoreListener {
 	private void ended(LockKey key, String owner, Reason reason) {
 		LocalLock lock = find(key, owner);
 		if (lock != null) {
-			this.engine.happen(lock, (now, then) -> lock.ended(owner, reason, now, then));
+			this.engine.dispatch(lock, (now, effects) -> lock.ended(owner, reason, now, effects));
 		}
 	}
 

@@ -39,7 +39,7 @@ final class Waiter {
 	/** Whether it had to wait. */
 	volatile boolean waiting;
 
-	final AtomicBoolean waitTold = new AtomicBoolean();
+	final AtomicBoolean waitPublished = new AtomicBoolean();
 
 	/** The pool whose connection its blocked thread holds, {@code null} for none. */
 	@Nullable HeldPool pool;
@@ -48,7 +48,7 @@ final class Waiter {
 	@Nullable Runnable leaveServer;
 
 	/** The number of reports about it that wait for the thread for events. */
-	final AtomicInteger untold = new AtomicInteger();
+	final AtomicInteger pendingEvents = new AtomicInteger();
 
 	/** Whether its wait time is over, and it awaits the first answer of the store. */
 	volatile boolean stays;
@@ -102,7 +102,7 @@ final class Waiter {
 	/**
 	 * Returns the time until it gives up, or decides whether to await the first answer.
 	 */
-	long patience(long now) {
+	long remainingWait(long now) {
 		return Math.max(0, (isTimeUp(now) ? this.deadline : this.waitsUntil) - now);
 	}
 
@@ -113,7 +113,7 @@ final class Waiter {
 
 	/** Returns the time after which it must be asked to leave. */
 	long untilLeaving(long now) {
-		return (this.waiting && !this.stays) ? Math.max(0, this.waitsUntil - now) : patience(now);
+		return (this.waiting && !this.stays) ? Math.max(0, this.waitsUntil - now) : remainingWait(now);
 	}
 
 	Duration waited(long now) {

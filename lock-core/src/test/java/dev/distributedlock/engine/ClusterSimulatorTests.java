@@ -93,7 +93,7 @@ class ClusterSimulatorTests {
 	private static void simulateErrors(long first, int histories) throws Exception {
 		Map<String, UnaryOperator<String>> changes = new HashMap<>();
 		for (String type : List.of("LocalLock", "Bid", "Grant", "Section", "Renewer", "PendingReleases")) {
-			changes.put(type, (source) -> source.replace("then.add(", "Faults.at(then).add("));
+			changes.put(type, (source) -> source.replace("effects.add(", "Faults.at(effects).add("));
 		}
 		ChangedEngine engine = ChangedEngine.of(changes);
 		for (long seed = first; seed < first + histories; seed++) {

@@ -79,7 +79,7 @@ class HeartbeatTests {
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
 		section.grant.dueAt = this.time.nanos();
 		registry.engine()
-			.happen(section.lock, (now, then) -> section.renewer.collect(new ArrayList<>(), false, now, then));
+			.dispatch(section.lock, (now, effects) -> section.renewer.collect(new ArrayList<>(), false, now, effects));
 		this.time.advance(Duration.ofSeconds(1));
 		assertThat(output).doesNotContain("has ended without");
 	}

@@ -54,7 +54,7 @@ class LocalLockInterleavingTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			Bid       | this.lock.release(granted, now, then);      |
+			Bid       | this.lock.release(granted, now, effects);      |
 			Engine    | if (!lock.removed)                          | if (true)
 			Engine    | synchronized (lock) { now = now();          | { now = now();
 			""")
@@ -131,11 +131,11 @@ class LocalLockInterleavingTests {
 		private final List<Waiter> callers = IntStream.range(0, 3).mapToObj((number) -> waiter()).toList();
 
 		private static Engine engine(LockStore store) {
-			Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
+			Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
 			Timeline never = new Never();
 			Listeners listeners = new Listeners(List.of(), new EventQueue(never), Runnable::run);
-			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, refusals, listeners);
-			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), refusals, TIMEOUT.toNanos(),
+			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, rejections, listeners);
+			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), rejections, TIMEOUT.toNanos(),
 					store.traits(), (bound) -> 0, null,
 					new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
 			return new Engine(policy, never, gateway, listeners, Runnable::run, () -> "o");

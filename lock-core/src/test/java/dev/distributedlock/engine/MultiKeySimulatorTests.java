@@ -65,7 +65,7 @@ class MultiKeySimulatorTests {
 				new Bug(mixed, "Waiter", "new Waiter(call, startedAt, startedAt, answerBy)",
 						"new Waiter(call, startedAt, answerBy)", "while it holds or wants"),
 				new Bug(mixed, "Bid", "&& !waiter.tentative", "", "while it holds or wants"),
-				new Bug(mixed, "LocalLock", "closed(unused, now, then);", "", "has failed|left in"),
+				new Bug(mixed, "LocalLock", "closed(unused, now, effects);", "", "has failed|left in"),
 				new Bug(Race.class, "BatchPlanner", "REPETITIONS = 2", "REPETITIONS = 0", "all calls have failed"));
 	}
 

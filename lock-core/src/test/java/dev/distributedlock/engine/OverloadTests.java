@@ -77,10 +77,10 @@ class OverloadTests {
 	private int keys;
 
 	private Engine engine() {
-		Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
+		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
 		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
-		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, refusals, listeners);
-		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), refusals, TIMEOUT.toNanos(),
+		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
+		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), rejections, TIMEOUT.toNanos(),
 				gateway.traits, this.clock.random::nextLong, null,
 				new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
 		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");

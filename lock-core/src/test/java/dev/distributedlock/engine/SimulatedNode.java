@@ -86,12 +86,12 @@ final class SimulatedNode implements Timeline {
 		this.callers = 0;
 		this.line = new SimulatedLine(this.time, this.store, this, this.checks);
 		Duration timeout = Duration.ofNanos(SimulatedLine.TIMEOUT);
-		Rejections refusals = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
+		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
 		Listeners listeners = new Listeners(List.of(new Ear()), new EventQueue(this), this::later);
-		Gateway gateway = new Gateway(this.line, "simulated", this, timeout, refusals, listeners);
+		Gateway gateway = new Gateway(this.line, "simulated", this, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
 				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
-		Policy policy = new Policy(prefix(), handOver, refusals, timeout.toNanos(), gateway.traits,
+		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
 				(bound) -> (long) (random.nextDouble() * bound), null,
 				new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
 		String prefix = prefix();
