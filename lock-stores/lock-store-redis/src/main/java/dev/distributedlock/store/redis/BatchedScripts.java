@@ -17,18 +17,18 @@ import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.Colocation.Scope;
 
 /**
- * Takes and releases locks with few round trips. A call is sent immediately if little is
- * under way. Otherwise it waits for an answer, and is sent in one script with all calls
- * that arrived in the meantime.
+ * Acquires and releases locks with few round trips. A call is sent immediately if few scripts are in flight. Otherwise it waits for a response, and is then sent in one script with all calls that arrived in the meantime.
  */
 final class BatchedScripts {
 
 	/*-
-	 * A command costs a client some timers and a system call in each direction, and Redis
-	 * the start of a script. Under load, one script for many locks saves most of this.
+	 * Each command costs the client a few timers and a system call in each direction, and
+	 * costs Redis a script invocation. Under load, one script for many locks saves most
+	 * of this.
 	 *
-	 * The locks of one call (CommandGroup) must not wait for the answers to the first two of
-	 * them, which would double the time of the call. There are further places for these.
+	 * The locks of one call (CommandGroup) must not wait for the responses to the first two of
+	 * them, which would double the latency of the call. Additional in-flight places are
+	 * reserved for them.
 	 */
 
 	private static final int MAX_IN_FLIGHT = 2;
@@ -36,7 +36,7 @@ final class BatchedScripts {
 	/** The number of places at the end of a group, which is enough for 128 locks. */
 	private static final int MAX_WITH_GROUPS = MAX_IN_FLIGHT + 2;
 
-	/** The largest number of locks in one script. It blocks Redis for a millisecond. */
+	/** The maximum number of locks in one script. Such a script blocks Redis for a millisecond. */
 	private static final int LARGEST = 64;
 
 	private static final long MAX_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -47,17 +47,17 @@ final class BatchedScripts {
 
 	private final Ticker ticker = Ticker.system();
 
-	/** The clock readings when the scripts under way were sent; zero for a free place. */
+	/** The times at which the in-flight scripts were sent; zero for a free place. */
 	private final AtomicLongArray places = new AtomicLongArray(MAX_WITH_GROUPS);
 
-	/** A timer for each command would cost more than the rest of this class. */
+	/** Whether a check is scheduled. A timer per command would cost more than the rest of this class. */
 	private final AtomicBoolean lookPlanned = new AtomicBoolean();
 
 	private final Colocation colocation;
 
 	private final Executor later = CompletableFuture.delayedExecutor(MAX_PLACE_NANOS, TimeUnit.NANOSECONDS);
 
-	/** One instance, so that a group runs it once. */
+	/** A single instance, so that a group runs it only once. */
 	private final Runnable endOfGroup = this::sendGroup;
 
 	BatchedScripts(RedisTransport transport, Colocation colocation) {
@@ -111,14 +111,14 @@ final class BatchedScripts {
 		}
 	}
 
-	/** Sends what waits for answers that take too long. */
+	/** Sends the queued calls if the in-flight scripts take too long to respond. */
 	private void look() {
 		this.lookPlanned.set(false);
 		sendWaiting(MAX_IN_FLIGHT);
 	}
 
 	/**
-	 * Takes a place that is free, or whose answer takes too long. Returns zero if there
+	 * Takes a place that is free, or whose response is overdue. Returns zero if there
 	 * is none.
 	 */
 	private long takePlace(int places) {
@@ -159,7 +159,7 @@ final class BatchedScripts {
 
 	private void send(ScriptCall call, long place) {
 		this.transport.send(call.answering((reply, failure) -> {
-			// First, so that the next calls are under way while these callers go on.
+			// Done first, so that the next calls are in flight while these callers continue.
 			freePlace(place);
 			sendWaiting(MAX_IN_FLIGHT);
 			call.answer().accept(reply, failure);
@@ -190,7 +190,7 @@ final class BatchedScripts {
 		});
 	}
 
-	/** Answers a call with its part of a common reply. */
+	/** Completes a call with its part of a batch reply. */
 	@SuppressWarnings("unchecked")
 	private static void answer(ScriptCall call, Object part) {
 		if (part instanceof String error) {

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out which locks one script may contain. Thread-safe.
+ * Determines which locks may be batched in one script. Thread-safe.
  */
 final class Colocation {
 
@@ -20,9 +20,10 @@ final class Colocation {
 	 * to the shard of its first key without an error. The other locks of that script would be
 	 * granted on the wrong shard, and again on the right one.
 	 *
-	 * The check lets one script create a key in each bucket, and then looks for each key with
-	 * a script of its own. Nothing is batched until it has passed. It is repeated from time to
-	 * time while batches are in use, because a proxy can get a second shard.
+	 * The check has one script create a key in each bucket, and then looks for each key with
+	 * a separate script. Nothing is batched until it has passed. It is repeated
+	 * periodically while batches are in use, because a second shard can be added to a
+	 * proxy.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(Colocation.class);
@@ -51,14 +52,13 @@ final class Colocation {
 		this.ticker = ticker;
 	}
 
-	/** Returns what is known, without asking the server. */
+	/** Returns the known scope without contacting the server. */
 	Scope known() {
 		return this.scope;
 	}
 
 	/**
-	 * Returns the scope, and checks it if that is due. The stage waits for a check only
-	 * briefly and while the scope is unknown, and does not fail.
+	 * Returns the scope, and verifies it if a check is due. The stage waits for a check only briefly, and only while the scope is unknown. It never fails.
 	 */
 	CompletableFuture<Scope> scope() {
 		if (this.transport.isCluster()) {
@@ -70,7 +70,7 @@ final class Colocation {
 			current = this.check;
 			due = current == null || (current.isDone() && this.ticker.nanos() - this.dueAt >= 0);
 			if (current == null || due) {
-				// Commands that wait for a slow check are rather sent one by one.
+				// Sending commands one by one is better than making them wait for a slow check.
 				current = new CompletableFuture<Scope>().completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
 				this.check = current;
 				this.dueAt = this.ticker.nanos() + REPEAT_NANOS;
@@ -114,10 +114,10 @@ final class Colocation {
 		return all;
 	}
 
-	/** Records the result of a check, or that the server has refused a batch. */
+	/** Records the result of a check, or that the server has rejected a batch. */
 	void found(Scope found) {
 		if (found == Scope.LOCK && this.scope != Scope.LOCK) {
-			// Not on a thread of the client, which must not wait for the log.
+			// Not on a client thread, which must not block on logging.
 			CompletionStage<?> ignored = CompletableFuture.runAsync(() -> logger
 				.info("The address of Redis leads to several shards, so each lock is sent in a script of its own"));
 		}
@@ -133,7 +133,7 @@ final class Colocation {
 		/** One lock: a proxy routes by the first key, and perhaps ignores hash tags. */
 		LOCK,
 
-		/** The locks of one bucket: the server refuses keys of different slots. */
+		/** The locks of one bucket: the server rejects keys from different slots. */
 		BUCKET,
 
 		/** Any locks. */

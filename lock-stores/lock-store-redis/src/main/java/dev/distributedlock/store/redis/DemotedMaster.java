@@ -13,9 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a Redisson client leave a master that was demoted. Redisson keeps its
- * connections, and behind a fixed address, only new ones lead to the new master. Nothing
- * else uses internal parts of Redisson.
+ * Disconnects a Redisson client from a demoted master. Redisson keeps its connections, and behind a fixed address only new connections reach the new master. This is the only class that uses Redisson internals.
  */
 final class DemotedMaster {
 
@@ -25,8 +23,7 @@ final class DemotedMaster {
 	}
 
 	/**
-	 * Replaces the free connections to the master of a key. Connections in use follow
-	 * when their commands are refused.
+	 * Replaces the idle connections to the master of a key. Connections in use are replaced when their commands are rejected.
 	 */
 	static void leave(RedissonClient client, String key) {
 		try {
@@ -68,7 +65,7 @@ final class DemotedMaster {
 		for (RedisConnection connection : pool.getFreeConnections()) {
 			// false if a command has just taken it
 			if (pool.remove(connection)) {
-				// A connection of a small pool counts as free before it has answered.
+				// In a small pool, a connection counts as idle before its response has arrived.
 				CompletionStage<String> last = connection.async(RedisCommands.PING);
 				CompletionStage<?> ignored = last.handle((answer, failure) -> connection.closeIdleAsync());
 			}

@@ -28,8 +28,8 @@ public final class FrozenNameMapper {
 	/**
 	 * Evaluates the mapper of a configuration once.
 	 * @param config the application's configuration
-	 * @param keyPrefix the prefix of the keys of locks
-	 * @return a mapper that returns the same on every thread
+	 * @param keyPrefix the prefix of the lock keys
+	 * @return a mapper that returns the same name on every thread
 	 * @throws IllegalStateException if the mapper fails, or does more than add a constant
 	 * prefix and suffix
 	 */

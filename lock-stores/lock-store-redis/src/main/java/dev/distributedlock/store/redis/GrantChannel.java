@@ -13,7 +13,7 @@ import org.redisson.client.codec.StringCodec;
 
 /**
  * The plain channel on which this instance receives its grants. There is one
- * subscription, whatever the number of locks and listeners, and it lasts as long as there
+ * subscription, regardless of the number of locks and listeners, and it lasts as long as there
  * is a listener.
  * <p>
  * {@link #reconcile()} brings the actual state (subscribed) in line with the wanted state
@@ -52,7 +52,7 @@ final class GrantChannel {
 		return this.name;
 	}
 
-	/** Begins to deliver messages to a listener that was added. */
+	/** Starts delivering messages to a newly added listener. */
 	void join(StoreListener listener) {
 		if (this.subscribed) {
 			listener.resumed();
@@ -94,7 +94,7 @@ final class GrantChannel {
 				this.listeners.failed(name(), RedisFailure.of("subscribe to grants", ex));
 			}
 			else if (this.subscribed == this.listeners.isEmpty()) {
-				// a listener came or went meanwhile and found a step pending
+				// a listener was added or removed in the meantime, while a step was pending
 				ensure();
 			}
 			return null;

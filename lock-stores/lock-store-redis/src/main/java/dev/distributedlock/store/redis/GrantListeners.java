@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The listeners to grants and revocation requests, and the parser of their messages.
+ * The listeners for grants and revocation requests, and the parser for these messages.
  */
 final class GrantListeners {
 
@@ -34,17 +34,16 @@ final class GrantListeners {
 
 	/**
 	 * Creates an empty list of listeners.
-	 * @param replicated whether grants count only when replicas have them. No replica may
-	 * have a grant yet when its message arrives, so the message is only a hint. The owner
-	 * then asks for the lock, and is answered when the replicas have the grant
+	 * @param replicated whether grants count only when replicas have them. A grant may not have been replicated yet when its message arrives, so the message is only a hint. The owner
+	 * then requests the lock, and gets a response once the replicas have the grant
 	 */
 	GrantListeners(boolean replicated) {
 		this.replicated = replicated;
 	}
 
-	/** Adds a listener; the result removes it. */
+	/** Adds a listener. Use the result to remove it. */
 	Subscription add(StoreListener listener) {
-		// The messages contain no times, so its clock does not matter.
+		// The messages contain no timestamps, so its clock does not matter.
 		return this.listeners.add(listener, Ticker.system());
 	}
 
@@ -76,8 +75,7 @@ final class GrantListeners {
 	}
 
 	/**
-	 * Reports that a channel could not be subscribed to. Logged once until all channels
-	 * are subscribed again.
+	 * Reports that subscribing to a channel failed. Logged only once until all channels are subscribed again.
 	 */
 	void failed(String channel, LockStoreException failure) {
 		String message = failure.getMessage();

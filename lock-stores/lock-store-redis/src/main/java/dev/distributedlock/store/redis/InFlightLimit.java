@@ -10,17 +10,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the commands that Redisson has in flight to one master. Further calls wait for a
- * response, renewals ahead of the others. Thread-safe.
+ * response, with renewals taking priority. Thread-safe.
  */
 final class InFlightLimit {
 
 	/*-
 	 * With a pool of fewer than ten connections, Redisson returns a connection as soon as it
-	 * has written a command, and sends the next waiting command by recursion. When some
+	 * has written a command, and sends the next waiting command recursively. When a few
 	 * hundred commands wait, for example while connections are being opened, the stack
-	 * overflows. Redisson swallows the error, and the affected command has no timeout yet,
-	 * so its stage never completes. Redisson 4.8 overflows a stack of 1 MB after about 170
-	 * commands, and interrupts the recursion after 25, then after 50, and so on.
+	 * overflows. Redisson swallows the error, and the affected command has no timeout
+	 * yet, so its stage never completes. Redisson 4.8 overflows a stack of 1 MB after
+	 * about 170 commands, and interrupts the recursion after 25, then after 50, and so
+	 * on.
 	 *
 	 * Each master has its own limit, so that one that hangs does not delay the others.
 	 */
@@ -36,7 +37,7 @@ final class InFlightLimit {
 
 	private int inFlight;
 
-	/** Keeps a call that is answered immediately from sending the next by recursion. */
+	/** Prevents a call that completes immediately from sending the next one recursively. */
 	private boolean draining;
 
 	InFlightLimit(Consumer<ScriptCall> sender, Ticker ticker) {

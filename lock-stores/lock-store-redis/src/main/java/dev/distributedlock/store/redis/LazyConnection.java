@@ -10,7 +10,7 @@ import io.lettuce.core.api.StatefulConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Lettuce connection that is opened when it is needed, and again after it was lost.
+ * A Lettuce connection that is opened on demand, and reopened after it is lost.
  *
  * @param <C> the type of the connection
  */
@@ -19,8 +19,8 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 	/*-
 	 * 'current' is the connection or the attempt to open it, shared by all calls. A call
 	 * that finds it missing, failed or closed replaces it and makes the next attempt. A
-	 * connection that arrives after it was replaced, or after the end, is closed by its
-	 * own attempt.
+	 * connection that arrives after it was replaced, or after close(), is closed by the
+	 * attempt that opened it.
 	 */
 
 	private final Supplier<? extends CompletionStage<? extends C>> connect;
@@ -43,7 +43,7 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 	/**
 	 * Creates a connection that is not open yet.
 	 * @param connect opens the connection; may throw
-	 * @param onLoss runs when a connection that was lost, and not dropped, is replaced
+	 * @param onLoss runs when a lost connection is replaced, but not a dropped one
 	 */
 	LazyConnection(Supplier<? extends CompletionStage<? extends C>> connect, Runnable onLoss) {
 		this.connect = connect;
@@ -60,7 +60,7 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 			CompletableFuture<C> attempt = new CompletableFuture<>();
 			if (this.current.compareAndSet(known, attempt)) {
 				connect(attempt);
-				// Otherwise the client would keep what it knows of the lost one.
+				// Otherwise the client would keep its state for the lost connection.
 				CompletionStage<Void> ignored = end(known);
 				if (known != null && !known.isCompletedExceptionally()) {
 					this.onLoss.run();
@@ -95,14 +95,13 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 	}
 
 	/**
-	 * A connection to a cluster is not open while one of its channels is lost. It
-	 * restores that channel by itself and uses the others meanwhile.
+	 * A cluster connection reports that it is not open while one of its channels is lost. It restores that channel automatically and uses the others in the meantime.
 	 */
 	private boolean isLost(C connection) {
 		return !connection.isOpen() && !connection.getOptions().isAutoReconnect();
 	}
 
-	/** Returns whether there is a connection that is open or reconnects by itself. */
+	/** Returns whether there is a connection that is open or reconnects automatically. */
 	boolean isOpen() {
 		CompletableFuture<C> known = this.current.get();
 		return known != null && known.isDone() && !isBroken(known);
@@ -132,7 +131,7 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 		return known.thenCompose(StatefulConnection::closeAsync);
 	}
 
-	/** Closes the connection for good. */
+	/** Closes the connection permanently. */
 	CompletionStage<Void> close() {
 		this.closed = true;
 		return drop();

@@ -10,7 +10,7 @@ import org.redisson.client.codec.StringCodec;
 
 /**
  * Connects a lazy Redisson client. Such a client connects within its first command and
- * blocks the calling thread meanwhile, and does so again for every command until it
+ * blocks the calling thread while it does, and repeats this for every command until it
  * succeeds. Callers of a store must not be blocked, so a separate thread connects, and
  * all commands that arrive in the meantime share the outcome. The next command after a
  * failure starts the next attempt. A client that connected when it was created does not
@@ -69,8 +69,7 @@ final class LazyConnector {
 			failure = ex;
 		}
 		finally {
-			// Reset first, whatever the failure was; otherwise nothing would ever try
-			// again.
+			// Reset first, regardless of the failure; otherwise there would never be a retry.
 			this.attempt.set(null);
 			if (failure == null) {
 				outcome.complete(null);

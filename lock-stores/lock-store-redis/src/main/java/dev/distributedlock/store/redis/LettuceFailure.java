@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Lettuce exceptions to {@link LockStoreException}. The server's
- * {@linkplain RedisErrors error codes} decide; everything else is a connection failure.
+ * {@linkplain RedisErrors error codes} determine the result; everything else is a connection failure.
  */
 final class LettuceFailure {
 
@@ -21,7 +21,7 @@ final class LettuceFailure {
 	 * Creates the exception for a failed command.
 	 * @param action the failed action, as in {@link LockScript#action()}
 	 * @param failure the failure, possibly wrapped
-	 * @return the exception; the same if it is one already
+	 * @return the exception; the failure itself if it already has that type
 	 */
 	static LockStoreException of(String action, Throwable failure) {
 		Throwable cause = RedisErrors.unwrapped(failure);
@@ -31,8 +31,7 @@ final class LettuceFailure {
 		String what = "Redis could not " + action + ": ";
 		RedisCommandExecutionException answer = answer(cause);
 		if (answer != null) {
-			// Redis repeats the arguments of commands that it does not know, and thus
-			// keys.
+			// Redis echoes the arguments of unknown commands, which include keys.
 			String text = String.valueOf(answer.getMessage()).replaceFirst("(?s),? with args beginning with.*", "");
 			return RedisErrors.exception(what, RedisErrors.code(text), text, new RedisCommandExecutionException(text));
 		}
@@ -45,19 +44,19 @@ final class LettuceFailure {
 		return new LockStoreException(what + "no connection (" + root(cause) + ")", cause, true);
 	}
 
-	/** Returns whether a server refused to write because it is a replica. */
+	/** Returns whether a server rejected a write because it is a replica. */
 	static boolean isReadOnly(Throwable failure) {
 		RedisCommandExecutionException answer = answer(failure);
 		return answer != null && RedisErrors.isReadOnly(String.valueOf(answer.getMessage()));
 	}
 
-	/** Returns whether a connection does not answer. */
+	/** Returns whether a failure is a timeout. */
 	static boolean isTimeout(Throwable failure) {
 		Throwable cause = RedisErrors.unwrapped(failure);
 		return cause instanceof RedisCommandTimeoutException || cause instanceof TimeoutException;
 	}
 
-	/** Returns the server's error answer, which may have been given while connecting. */
+	/** Returns the server's error response, which may have been received while connecting. */
 	private static @Nullable RedisCommandExecutionException answer(Throwable failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
 			if (t instanceof RedisCommandExecutionException answer) {

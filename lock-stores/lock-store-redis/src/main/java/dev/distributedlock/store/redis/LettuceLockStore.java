@@ -25,11 +25,11 @@ import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.codec.StringCodec;
 
 /**
- * The store on Redis or Valkey, through a Lettuce client: single server, Sentinel, or
- * cluster. It has three connections of its own, opened when they are first needed. With
- * Sentinel, it also polls each sentinel, and leaves a master that they have replaced.
+ * A lock store on Redis or Valkey that uses a Lettuce client: single server, Sentinel, or
+ * cluster. It has three connections of its own, which are opened on first use. With
+ * Sentinel, it also polls each sentinel, and disconnects from a master that has been replaced.
  * <p>
- * By default Lettuce repeats commands after a reconnect, so an attempt could lock long
+ * By default Lettuce resends commands after a reconnect, so an attempt could acquire a lock long
  * after its caller has given up. The client must therefore have the options that
  * {@link #options} and {@link #clusterOptions} return; the constructors check this. The
  * store does not close the client.
@@ -39,12 +39,12 @@ public final class LettuceLockStore extends RedisLockStore {
 	private static final Duration TOPOLOGY_AGE = Duration.ofSeconds(10);
 
 	/**
-	 * Creates a store on a server, or on the master that Sentinel names. Does not
+	 * Creates a store on a server, or on the master that Sentinel reports. Does not
 	 * connect.
 	 * @param client the client, with {@linkplain #options options for locks}
-	 * @param uri where the server is; its {@link RedisURI#getTimeout() timeout}, which is
-	 * a minute by default, must be as short as that of commands: no command is sent while
-	 * a new connection waits for its first answer
+	 * @param uri the server address; its {@link RedisURI#getTimeout() timeout}, which is
+	 * a minute by default, must be as short as the command timeout: no command is sent while
+	 * a new connection waits for its first response
 	 * @param keyPrefix the prefix of all keys and channels; applications with the same
 	 * prefix share their locks
 	 */
@@ -59,7 +59,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	/**
 	 * Creates a store on a cluster. Does not connect.
 	 * @param client the client, with {@linkplain #clusterOptions options for locks}; it
-	 * restores lost connections by itself, after up to 30 seconds unless its resources
+	 * restores lost connections automatically, after up to 30 seconds unless its resources
 	 * have a shorter reconnect delay
 	 * @param keyPrefix the prefix of all keys and channels; applications with the same
 	 * prefix share their locks
@@ -80,7 +80,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * Creates a store that owns its client. Does not connect.
 	 * @param clients creates the client, and another one after each disconnect
 	 * @param shutdown shuts a client down
-	 * @param uri where the server is; ignored for a cluster
+	 * @param uri the server address; ignored for a cluster
 	 * @param keyPrefix the prefix of all keys and channels
 	 * @return the store
 	 */
@@ -111,7 +111,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	}
 
 	private static RedisTransport transport(RedisClusterClient client, RedisKeys keys) {
-		// A connection can only be opened when the nodes of the cluster are known.
+		// A connection can only be opened when the cluster topology is known.
 		return new LettuceTransport<>(
 				() -> client.refreshPartitionsAsync().thenCompose((known) -> client.connectAsync(StringCodec.UTF8)),
 				StatefulRedisClusterConnection::async,
@@ -121,11 +121,9 @@ public final class LettuceLockStore extends RedisLockStore {
 	}
 
 	/**
-	 * Returns the options that a client for locks needs: nothing is repeated or buffered,
-	 * and commands end in time.
-	 * @param commandTimeout how long to wait for a connection and for an answer
-	 * @return the options, to be {@linkplain ClientOptions#mutate() extended} by those
-	 * for TLS, sockets and so on
+	 * Returns the options that a lock client needs: commands are neither resent nor buffered, and they time out.
+	 * @param commandTimeout how long to wait for a connection and for a response
+	 * @return the options, to be {@linkplain ClientOptions#mutate() extended} with TLS, socket and other options
 	 */
 	public static ClientOptions options(Duration commandTimeout) {
 		SocketOptions sockets = SocketOptions.builder().connectTimeout(commandTimeout).build();
@@ -135,7 +133,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	/**
 	 * Returns an application's options with the changes that locks need.
 	 * @param application the options to start from, such as protocol version and TLS
-	 * @param commandTimeout how long to wait for an answer
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options
 	 */
 	public static ClientOptions options(ClientOptions application, Duration commandTimeout) {
@@ -143,15 +141,15 @@ public final class LettuceLockStore extends RedisLockStore {
 			.autoReconnect(false)
 			.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
 			.timeoutOptions(TimeoutOptions.enabled(commandTimeout))
-			// A limit that suits the application must not reject a release.
+			// A limit that suits the application must not cause a release to be rejected.
 			.requestQueueSize(ClientOptions.DEFAULT_REQUEST_QUEUE_SIZE)
 			.scriptCharset(StandardCharsets.UTF_8)
 			.build();
 	}
 
 	/**
-	 * Returns the options that a client of a cluster for locks needs.
-	 * @param commandTimeout how long to wait for an answer
+	 * Returns the options that a lock client needs for a cluster.
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options, to be extended
 	 */
 	public static ClusterClientOptions clusterOptions(Duration commandTimeout) {
@@ -161,10 +159,10 @@ public final class LettuceLockStore extends RedisLockStore {
 	/**
 	 * Returns an application's options with the changes that locks on a cluster need.
 	 * @param application the options to start from, such as protocol version and TLS
-	 * @param commandTimeout how long to wait for an answer
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options
 	 */
-	// Lettuce 7 has these triggers by default, Lettuce 6 has not.
+	// Lettuce 7 enables these triggers by default; Lettuce 6 does not.
 	@SuppressWarnings("deprecation")
 	public static ClusterClientOptions clusterOptions(ClientOptions application, Duration commandTimeout) {
 		ClusterClientOptions options = ClusterClientOptions.builder(options(application, commandTimeout)).build();
@@ -173,7 +171,7 @@ public final class LettuceLockStore extends RedisLockStore {
 			.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
 				.dynamicRefreshSources(options.getTopologyRefreshOptions().useDynamicRefreshSources())
 				.enableAdaptiveRefreshTrigger(RefreshTrigger.values())
-				// A master that is gone may not close its connections.
+				// A failed master might not close its connections.
 				.enablePeriodicRefresh(TOPOLOGY_AGE)
 				.build())
 			.build();

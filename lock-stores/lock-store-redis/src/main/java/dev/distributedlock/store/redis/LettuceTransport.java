@@ -26,23 +26,24 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scripts and receives messages through Lettuce, over connections of its own: one
+ * Runs scripts and receives messages through Lettuce, over dedicated connections: one
  * for commands, one for renewals only, so that they never queue behind other commands,
  * and one for messages.
  *
- * @param <C> the type of a connection for commands
+ * @param <C> the type of the command connection
  */
 final class LettuceTransport<C extends StatefulConnection<String, String>> implements RedisTransport {
 
 	/*-
-	 * A connection that does not answer in time, or that leads to a replica, is closed
-	 * with everything under way on it; the outcomes are unknown. The next command opens
-	 * another one, to the master that Sentinel names by then. The connection for messages
-	 * is checked by every waiting attempt, and those come at least once a second. As it
-	 * carries no commands, it is replaced together with one that does not answer: the
-	 * same firewall may have forgotten both. It may stay with a master that was demoted,
-	 * which still gets all messages. A new subscription wakes all waiters; while the
-	 * address leads to a replica, it would refuse them and thus cause the next one.
+	 * A connection that times out, or that leads to a replica, is closed together with
+	 * all its in-flight commands, whose outcomes are unknown. The next command opens a
+	 * new connection to the master that Sentinel reports at that time. The message
+	 * connection is checked by every waiting attempt, which happens at least once a
+	 * second. Because it carries no commands, it is replaced whenever another connection
+	 * times out: the same firewall may have dropped both. It may stay connected to a
+	 * demoted master, which still receives all messages. A new subscription wakes all
+	 * waiters; while the address leads to a replica, the replica would reject their
+	 * attempts and thus trigger yet another subscription.
 	 */
 
 	private static final int MAX_REJECTIONS = 20;
@@ -95,7 +96,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	/**
 	 * Replaces all connections whenever the master changes, and closes the watch with
-	 * this transport. The new subscription wakes the waiters and repeats recent releases.
+	 * this transport. The new subscription wakes the waiters and resends recent releases.
 	 */
 	void follow(SentinelWatch sentinels) {
 		this.sentinels = sentinels;
@@ -165,8 +166,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	/**
-	 * Returns whether a command was not sent. For some milliseconds after it has opened
-	 * the connection to a node of a cluster, Lettuce 7.8 rejects commands.
+	 * Returns whether a command was not sent. For a few milliseconds after it has opened
+	 * a connection to a cluster node, Lettuce 7.8 rejects commands.
 	 */
 	private boolean isRejection(Throwable ex) {
 		return this.cluster
@@ -236,7 +237,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		if (!this.countsAllListeners) {
 			return "0";
 		}
-		// The successor of a master that was demoted does not count its subscribers.
+		// The successor of a demoted master does not count the subscribers of the old master.
 		return this.metReplica ? "2" : "1";
 	}
 
@@ -264,8 +265,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	/**
-	 * Lets the subscription follow the commands, whose new connection may lead to another
-	 * master. The old subscription may still look open, and nothing might check it again.
+	 * Moves the subscription along with the command connection, which may now lead to another master. The old subscription may still appear open, and might never be checked again.
 	 */
 	private void resubscribe() {
 		if (this.messages.isOpen()) {
@@ -294,7 +294,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 				LettuceTransport.this.listeners.told(text);
 			}
 
-			// Also called after the client has reconnected by itself.
+			// Also called after the client has reconnected automatically.
 			@Override
 			public void subscribed(String to, long count) {
 				LettuceTransport.this.listeners.resumed(to);

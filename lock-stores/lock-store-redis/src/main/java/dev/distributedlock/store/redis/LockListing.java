@@ -13,9 +13,7 @@ import dev.distributedlock.StoredLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists locks for operators. Redis has no index of them, so their names are searched in
- * the whole database, in small steps. Each lock is then read by a script on its master,
- * and all these scripts are sent together.
+ * Lists locks for operators. Redis has no index of locks, so the whole database is scanned for their names, in small steps. Each lock is then read by a script on its master, and all these scripts are sent together.
  */
 final class LockListing {
 
@@ -32,7 +30,7 @@ final class LockListing {
 
 	/**
 	 * Lists locks.
-	 * @param within returns only this lock and those whose key continues this one,
+	 * @param within restricts the result to this lock and the locks whose key extends it,
 	 * {@code null} for all
 	 * @param limit the maximum number of locks
 	 */
@@ -49,7 +47,7 @@ final class LockListing {
 		});
 	}
 
-	/** Describes locks until there are enough of them that are held or waited for. */
+	/** Describes locks until enough have been found that have a holder or a waiter. */
 	private CompletionStage<List<StoredLock>> describe(List<LockKey> keys, List<StoredLock> before, int limit) {
 		int next = Math.min(keys.size(), limit - before.size());
 		if (next == 0) {

@@ -12,18 +12,17 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The operations in Redis, one atomic script for each command of the SPI. The scripts are
+ * The Redis operations: one atomic script for each SPI command. The scripts are
  * resources next to this class; each begins with its keys, its arguments and its result.
- * Functions that several scripts use are in files of their own. A line
+ * Shared functions are in separate files. A line
  * {@code -- include name} includes them where they are first needed, because each
- * definition costs time in every call, and not again where they are already defined. The
- * texts are constant, so the SHA-1 is computed once.
+ * definition costs time in every call, and not again where they are already defined. The scripts are constant, so the SHA-1 is computed once.
  * <p>
  * Every script may be repeated with the same owner. A grant is an argument of two lines,
- * owner and first token, each with its line end; the record of an exclusive lock begins
+ * owner and first token, each with a line terminator; the record of an exclusive lock begins
  * in the same way. An argument with the owner's line only means any grant of that owner.
- * RENEW and RELEASE use no command that Redis refuses when its memory is full, unless
- * they have freed some before, so that holders can keep and release their locks in that
+ * RENEW and RELEASE use no command that Redis rejects when its memory is full, unless
+ * they have freed some memory first, so that holders can keep and release their locks in that
  * state.
  * <p>
  * <strong>Records.</strong> An exclusive lock is a string of lines: owner, first token,
@@ -38,7 +37,7 @@ import java.util.Set;
  * The notes are a hash that maps each channel to the time (µs) of the last attempt by one
  * of its places. A sharded channel has an exclamation mark before its name.
  * <p>
- * The format is 1. An instance that finds another format refuses the command. The scripts
+ * The format is 1. An instance that finds another format rejects the command. The scripts
  * of the first release are kept among the tests, which run the whole contract with old
  * and current scripts together.
  */
@@ -101,8 +100,8 @@ enum LockScript {
 	}
 
 	/**
-	 * Returns the text of a file and its includes, without comments.
-	 * @param defined what the text around it has included
+	 * Returns the source of a script file and its includes, without comments.
+	 * @param defined the files that the enclosing script has already included
 	 */
 	private static String read(String name, Set<String> defined) {
 		Set<String> known = new HashSet<>(defined);

@@ -61,7 +61,7 @@ public final class ManagedStore {
 		return this.transport.disconnect();
 	}
 
-	/** Shuts the client down for good. */
+	/** Shuts the client down permanently. */
 	public void shutDown() {
 		this.transport.shutDown();
 	}

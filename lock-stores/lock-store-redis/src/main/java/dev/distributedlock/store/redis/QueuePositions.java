@@ -7,12 +7,9 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.store.Ticker;
 
 /**
- * The places in queues for which this instance has recently tried. An owner that gives up
- * can name its place; otherwise the server has to search the whole queue, which blocks it
- * for seconds when thousands give up together.
+ * The queue positions of this instance's recent attempts. An owner that gives up can specify its position; otherwise the server has to scan the whole queue, which blocks it for seconds when thousands of waiters give up at once.
  */
-// A waiter tries again within a second. A place is forgotten after ten to twenty seconds
-// without an attempt; the server then searches for it.
+// A waiter retries within a second. A position is discarded after ten to twenty seconds without an attempt; the server then has to search for it.
 final class QueuePositions {
 
 	private static final long ROTATE_AFTER = TimeUnit.SECONDS.toNanos(10);
@@ -27,8 +24,7 @@ final class QueuePositions {
 	}
 
 	/**
-	 * Records the place that an owner may have after it was denied or its answer was
-	 * lost.
+	 * Records the position that an owner may have after its attempt was denied or the response was lost.
 	 */
 	void seen(String owner, String place) {
 		Generation generation = this.current;
@@ -42,7 +38,7 @@ final class QueuePositions {
 		generation.young.put(owner, place);
 	}
 
-	/** Returns the place of an owner, or an empty string if it is not known. */
+	/** Returns the position of an owner, or an empty string if it is not known. */
 	String of(String owner) {
 		Generation generation = this.current;
 		if (generation.young.isEmpty() && generation.old.isEmpty()) {

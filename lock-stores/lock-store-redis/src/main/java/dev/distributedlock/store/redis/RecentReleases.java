@@ -19,40 +19,37 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 
 /**
- * Repeats the latest releases after a failover. The new master may have a grant but not
- * its release, and would then refuse the lock to everybody until the lease has ended. No
- * later acquisition has the same owner, so repeating a release affects no other one.
- * Thread-safe.
+ * Resends the latest releases after a failover. The new master may have a grant but not its release, and would then deny the lock to everyone until the lease expires. No later acquisition has the same owner, so resending a release affects no other acquisition. Thread-safe.
  */
 final class RecentReleases implements StoreListener {
 
 	/*-
 	 * Redis does not announce a failover to its clients, so there are three signs of one:
 	 *
-	 * - The subscription to grants becomes active again. The first subscription is no sign.
-	 * - A server refuses a command because it is a replica. The subscription may stay there.
+	 * - The subscription to grants becomes active again. The first subscription does not count.
+	 * - A server rejects a command because it is a replica. The subscription may stay there.
 	 * - An attempt is denied by a grant that this instance has released. This sign needs
 	 *   neither a subscription nor a failed command, and concerns that lock only.
 	 *
-	 * A repetition that fails is sent again with a later release or denial, which shows that
-	 * Redis responds. No timer is involved, so a client that was stopped stays disconnected.
+	 * A resend that fails is retried with a later release or denial, which shows that
+	 * Redis is responding. No timer is involved, so a client that was stopped stays disconnected.
 	 */
 
 	/**
-	 * How long a client may stay with a master that was replaced: Sentinel demotes it
+	 * How long a client may stay connected to a replaced master: Sentinel demotes it
 	 * after about ten seconds.
 	 */
 	private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-	/** The most that a time without releases, such as an outage, adds to their age. */
+	/** The maximum that a period without releases, such as an outage, adds to the age of a release. */
 	private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** Younger grants are ordinary contention, which must not cause a search. */
+	/** More recent grants are ordinary contention, which must not cause a search. */
 	private static final Duration SUSPICIOUS_AGE = Duration.ofSeconds(1);
 
-	/** Limits the memory. */
+	/** Limits memory usage. */
 	private static final int MOST = 10_000;
 
 	/** An overloaded server also makes clients reconnect, and must not be flooded. */
@@ -89,11 +86,11 @@ final class RecentReleases implements StoreListener {
 	}
 
 	/**
-	 * Records a release that Redis has answered.
+	 * Records a release that Redis has acknowledged.
 	 * @param key the lock
 	 * @param token the first token of the grant, or {@link LockStore#ANY_GRANT}
 	 * @param sentIn the {@link #epoch()} before the release was sent
-	 * @param repetition sends it again
+	 * @param repetition resends the release
 	 */
 	void add(LockKey key, long token, int sentIn, Supplier<CompletionStage<?>> repetition) {
 		long now = this.ticker.nanos();
@@ -108,7 +105,7 @@ final class RecentReleases implements StoreListener {
 			Release release = new Release(key, token, repetition, now, this.activeNanos);
 			this.latest.addFirst(release);
 			if (sentIn != this.epoch) {
-				// The old master may have answered it after the others were repeated.
+				// The old master may have acknowledged it after the other releases were resent.
 				this.due.add(release);
 			}
 			if (!this.allDue && this.due.isEmpty()) {
@@ -118,7 +115,7 @@ final class RecentReleases implements StoreListener {
 		sendDue();
 	}
 
-	/** Repeats the release of a grant of this instance that has denied an attempt. */
+	/** Resends the release of one of this instance's grants that caused an attempt to be denied. */
 	void deniedBy(LockKey key, LockHolder holder) {
 		Duration heldFor = holder.heldFor();
 		if (heldFor == null || heldFor.compareTo(SUSPICIOUS_AGE) < 0) {
@@ -136,7 +133,7 @@ final class RecentReleases implements StoreListener {
 		sendDue();
 	}
 
-	/** Records that a server has refused a command because it is a replica. */
+	/** Records that a server has rejected a command because it is a replica. */
 	synchronized void metReplica() {
 		this.epoch++;
 		this.allDue = true;
@@ -156,7 +153,7 @@ final class RecentReleases implements StoreListener {
 	}
 
 	private void sendDue() {
-		// A loop, because responses that are complete at once would overflow the stack.
+		// A loop, because recursing on already completed responses would overflow the stack.
 		for (List<Release> next = takeDue(); !next.isEmpty(); next = takeDue()) {
 			CompletableFuture<?> done = CompletableFuture
 				.allOf(next.stream().map(this::repeat).toArray(CompletableFuture<?>[]::new))
@@ -227,7 +224,7 @@ final class RecentReleases implements StoreListener {
 
 		private final long activeNanos;
 
-		/** The token of the last denying grant for which it was repeated. */
+		/** The token of the last blocking grant for which this release was resent. */
 		private long triedFor = LockStore.ANY_GRANT;
 
 		Release(LockKey key, long token, Supplier<CompletionStage<?>> repetition, long answeredAt, long activeNanos) {

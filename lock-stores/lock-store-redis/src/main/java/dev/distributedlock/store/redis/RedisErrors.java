@@ -10,27 +10,25 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The meaning of server errors, whichever client reports them. The code decides. Before
- * Redis 7, errors within a script have a different wording, so the code is searched for
- * in the text.
+ * Interprets server errors, regardless of which client reports them. The error code determines the meaning. Before Redis 7, errors within a script are worded differently, so the whole message is searched for the code.
  */
 final class RedisErrors {
 
 	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
 			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT)\\b");
 
-	// the text of Redis, without a code, for a command within a script
+	// the Redis message, which has no error code, for a command within a script
 	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
 
-	// the texts of Redis for the command that follows a script if grants must be
+	// the Redis messages for the command that follows a script if grants must be
 	// replicated: on a replica, and on a master that is demoted during the command
 	private static final Pattern WAIT_ON_REPLICA = Pattern
 		.compile("WAIT cannot be used with replica|UNBLOCKED force unblock");
 
-	// the text of Redis, without a code, for a connection beyond 'maxclients'
+	// the Redis message, which has no error code, for a connection beyond 'maxclients'
 	private static final String TOO_MANY_CLIENTS = "max number of clients";
 
-	// the end of an error; Redis 7 appends the place in the script
+	// the end of an error; Redis 7 appends the position in the script
 	private static final Pattern END = Pattern.compile("(\\.? script: \\w+, on @user_script:\\d+)?\\.?$");
 
 	private static final Map<String, String> NEXT_STEP = Map.of( //
@@ -57,7 +55,7 @@ final class RedisErrors {
 	private RedisErrors() {
 	}
 
-	/** Returns whether the server has refused keys of different slots. */
+	/** Returns whether the server has rejected keys from different slots. */
 	static boolean isCrossSlot(Throwable failure) {
 		return String.valueOf(failure.getMessage()).contains("CROSSSLOT");
 	}
@@ -74,7 +72,7 @@ final class RedisErrors {
 	}
 
 	/**
-	 * Returns the code of an error, or {@code null} if its text contains no known code.
+	 * Returns the code of an error, or {@code null} if its message contains no known code.
 	 */
 	static @Nullable String code(String text) {
 		if (NO_PERMISSION.matcher(text).find()) {
@@ -92,7 +90,7 @@ final class RedisErrors {
 
 	/**
 	 * Returns whether an error says that the server is a replica.
-	 * @param text the text of the error
+	 * @param text the error message
 	 */
 	static boolean isReadOnly(String text) {
 		return "READONLY".equals(code(text));
@@ -100,7 +98,7 @@ final class RedisErrors {
 
 	/**
 	 * Returns whether a reply says that the server is a replica, although the script did
-	 * not fail: each of several locks has an answer of its own.
+	 * not fail: in a batch, each lock has its own result.
 	 */
 	static boolean isReadOnly(LockScript script, @Nullable Object reply) {
 		return (script == LockScript.RENEW || script == LockScript.MANY) && reply instanceof List<?> answers
@@ -111,7 +109,7 @@ final class RedisErrors {
 	 * Creates the exception for an error with a code.
 	 * @param what the failed action, as the beginning of a sentence
 	 * @param code the code
-	 * @param text the text of the error, without keys
+	 * @param text the error message, without keys
 	 * @param cause the cause, without keys
 	 */
 	static LockStoreException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
@@ -119,7 +117,7 @@ final class RedisErrors {
 		if (passing != null) {
 			return new LockStoreException(what + code + ", " + passing + "; it is worth trying again", cause, true);
 		}
-		// Redisson removes some codes from the text.
+		// Redisson removes some codes from the message.
 		String reason = (code == null || text.contains(code)) ? text : code + ' ' + text;
 		String step = (code != null) ? NEXT_STEP.get(code) : null;
 		return new LockStoreException(

@@ -21,9 +21,9 @@ import org.redisson.client.RedisWrongPasswordException;
 /**
  * Converts Redisson exceptions to {@link LockStoreException}.
  * <p>
- * The server's {@linkplain RedisErrors error codes} decide. Redisson has exception types
+ * The server's {@linkplain RedisErrors error codes} determine the result. Redisson has exception types
  * for most of them, but looks at the first word only. The command and its arguments,
- * which Redisson appends to a text, are removed.
+ * which Redisson appends to the message, are removed.
  */
 final class RedisFailure {
 
@@ -31,7 +31,7 @@ final class RedisFailure {
 	private static final Pattern COMMAND = Pattern
 		.compile("[.,;]?\\s*\\b(?:(?:channel|[Cc]ommands?|params):? *[\\[(:]|with args beginning with)");
 
-	// With another text, only the server of one connection was replaced.
+	// Any other message means that only the server of one connection was replaced.
 	private static final String CLIENT_CLOSED = "Redisson is shutdown";
 
 	private static final int MAX_TEXT = 300;
@@ -43,7 +43,7 @@ final class RedisFailure {
 	 * Creates the exception for a failed command.
 	 * @param action the failed action, as in {@link LockScript#action()}
 	 * @param failure the failure, possibly wrapped
-	 * @return the exception; the same if it is one already
+	 * @return the exception; the failure itself if it already has that type
 	 */
 	static LockStoreException of(String action, Throwable failure) {
 		Throwable cause = RedisErrors.unwrapped(failure);
@@ -70,7 +70,7 @@ final class RedisFailure {
 	}
 
 	/**
-	 * Returns whether a server refused to write because it is a replica.
+	 * Returns whether a server rejected a write because it is a replica.
 	 * @param failure the failure, or {@code null} if there was none
 	 */
 	static boolean isReadOnly(@Nullable Throwable failure) {
@@ -123,8 +123,8 @@ final class RedisFailure {
 	}
 
 	/**
-	 * Returns a failure that can be logged. Redisson's text contains the command with its
-	 * arguments, which include the key of the lock. The other failures of a batch are
+	 * Returns a failure that can be logged. Redisson's message contains the command with its
+	 * arguments, which include the lock key. The other failures of a batch are
 	 * suppressed exceptions of the first.
 	 */
 	private static Throwable withoutCommand(Throwable failure) {

@@ -20,7 +20,7 @@ final class RedisKeys {
 
 	private final String prefix;
 
-	/** The beginnings of the names in each bucket, because every lock needs them. */
+	/** The name prefixes of each bucket, precomputed because every lock needs them. */
 	private final String[][] names = new String[BUCKETS][];
 
 	/**
@@ -30,8 +30,7 @@ final class RedisKeys {
 	RedisKeys(String prefix) {
 		Objects.requireNonNull(prefix, "'keyPrefix' must not be null");
 		if (prefix.isBlank() || prefix.chars().anyMatch((c) -> c == '{' || c == '}' || Character.isISOControl(c))) {
-			// a brace would move the hash tag, and the lock could end up on another node
-			// than its counter
+			// a brace would move the hash tag, and the lock could end up on a different node than its counter
 			throw new IllegalArgumentException(
 					"'keyPrefix' must not be blank or contain braces or control characters but was '" + prefix + "'");
 		}
@@ -55,8 +54,8 @@ final class RedisKeys {
 	}
 
 	/**
-	 * Returns the glob pattern of the names of locks.
-	 * @param within only locks whose key continues this one, {@code null} for all
+	 * Returns the glob pattern for lock names.
+	 * @param within only locks whose key extends this one, {@code null} for all
 	 */
 	String locks(@Nullable LockKey within) {
 		return literal(this.prefix) + ":{b??}:lock:" + ((within != null) ? literal(within.value() + ':') : "") + '*';
@@ -66,7 +65,7 @@ final class RedisKeys {
 		return text.replaceAll("[*?\\[\\]\\\\]", "\\\\$0");
 	}
 
-	/** Returns the key of a lock with a name. */
+	/** Returns the key of the lock that has the given Redis name. */
 	LockKey key(String lock) {
 		return LockKey.parse(lock.substring(bucket(0).length() + ":lock:".length()));
 	}

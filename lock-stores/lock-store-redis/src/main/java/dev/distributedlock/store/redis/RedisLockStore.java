@@ -30,9 +30,7 @@ import dev.distributedlock.store.redis.ScriptCall.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store on Redis or Valkey, independent of the client. The package description says
- * what it writes, what it guarantees and what it does not. Instances with different
- * clients exclude each other. Thread-safe.
+ * The Redis or Valkey lock store, independent of the client library. The package documentation describes what it writes, and what it does and does not guarantee. Instances that use different clients still exclude each other. Thread-safe.
  */
 public abstract sealed class RedisLockStore implements LockStore permits RedissonLockStore, LettuceLockStore {
 
@@ -83,8 +81,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		StoreTraits.Builder traits = StoreTraits.builder()
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.TOKEN_FLOOR,
 					StoreFeature.KEY_PREFIX, StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
-		// A node tells a revocation to the channels that it knows, and the holder may
-		// listen at another node.
+		// A node publishes a revocation to the channels that it knows, and the holder may be subscribed on another node.
 		boolean mayMissHolder = transport.isCluster() && transport.countsListeners().equals("0");
 		return (mayMissHolder ? traits : traits.with(StoreFeature.REVOCATION)).build();
 	}
@@ -116,7 +113,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				Subscription ignored = this.transport.subscribe(this.releases);
 			}
 			catch (RuntimeException ex) {
-				// No client could be created, which the command reports.
+				// No client could be created; the command reports this failure.
 				this.mustSubscribe.set(true);
 			}
 		}
@@ -155,8 +152,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	/**
-	 * Returns a receiver that first records the place that an attempt may have got, and
-	 * the signs of a failover.
+	 * Returns a receiver that first records the queue position that an attempt may have been given, and any signs of a failover.
 	 */
 	private Answer notingDenial(AcquireCommand command, String channel, Answer next) {
 		return (reply, failure) -> {
@@ -178,7 +174,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		}
 	}
 
-	/** Returns the place in the queue that the script makes for an attempt. */
+	/** Returns the queue entry that the script creates for an attempt. */
 	private static String place(AcquireCommand command, String channel) {
 		return String.join("\n", command.owner(), channel, millis(command.lease()), Integer.toString(command.tokens()),
 				"0", Integer.toString(command.maxHolders()), instance(command));
@@ -230,12 +226,10 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	/**
-	 * Records a release that was answered, even if the grant was not held: an earlier
-	 * release may have ended it, whose answer was lost.
+	 * Records an acknowledged release, even if the grant was not held: it may have been ended by an earlier release whose response was lost.
 	 */
 	private void noteRelease(LockKey key, String owner, long token, int epoch) {
-		// The owner has no place any more. Without a place, the server would search the
-		// whole queue.
+		// The owner is no longer queued. Without a position, the server would scan the whole queue.
 		this.releases.add(key, token, epoch, () -> {
 			CompletableFuture<List<Object>> repeated = new CompletableFuture<>();
 			release(key, owner, token, owner, Answer.completing(repeated, (reply) -> reply));
@@ -262,7 +256,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			watchMaster();
 			return this.transport.subscribe(listener);
 		}
-		// First, so that the locks are free when the other listener wakes its waiters.
+		// Done first, so that the locks are free when the other listener wakes its waiters.
 		Subscription own = this.transport.subscribe(this.releases);
 		Subscription its = this.transport.subscribe(listener);
 		return () -> {
@@ -328,7 +322,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		return new AcquireResult.Denied(holder(reply, 2), Long.parseLong((String) reply.get(7)));
 	}
 
-	/** Reads the holder that five parts of a reply describe. */
+	/** Reads a holder from five elements of a reply. */
 	static LockHolder holder(List<Object> reply, int from) {
 		String instance = (String) reply.get(from);
 		long token = Long.parseLong((String) reply.get(from + 1));

@@ -13,26 +13,24 @@ import dev.distributedlock.store.redis.ScriptCall.Answer;
 /**
  * What the store needs from a Redis client: running scripts on the master of their keys,
  * finding keys, and receiving messages. A command is sent once; the engine decides when
- * to repeat it. Stages fail with {@link LockStoreException}, without keys in the
+ * to retry it. Stages fail with {@link LockStoreException}, without keys in the
  * messages.
  */
 interface RedisTransport {
 
-	/** How many names a server reads in one step of a search, within about 1 ms. */
+	/** How many names a server reads in one scan step, within about 1 ms. */
 	int SEARCH_STEP = 1_000;
 
 	/**
-	 * The largest number of searches at a time. They go on when their callers have given
-	 * up.
+	 * The maximum number of concurrent scans. A scan continues after its caller has given up.
 	 */
 	int MAX_SEARCHES = 10;
 
-	/** Sends a script. Does not throw: the answer receives all failures. */
+	/** Sends a script. Does not throw: all failures are passed to the receiver. */
 	void send(ScriptCall call);
 
 	/**
-	 * Runs a script that answers with a list of strings and integers, or with one of
-	 * them, which then is the only element.
+	 * Runs a script that returns a list of strings and integers. A single value is returned as a list with one element.
 	 */
 	default CompletionStage<List<Object>> list(LockScript script, List<String> keys, String... arguments) {
 		CompletableFuture<List<Object>> result = new CompletableFuture<>();
@@ -40,13 +38,13 @@ interface RedisTransport {
 		return result;
 	}
 
-	/** Runs a script that answers with 1 or 0. */
+	/** Runs a script that returns 1 or 0. */
 	default CompletionStage<Boolean> test(LockScript script, List<String> keys, String... arguments) {
 		return list(script, keys, arguments).thenApply((reply) -> (Long) reply.get(0) == 1);
 	}
 
 	/**
-	 * Finds names of keys on all masters. Reads the whole database, in small steps,
+	 * Finds key names on all masters. Scans the whole database, in small steps,
 	 * unless enough names are found earlier.
 	 * @param pattern the glob pattern of the names
 	 * @param limit the maximum number of names
@@ -54,8 +52,7 @@ interface RedisTransport {
 	CompletionStage<Set<String>> keys(String pattern, int limit);
 
 	/**
-	 * Returns whether one script may take and release several locks. Not if its keys must
-	 * belong to one slot.
+	 * Returns whether one script may acquire and release several locks. It may not if its keys must belong to one slot.
 	 */
 	boolean batches();
 
@@ -65,7 +62,7 @@ interface RedisTransport {
 	/**
 	 * Returns whether the server that runs a script counts the subscribers of a channel,
 	 * as the scripts expect it: {@code "1"} if it counts all of them, {@code "2"} if it
-	 * may not count those from before a change of the master, and otherwise {@code "0"}.
+	 * may not count those from before a failover, and otherwise {@code "0"}.
 	 */
 	String countsListeners();
 

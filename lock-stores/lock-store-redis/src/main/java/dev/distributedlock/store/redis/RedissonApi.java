@@ -19,8 +19,7 @@ import org.redisson.config.CredentialsResolver;
  * The parts of the API that differ between Redisson 3 and 4. They are looked up by name
  * while a client is set up, so that the same classes link against both versions.
  * <p>
- * An instance writes the settings that Redisson 4 has moved from the configuration of the
- * servers to {@link Config}. It still has the old setters, but they log a warning.
+ * An instance writes the settings that Redisson 4 has moved from the server configuration to {@link Config}. Redisson 4 still has the old setters, but they log a warning.
  */
 @Internal
 public final class RedissonApi {
@@ -79,7 +78,7 @@ public final class RedissonApi {
 	}
 
 	/**
-	 * Replaces the name mapper, also in the setting of the servers, which takes
+	 * Replaces the name mapper, also in the server configuration, which takes
 	 * precedence.
 	 * @param mapper the new mapper
 	 */
@@ -98,7 +97,7 @@ public final class RedissonApi {
 		}
 	}
 
-	/** Returns the mapper that a client with a configuration uses. */
+	/** Returns the mapper that a client with the given configuration uses. */
 	static RedissonNameMapper nameMapper(Config config) {
 		return Stream.concat(new Servers(config).all(), Stream.of(config).filter((any) -> isInConfig("getNameMapper")))
 			.map(RedissonApi::mapperOf)
@@ -133,7 +132,7 @@ public final class RedissonApi {
 		}
 	}
 
-	/** Calls a method that has no checked exceptions, and passes on what it throws. */
+	/** Calls a method that has no checked exceptions, and rethrows whatever it throws. */
 	static @Nullable Object invoke(Method method, @Nullable Object target, Object... arguments) {
 		try {
 			return method.invoke(target, arguments);
@@ -149,7 +148,7 @@ public final class RedissonApi {
 		}
 	}
 
-	/** Only subclasses can read the settings of the servers without changing them. */
+	/** Only subclasses can read the server settings without changing them. */
 	private static final class Servers extends Config {
 
 		Servers(Config config) {

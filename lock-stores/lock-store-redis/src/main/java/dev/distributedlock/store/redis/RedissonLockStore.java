@@ -8,20 +8,17 @@ import dev.distributedlock.internal.Internal;
 import org.redisson.api.RedissonClient;
 
 /**
- * The store on Redis or Valkey, through a Redisson client: single server, Sentinel,
- * master with replicas, or cluster, as the client is configured. The package description
- * says what it writes, what it guarantees and what it does not.
+ * A lock store on Redis or Valkey that uses a Redisson client: single server, Sentinel,
+ * master with replicas, or cluster, depending on the client's configuration. The package documentation describes what it writes, and what it does and does not guarantee.
  * <p>
- * The client should only be used for locks, and replace a connection that has gone silent
- * before a lease ends: the default of {@code pingConnectionInterval} is too long.
+ * The client should only be used for locks, and should replace an unresponsive connection before a lease expires: the default of {@code pingConnectionInterval} is too long.
  * <p>
  * Keys get the names that the client's {@code NameMapper} returns on a thread without
  * thread-local values, whichever thread acquires the lock. The constructors throw an
  * {@link IllegalStateException} if the mapper fails there, or if Redisson is older than
  * 3.44.0.
  * <p>
- * Every command is sent once, whatever retries the client is configured with; repeating
- * it is up to the caller. {@linkplain #close() Closing} ends the subscription to grants;
+ * Every command is sent once, regardless of the client's retry settings; retrying is up to the caller. {@linkplain #close() Closing} ends the subscription to grants;
  * the client stays open. Thread-safe.
  */
 public final class RedissonLockStore extends RedisLockStore {
@@ -38,8 +35,7 @@ public final class RedissonLockStore extends RedisLockStore {
 
 	/**
 	 * Creates a store whose grants count only when replicas have them, so that a failover
-	 * to one of those replicas does not lose them. Only the confirmation of all replicas
-	 * prevents two holders. This costs a round trip to the replicas for each grant and
+	 * to one of those replicas does not lose them. Two simultaneous holders are ruled out only if all replicas must confirm. This costs a round trip to the replicas for each grant and
 	 * renewal.
 	 * @param client the client to use, with any codec; its
 	 * {@link org.redisson.config.Config#setSlavesSyncTimeout slavesSyncTimeout} is how
@@ -83,10 +79,8 @@ public final class RedissonLockStore extends RedisLockStore {
 	}
 
 	/**
-	 * Makes a client leave a master that was demoted. Redisson keeps its connections, and
-	 * behind a fixed address, only new ones lead to the new master. This store does the
-	 * same by itself.
-	 * @param client the client, whose command was refused with {@code READONLY}
+	 * Disconnects a client from a demoted master. Redisson keeps its connections, and behind a fixed address only new connections reach the new master. This store does so automatically.
+	 * @param client the client, whose command was rejected with {@code READONLY}
 	 * @param key a key of that command
 	 */
 	public static void leaveReplica(RedissonClient client, String key) {

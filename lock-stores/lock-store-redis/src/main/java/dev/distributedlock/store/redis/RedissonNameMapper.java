@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.redisson.config.BaseConfig;
 
 /**
- * A {@code NameMapper} of Redisson. That interface is in {@code org.redisson.api} in
- * version 3 and in {@code org.redisson.config} in version 4, so no class can name it.
+ * A Redisson {@code NameMapper}. That interface is in {@code org.redisson.api} in
+ * version 3 and in {@code org.redisson.config} in version 4, so no class can refer to it directly.
  *
  * @param target the implementation of the interface
  */
@@ -37,7 +37,7 @@ record RedissonNameMapper(Object target) {
 		return this.target.getClass() == DIRECT.target.getClass();
 	}
 
-	/** Returns whether the mapper is known to return the same on every thread. */
+	/** Returns whether the mapper is known to return the same name on every thread. */
 	boolean isConstant() {
 		return isDirect() || (Proxy.isProxyClass(this.target.getClass())
 				&& Proxy.getInvocationHandler(this.target) instanceof Frozen);

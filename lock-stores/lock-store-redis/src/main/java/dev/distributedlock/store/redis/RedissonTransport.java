@@ -25,12 +25,11 @@ import org.redisson.api.options.OptionalOptions;
 import org.redisson.client.codec.StringCodec;
 
 /**
- * Runs scripts and receives messages through Redisson. Scripts run by their SHA-1, and by
- * their text where the server does not know them. All of them run on the master, because
+ * Runs scripts and receives messages through Redisson. Scripts run by their SHA-1, and by their source if the server has not cached them. All of them run on the master, because
  * a replica does not know who holds a lock.
  * <p>
- * A command is sent once. Redisson would repeat it for many seconds, long after the
- * engine has given up and cleaned up; the engine decides when to repeat.
+ * A command is sent once. Redisson would retry it for many seconds, long after the
+ * engine has given up and cleaned up; the engine decides when to retry.
  */
 final class RedissonTransport implements RedisTransport {
 
@@ -57,7 +56,7 @@ final class RedissonTransport implements RedisTransport {
 	private final RKeys names;
 
 	/**
-	 * Redisson's asynchronous search ends too early, at the first step without a match.
+	 * Redisson's asynchronous scan ends too early, at the first step without a match.
 	 */
 	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MAX_SEARCHES,
 			(ex) -> RedisFailure.of(LockScript.DESCRIBE.action(), ex));
@@ -65,7 +64,7 @@ final class RedissonTransport implements RedisTransport {
 	/** The limit of a client with only one master. */
 	private final InFlightLimit limit = newLimit();
 
-	/** The limits by master of a cluster. Redisson discards masters that have left. */
+	/** The limit for each master of a cluster. Redisson discards masters that have left the cluster. */
 	private final Map<Object, InFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private volatile boolean metReplica;
@@ -135,7 +134,7 @@ final class RedissonTransport implements RedisTransport {
 		});
 	}
 
-	/** Runs a script by its SHA-1, which the server may not know, or by its text. */
+	/** Runs a script by its SHA-1, which the server may not know, or by its source. */
 	@SuppressWarnings("unchecked")
 	static CompletionStage<Object> eval(RScriptAsync scripts, ScriptCall call, boolean bySha1) {
 		List<Object> keys = (List<Object>) (List<?>) call.keys();
@@ -149,7 +148,7 @@ final class RedissonTransport implements RedisTransport {
 		if (RedisErrors.isReadOnly(call.script(), value)) {
 			leaveReplica(call);
 		}
-		// Redisson does not turn an answer into a list that is none.
+		// Redisson does not wrap a single value in a list.
 		call.answer()
 			.accept((value instanceof List<?> parts) ? (List<Object>) parts : Collections.singletonList(value), null);
 	}
@@ -192,12 +191,12 @@ final class RedissonTransport implements RedisTransport {
 
 	@Override
 	public String countsListeners() {
-		// Otherwise subscribers may be connected to another node than the one that counts
+		// Otherwise subscribers may be connected to a different node than the one that counts
 		// them.
 		if (!this.single) {
 			return "0";
 		}
-		// A master that was demoted keeps its subscribers. They still get all messages,
+		// A demoted master keeps its subscribers. They still receive all messages,
 		// but its successor does not count them.
 		return this.metReplica ? "2" : "1";
 	}

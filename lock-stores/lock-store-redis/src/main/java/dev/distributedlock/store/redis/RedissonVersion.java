@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The version of Redisson on the class path, and the advice if the store cannot work with
- * it. This class uses no type of Redisson, so it loads with every version.
+ * it. This class uses no Redisson types, so it loads with every version.
  */
 @Internal
 public final class RedissonVersion {
 
 	/**
 	 * The oldest version that passes the contract and the fault tests. Up to 3.43, a lazy
-	 * client blocks its own I/O thread if the server refuses the login. Up to 3.40.0, a
+	 * client blocks its own I/O thread if the server rejects the login. Up to 3.40.0, a
 	 * subscription does not follow a failover with Sentinel. Before 3.37, parts of the
 	 * API are missing.
 	 */
@@ -38,7 +38,7 @@ public final class RedissonVersion {
 	}
 
 	/**
-	 * Refuses a version that is too old. An unknown version is accepted.
+	 * Rejects a version that is too old. An unknown version is accepted.
 	 * @throws Unsupported if Redisson is too old
 	 */
 	public static void check() {
@@ -53,7 +53,7 @@ public final class RedissonVersion {
 	}
 
 	/**
-	 * Finds out whether the version of Redisson caused a failure.
+	 * Determines whether the Redisson version caused a failure.
 	 * @param failure the failure
 	 * @return the reason, {@code null} if the failure has another cause
 	 */

@@ -14,13 +14,13 @@ import dev.distributedlock.store.redis.Colocation.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews many locks with few scripts. The {@link Colocation} says which locks a script
- * may contain. Scripts to the same node are sent in one piece.
+ * Renews many locks with few scripts. The {@link Colocation} determines which locks a script
+ * may contain. Scripts to the same node are sent together.
  */
 final class Renewals {
 
 	/**
-	 * The largest number of locks in one script. It blocks Redis for a few milliseconds.
+	 * The maximum number of locks in one script. Such a script blocks Redis for a few milliseconds.
 	 */
 	static final int LARGEST = 1000;
 
@@ -102,7 +102,7 @@ final class Renewals {
 			send(renewals, Scope.LOCK);
 		}
 		else if (failure != null && renewals.size() > 1 && mentions(failure, "TRYAGAIN")) {
-			// While a slot is being moved, a node refuses scripts if it lacks some of
+			// While a slot is being migrated, a node rejects scripts if it lacks some of
 			// their keys.
 			renewals.forEach((renewal) -> sendScript(List.of(renewal)));
 		}

@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A transport that owns its client, and can shut it down while no command is in flight.
  * The next command creates another client, because neither Redisson nor Lettuce can be
- * started again.
+ * restarted.
  *
  * @param <C> the type of the client
  */
 final class RestartableTransport<C> implements RedisTransport {
 
 	/*-
-	 * A command raises 'inFlight' and then reads 'client'. A disconnect clears 'client'
+	 * A command increments 'inFlight' and then reads 'client'. A disconnect clears 'client'
 	 * and then reads 'inFlight'. So either the disconnect sees the command and restores the
 	 * client, or the command sees no client and waits for the monitor.
 	 */
@@ -125,7 +125,7 @@ final class RestartableTransport<C> implements RedisTransport {
 		return true;
 	}
 
-	/** Shuts the client down for good. */
+	/** Shuts the client down permanently. */
 	void shutDown() {
 		C current;
 		synchronized (this) {
@@ -146,8 +146,7 @@ final class RestartableTransport<C> implements RedisTransport {
 				call.answer().accept(reply, failure);
 			}
 			finally {
-				// Afterwards, because the receiver may send the commands that have
-				// queued.
+				// Done afterwards, because the receiver may send queued commands.
 				this.inFlight.decrementAndGet();
 			}
 		});

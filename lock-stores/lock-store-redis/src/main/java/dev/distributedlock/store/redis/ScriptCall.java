@@ -8,7 +8,7 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A script with its keys and arguments, and the receiver of its answer.
+ * A script with its keys and arguments, and the receiver of its response.
  *
  * @param script the script
  * @param keys its keys, which must belong to one slot in a cluster
@@ -24,7 +24,7 @@ record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answ
 	}
 
 	/**
-	 * Receives the outcome of a script, once, usually on a thread of the client.
+	 * Receives the outcome of a script, once, usually on a client thread.
 	 */
 	@FunctionalInterface
 	interface Answer {

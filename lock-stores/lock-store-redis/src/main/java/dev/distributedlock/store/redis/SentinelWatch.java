@@ -23,18 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the master that the sentinels name. Lettuce asks them only when it connects,
- * and a master that was replaced keeps its connections and grants locks until Sentinel
- * demotes it: for ten seconds, or for as long as Sentinel cannot reach it.
+ * Tracks the master that the sentinels report. Lettuce queries them only when it connects, and a replaced master keeps its connections and grants locks until Sentinel demotes it: for ten seconds, or for as long as Sentinel cannot reach it.
  */
 final class SentinelWatch {
 
 	/*-
-	 * Each sentinel is polled on its own, so that a silent one delays nothing. Sentinels
+	 * Each sentinel is polled independently, so that an unresponsive one delays nothing. Sentinels
 	 * disagree during a failover, and for as long as one of them is partitioned from the
 	 * others; as among themselves, the highest configuration epoch wins. The last response
-	 * of a silent sentinel still counts, so that an outdated one cannot lead back to the
-	 * old master. It expires, because sentinels that are set up anew start at epoch 0.
+	 * of an unresponsive sentinel still counts, so that an outdated one cannot lead back to the
+	 * old master. It expires, because sentinels that are set up from scratch start at epoch 0.
 	 * While no sentinel responds, the master stays the same.
 	 *
 	 * Connections are opened to the address that is known here, not through Lettuce's own
@@ -78,7 +76,7 @@ final class SentinelWatch {
 		this.sentinels = uri.getSentinels().stream().map(Sentinel::new).toList();
 	}
 
-	/** Sets what runs when {@link #master()} has begun to return another address. */
+	/** Sets the callback that runs when {@link #master()} starts returning a different address. */
 	void onChange(Runnable listener) {
 		this.listener = listener;
 	}
@@ -143,7 +141,7 @@ final class SentinelWatch {
 			.orElse(null);
 	}
 
-	/** Ends the polling, and closes the connections to the sentinels. */
+	/** Stops polling and closes the connections to the sentinels. */
 	CompletionStage<Void> close() {
 		this.closed = true;
 		CompletableFuture<RedisURI> awaited;
@@ -158,7 +156,7 @@ final class SentinelWatch {
 
 	private final class Sentinel {
 
-		// Not Lettuce's connection for sentinels, which logs every failed attempt.
+		// Not Lettuce's sentinel connection, which logs every failed attempt.
 		private final LazyConnection<StatefulRedisConnection<String, String>> connection;
 
 		private boolean polled;
@@ -181,7 +179,7 @@ final class SentinelWatch {
 		}
 
 		private CompletionStage<Response> ask(StatefulRedisConnection<String, String> open) {
-			// The epoch first: a new epoch must never be paired with the old address. The
+			// Read the epoch first: a new epoch must never be paired with the old address. The
 			// user may lack the permission for this command, which Lettuce does not need.
 			CompletionStage<Map<String, String>> state = open.async()
 				.dispatch(CommandType.SENTINEL, new MapOutput<>(StringCodec.UTF8), arguments("MASTER"));

@@ -9,9 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extracts the facts about the server that operators see from the texts of INFO. If the
- * user lacks the permission, INFO is requested only once, because each refusal adds an
- * entry to the server's ACL log.
+ * Extracts the server details shown to operators from the INFO output. If the user lacks the permission, INFO is requested only once, because each rejection adds an entry to the server's ACL log.
  */
 final class ServerInfo {
 

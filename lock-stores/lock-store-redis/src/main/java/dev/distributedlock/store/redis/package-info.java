@@ -1,5 +1,5 @@
 /**
- * The store on Redis (or Valkey), through a Redisson or Lettuce client. The client
+ * The lock store for Redis (or Valkey), which uses a Redisson or Lettuce client. The client
  * provides connections, topology, TLS and pub/sub. The locking itself is done by a few
  * constant scripts, each of which runs atomically on the server.
  * <ul>
@@ -10,8 +10,7 @@
  * field of the hash records when its lease ends and is ignored after that time.</li>
  * <li><b>Token</b>: {@code max(last + 1, server time in µs)}, kept in one counter for
  * each of 64 buckets. It therefore keeps rising when the counters are lost (restart
- * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more
- * than the time the loss took. The counters are all that stays in Redis when no lock is
+ * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more than the duration of the outage. The counters are all that remains in Redis when no lock is
  * held.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first token, so
  * a lost grant cannot be mistaken for a later one to the same owner.</li>
@@ -31,7 +30,7 @@
  * lock:{b07}:lock:&lt;key&gt;   string of lines: owner, first and last token, since (µs), instance;
  *                         or hash: such lines for each owner, and a summary without a name
  * lock:{b07}:queue:&lt;key&gt;  sorted set of waiters, expires ten seconds after the last attempt
- * lock:{b07}:asked:&lt;key&gt;  hash of channels, and when their instances last tried again, expires
+ * lock:{b07}:asked:&lt;key&gt;  hash of channels, and when their instances last retried, expires
  *                         after three seconds; with Sentinel, replicas or cluster
  * lock:{b07}:token        the counter
  * lock:{b00}:probe        written and deleted by the probe
@@ -40,7 +39,7 @@
  * lock:grants:&lt;id&gt;        the channel of one instance
  * </pre>
  *
- * <b>Needs</b> Redis 5 or later. A dedicated Redis 6 user needs at least these
+ * <b>Requires</b> Redis 5 or later. A dedicated Redis 6 user needs at least these
  * permissions:
  *
  * <pre>
@@ -54,7 +53,7 @@
  * Locks with several holders, Sentinel, replicas and clusters need {@code +hget +hset
  * +hdel +hgetall}. Grants that count only when replicas have them need {@code +wait}.
  * Listing all locks needs {@code +scan} and {@code +hgetall}. Sentinel and clusters also
- * need their topology commands; see the documentation of the client.
+ * need their topology commands; see the client's documentation.
  */
 @NullMarked
 package dev.distributedlock.store.redis;

@@ -11,7 +11,7 @@ import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt of an owner to get the votes of the stores, and the resulting grant.
+ * One attempt by an owner to collect the votes of the stores, and the resulting grant.
  */
 final class Ballot {
 
@@ -24,8 +24,8 @@ final class Ballot {
 	 * The stores know each attempt by its own id, so a late vote or release of one
 	 * attempt cannot affect the votes of the owner's next one. Votes are released only
 	 * when the attempt is OVER, and none of them counts from then on. A vote that arrives
-	 * before is recorded, so that renewals and the release name its token. A vote that
-	 * arrives later is released by the thread that receives it.
+	 * earlier is recorded, so that renewals and the release can specify its token. A vote
+	 * that arrives later is released by the thread that receives it.
 	 */
 
 	private final AcquireCommand command;
@@ -49,7 +49,7 @@ final class Ballot {
 		this.until = until;
 	}
 
-	/** Returns what the owner has asked for. */
+	/** Returns the owner's request. */
 	AcquireCommand command() {
 		return this.command;
 	}
@@ -63,7 +63,7 @@ final class Ballot {
 		return this.id;
 	}
 
-	/** Returns the outcome, which may still be open. */
+	/** Returns the outcome, which may still be pending. */
 	CompletionStage<AcquireResult> outcome() {
 		return this.outcome;
 	}
@@ -105,7 +105,7 @@ final class Ballot {
 		return this.over;
 	}
 
-	/** Returns whether a token names this grant, ended or not. */
+	/** Returns whether a token identifies this grant, whether or not it has ended. */
 	synchronized boolean isNamedBy(long token) {
 		return token == LockStore.ANY_GRANT || (this.grant != null && this.grant.token() == token);
 	}

@@ -28,14 +28,14 @@ final class Ballots {
 		this.releases = IntStream.range(0, quorum.size()).mapToObj((i) -> new UnconfirmedReleases(quorum, i)).toList();
 	}
 
-	/** Creates an attempt with an id of its own. */
+	/** Creates an attempt with a unique id. */
 	Ballot create(AcquireCommand command) {
 		return new Ballot(command, command.owner() + ':' + this.numbers.incrementAndGet(), this.quorum.size(),
 				this.quorum.endOf(command.lease()));
 	}
 
 	/**
-	 * Adds an attempt, unless its owner has one that is under way or was granted.
+	 * Adds an attempt, unless its owner has one that is in flight or was granted.
 	 * @return that other attempt, or {@code null} if the new one was added
 	 */
 	@Nullable Ballot addIfAbsent(Ballot ballot) {
@@ -48,7 +48,7 @@ final class Ballots {
 		return known;
 	}
 
-	/** Returns the latest attempt of an owner, if the token names its grant. */
+	/** Returns the latest attempt of an owner, if the token identifies its grant. */
 	@Nullable Ballot of(String owner, long token) {
 		Ballot ballot = this.latest.get(owner);
 		return (ballot != null && ballot.isNamedBy(token)) ? ballot : null;
@@ -59,7 +59,7 @@ final class Ballots {
 		this.latest.remove(ballot.command().owner(), ballot);
 	}
 
-	/** Ends an attempt and releases it on all stores, without waiting for answers. */
+	/** Ends an attempt and releases it on all stores, without waiting for responses. */
 	void giveBack(Ballot ballot) {
 		ballot.end();
 		remove(ballot);
@@ -69,8 +69,7 @@ final class Ballots {
 	}
 
 	/**
-	 * Releases an attempt that is over on one store, and later again if the store does
-	 * not answer.
+	 * Releases a finished attempt on one store, and retries later if the store does not respond.
 	 */
 	CompletionStage<Boolean> release(int store, Ballot ballot) {
 		return this.releases.get(store).release(ballot);

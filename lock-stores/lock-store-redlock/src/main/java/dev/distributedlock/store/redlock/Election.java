@@ -34,22 +34,22 @@ final class Election {
 	 *
 	 * All stores are asked at the same time, each with a proposed token that is larger
 	 * than all tokens this instance has seen, and than the clocks (µs) of stores that
-	 * answer in time. q grants win. If q stores gave the same first token, all of them
+	 * respond in time. q grants win. If q stores gave the same first token, all of them
 	 * have stored the range and the grant costs one round trip; this is normal, unless a
 	 * clock or counter of a store is ahead. Otherwise the largest first token T becomes
 	 * the grant's, and T + tokens - 1 is written back to a majority before the grant is
-	 * announced. Every later majority has a store in common with that one, which
+	 * announced. Every later majority has a store in common with that one, and that store
 	 * continues from there.
 	 *
 	 * If the votes are split, the owner that has the vote of the first store keeps its
-	 * votes and asks again, while the others release theirs. So a free lock is not denied
-	 * to all.
+	 * votes and asks again, while the others release theirs. This prevents an available
+	 * lock from being denied to everyone.
 	 *
 	 * Without q grants, the attempt is released on all stores, including those that did
-	 * not answer. With fewer than q answers, the outcome is unknown, never a denial.
+	 * not respond. With fewer than q responses, the outcome is unknown, never a denial.
 	 */
 
-	/** The pause before the first repetition; each further one is twice as long. */
+	/** The delay before the first retry; it doubles with each further retry. */
 	private static final long MIN_PAUSE = TimeUnit.MILLISECONDS.toNanos(1);
 
 	private static final long MAX_PAUSE = TimeUnit.MILLISECONDS.toNanos(32);
@@ -63,7 +63,7 @@ final class Election {
 	// the largest token that this instance has proposed or was granted, for any lock
 	private final AtomicLong highest = new AtomicLong();
 
-	// the stores that did not answer their latest question in time
+	// the stores that did not respond to their latest request in time
 	private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
 
 	Election(Quorum quorum, Ballots ballots, InstantSource clock) {
@@ -72,7 +72,7 @@ final class Election {
 		this.clock = clock;
 	}
 
-	/** Asks for the votes of an attempt, and releases them if it is not granted. */
+	/** Requests the votes for an attempt, and releases them if it is not granted. */
 	CompletionStage<AcquireResult> decide(Ballot ballot) {
 		return attempt(ballot, MIN_PAUSE).whenComplete((result, failure) -> {
 			if (!(result instanceof Acquired)) {
@@ -102,9 +102,7 @@ final class Election {
 	}
 
 	/**
-	 * Asks a store that has no vote for a grant, which a majority has just renewed. Its
-	 * vote may have expired while it was away. Otherwise, a grant that lasts would be
-	 * lost when another store is away later.
+	 * Requests a vote from a store that has none for a grant that a majority has just renewed. Its vote may have expired while the store was unavailable. Without this, a long-lived grant would be lost when another store becomes unavailable later.
 	 */
 	void regain(int store, Ballot ballot, Duration lease) {
 		if (!ballot.isOver()) {
@@ -141,11 +139,11 @@ final class Election {
 				ballot.voted(store, vote.token());
 			}
 			if (ballot.isOver() && !(result instanceof Denied)) {
-				// It may have voted after the release, even if the answer is lost.
+				// It may have voted after the release, even if the response is lost.
 				this.ballots.release(store, ballot);
 			}
 		}).thenCompose((result) -> {
-			// It may have restarted while the command was under way.
+			// It may have restarted while the command was in flight.
 			boolean valid = result instanceof Denied || member.mayVote();
 			return valid ? CompletableFuture.completedStage(result) : tooYoung(member);
 		});
@@ -157,8 +155,8 @@ final class Election {
 	}
 
 	/**
-	 * Returns whether further answers cannot change the outcome, or can only come from
-	 * stores that were silent before.
+	 * Returns whether further responses cannot change the outcome, or can only come from
+	 * stores that were previously unresponsive.
 	 */
 	private boolean isDecided(Answers<AcquireResult> answers) {
 		boolean denied = this.quorum.isBlocking(answers.count(Denied.class::isInstance));
@@ -166,7 +164,7 @@ final class Election {
 			.allMatch((store) -> this.silent.contains(store) || (denied && store > first(answers))));
 	}
 
-	/** Returns the first store that has answered. */
+	/** Returns the first store that has responded. */
 	private static int first(Answers<AcquireResult> answers) {
 		return answers.where((result) -> true).findFirst().orElseThrow();
 	}

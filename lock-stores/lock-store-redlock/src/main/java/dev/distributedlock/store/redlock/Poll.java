@@ -16,17 +16,15 @@ import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks several stores the same question, until their answers are decisive or the time is
- * up.
- *
- * @param <T> the type of the answers
+ * Sends the same request to several stores and waits until their responses are decisive or the timeout elapses.
+ * @param <T> the type of the responses
  */
 final class Poll<T> {
 
 	/*-
-	 * Answers arrive on any thread. The state is guarded by the monitor of this object,
+	 * Responses arrive on any thread. The state is guarded by the monitor of this object,
 	 * which is released before the outcome is completed, so that dependent actions run
-	 * outside it. Answers that arrive after the decision have no effect here.
+	 * outside it. Responses that arrive after the decision have no effect here.
 	 */
 
 	private final Predicate<Answers<T>> decided;
@@ -50,10 +48,10 @@ final class Poll<T> {
 	 * Asks all stores at the same time.
 	 * @param stores the number of stores
 	 * @param question asks one of them; may throw
-	 * @param decided tests whether the answers so far are decisive
+	 * @param decided tests whether the responses so far are decisive
 	 * @param time the clock
-	 * @param timeout how long to wait for answers
-	 * @return the decisive answers, or those that came in time; never fails
+	 * @param timeout how long to wait for responses
+	 * @return the decisive responses, or those that arrived in time; never fails
 	 */
 	static <T> CompletableFuture<Answers<T>> ask(int stores, IntFunction<CompletionStage<T>> question,
 			Predicate<Answers<T>> decided, Timeline time, Duration timeout) {
@@ -109,21 +107,21 @@ final class Poll<T> {
 	}
 
 	/**
-	 * The answers of the stores so far.
+	 * The responses received so far.
 	 *
 	 * @param <T> their type
-	 * @param values the answer of each store, {@code null} if there is none
+	 * @param values the response of each store, {@code null} if there is none
 	 * @param failures the failure of each store, {@code null} if there is none
-	 * @param open how many have not answered yet
+	 * @param open how many have not responded yet
 	 */
 	record Answers<T>(List<@Nullable T> values, List<@Nullable Throwable> failures, int open) {
 
-		/** Returns how many stores gave an answer that fulfills a condition. */
+		/** Returns how many stores gave a response that matches a condition. */
 		int count(Predicate<? super T> condition) {
 			return (int) where(condition).count();
 		}
 
-		/** Returns the indexes of the stores whose answer fulfills a condition. */
+		/** Returns the indexes of the stores whose response matches a condition. */
 		IntStream where(Predicate<? super T> condition) {
 			return IntStream.range(0, this.values.size()).filter((i) -> {
 				T value = this.values.get(i);
@@ -131,7 +129,7 @@ final class Poll<T> {
 			});
 		}
 
-		/** Returns the indexes of the stores that have not answered yet. */
+		/** Returns the indexes of the stores that have not responded yet. */
 		IntStream missing() {
 			return IntStream.range(0, this.values.size())
 				.filter((i) -> this.values.get(i) == null && this.failures.get(i) == null);
@@ -142,7 +140,7 @@ final class Poll<T> {
 		}
 
 		/**
-		 * Returns a failure of a store, if there was one. Silence tells the least, so it
+		 * Returns a failure of a store, if there was one. A timeout is the least informative, so it
 		 * is only returned if no store gave a reason.
 		 */
 		@Nullable Throwable failure() {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The stores, and the decisions of their majority.
  *
  * @param members the stores
- * @param storeTimeout how long to wait for their answers
+ * @param storeTimeout how long to wait for their responses
  * @param time the clock
  */
 record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
@@ -45,7 +45,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		return size() / 2 + 1;
 	}
 
-	/** Returns whether the given number of stores leaves no majority to the others. */
+	/** Returns whether the given number of stores is enough to keep the others from forming a majority. */
 	boolean isBlocking(int stores) {
 		return stores > size() - majority();
 	}
@@ -54,17 +54,17 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		return this.members.get(index).store();
 	}
 
-	/** Returns the reading of the clock at which a lease that begins now ends. */
+	/** Returns the clock reading at which a lease that starts now expires. */
 	long endOf(Duration lease) {
 		return this.time.nanos() + Math.min(TimeUnit.NANOSECONDS.convert(lease), Long.MAX_VALUE / 2);
 	}
 
-	/** Asks all stores at the same time, until their answers are decisive. */
+	/** Asks all stores at the same time, until their responses are decisive. */
 	<T> CompletableFuture<Answers<T>> ask(IntFunction<CompletionStage<T>> question, Predicate<Answers<T>> decided) {
 		return Poll.ask(size(), question, decided, this.time, this.storeTimeout);
 	}
 
-	/** Returns the answer of a majority; fails if there is none. */
+	/** Returns the majority's result; fails if there is no majority. */
 	CompletionStage<Boolean> vote(IntFunction<CompletionStage<Boolean>> question) {
 		return ask(question, (answers) -> verdict(answers) != null).thenCompose((answers) -> {
 			Boolean verdict = verdict(answers);

@@ -43,11 +43,11 @@ public final class RedlockLockStore implements LockStore {
 	/*-
 	 * Acquire: see Election. There is no queue, so waiting callers poll.
 	 *
-	 * Renew and release: with n stores, q = n/2 + 1 times yes means yes, more than n - q
-	 * times no means no, anything else means unknown. A store that has not confirmed a
-	 * release gets it again until it has, or until the lease has ended. A store that has
-	 * no vote for a grant is asked for it after each renewal that a majority confirms.
-	 * Nobody else had a majority meanwhile, so this cannot revive a lost grant.
+	 * Renew and release: with n stores, the result is yes if q = n/2 + 1 stores say yes,
+	 * no if more than n - q say no, and otherwise unknown. A release is resent to a store
+	 * until the store confirms it or the lease expires. A store that has no vote for a
+	 * grant is asked for it after each renewal that a majority confirms. Nobody else had
+	 * a majority meanwhile, so this cannot revive a lost grant.
 	 */
 
 	private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -65,8 +65,8 @@ public final class RedlockLockStore implements LockStore {
 	/**
 	 * Creates a store over independent stores.
 	 * @param members the stores, an odd number of at least three
-	 * @param storeTimeout how long a store may take to answer; should be a small part of
-	 * the shortest lease, because the lease runs meanwhile
+	 * @param storeTimeout how long a store may take to respond; should be a small fraction of
+	 * the shortest lease, because this time counts against the lease
 	 */
 	public RedlockLockStore(List<Member> members, Duration storeTimeout) {
 		this(members, storeTimeout, InstantSource.system(), new TimerThread("distributed-lock-redlock-timer"));
@@ -172,7 +172,7 @@ public final class RedlockLockStore implements LockStore {
 			}
 			else if (renewal.command.token() != ANY_GRANT) {
 				// A minority may still hold it, and nobody else would release it there.
-				// What ANY_GRANT names may have been granted only since.
+				// The grant that ANY_GRANT refers to may have been made only in the meantime.
 				this.ballots.giveBack(renewal.grant);
 			}
 			return renewed;
@@ -245,7 +245,7 @@ public final class RedlockLockStore implements LockStore {
 		this.end.run();
 	}
 
-	/** The renewal of a grant, which lasts until then if it succeeds. */
+	/** The renewal of a grant, with the time until which the grant lasts if the renewal succeeds. */
 	private record Renewal(RenewCommand command, Ballot grant, long until) {
 
 		private RenewCommand at(int store) {
@@ -259,7 +259,7 @@ public final class RedlockLockStore implements LockStore {
 	 *
 	 * @param store the store, independent of the others
 	 * @param vote whether it may vote now; must return {@code false} for the duration of
-	 * the longest lease after a start in which the store may have lost grants
+	 * the longest lease after a restart in which the store may have lost grants
 	 */
 	public record Member(LockStore store, BooleanSupplier vote) {
 
@@ -281,7 +281,7 @@ public final class RedlockLockStore implements LockStore {
 
 		/**
 		 * Returns whether the store may vote now.
-		 * @return whether it may
+		 * @return {@code true} if it may vote
 		 */
 		public boolean mayVote() {
 			return this.vote.getAsBoolean();

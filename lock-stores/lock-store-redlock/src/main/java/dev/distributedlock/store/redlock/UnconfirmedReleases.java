@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Releases attempts on one store, and repeats the releases that the store has not
- * confirmed. Otherwise its vote would keep all owners out until the lease has ended.
+ * Releases attempts on one store, and retries the releases that the store has not
+ * confirmed. Otherwise its vote would block all owners until the lease expires.
  */
 final class UnconfirmedReleases {
 
 	/*-
-	 * Only the first release is repeated, once a second. The others follow when the store
-	 * has confirmed it, so a store that is down for a long time costs little. There is
-	 * one task while there are any releases.
+	 * Only the first release is retried, once a second. The others follow when the store
+	 * has confirmed it, so a store that is down for a long time costs little. A single
+	 * task runs as long as any release is pending.
 	 */
 
 	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -33,7 +33,7 @@ final class UnconfirmedReleases {
 	// ends the task; guarded by the monitor of this object
 	private @Nullable Runnable end;
 
-	// of the latest repetition; used by the task only
+	// of the latest retry; used by the task only
 	private CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
 
 	UnconfirmedReleases(Quorum quorum, int store) {

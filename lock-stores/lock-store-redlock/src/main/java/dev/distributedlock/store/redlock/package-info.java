@@ -1,9 +1,9 @@
 /**
- * Locks by a quorum of independent stores: the algorithm known as Redlock.
+ * Locks that are granted by a quorum of independent stores: the algorithm known as Redlock.
  * <ul>
  * <li>Exclusion: two majorities of the same stores have a store in common, which grants
  * the lock to only one of them.</li>
- * <li>Expiry: each store frees its part when the lease has ended. A grant is valid for
+ * <li>Expiry: each store frees its part when the lease expires. A grant is valid for
  * the duration of the lease, counted from before the first store was asked.</li>
  * <li>Token: the largest token that a store of the majority returned, written back to a
  * majority unless all of them returned the same one. The next majority contains a store
@@ -14,7 +14,7 @@
  * or a failover to a replica that lacks them) may vote twice within one lease. Such a
  * store must not vote until the longest lease has passed; see
  * {@link dev.distributedlock.store.redlock.RedlockLockStore.Member#mayVote()}. A store
- * that is itself replicated asynchronously must not be a member. Clocks of the stores may
+ * that is itself replicated asynchronously must not be a member. The stores' clocks may
  * be wrong, but must not run at rates that differ by more than the drift margin. Permits
  * are not supported, because with five permits on each of five stores, six owners could
  * have three votes each.

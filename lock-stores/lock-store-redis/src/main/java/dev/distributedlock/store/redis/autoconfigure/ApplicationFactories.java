@@ -18,7 +18,7 @@ import org.springframework.util.ClassUtils;
  */
 final class ApplicationFactories {
 
-	/** The types in Spring Boot 4 and 3. */
+	/** The customizer types in Spring Boot 4 and 3. */
 	private static final List<String> CUSTOMIZERS = List.of(
 			"org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer",
 			"org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer",
@@ -45,14 +45,14 @@ final class ApplicationFactories {
 		}
 	}
 
-	/** Returns the only or primary factory, {@code null} if there is no such one. */
+	/** Returns the only or primary factory, {@code null} if there is none. */
 	@Nullable ApplicationFactory unique() {
 		RedisConnectionFactory factory = this.factories.getIfUnique();
 		return (factory != null) ? describe(factory) : null;
 	}
 
 	/**
-	 * Returns the only factory of Lettuce, or else the primary one if it uses Lettuce.
+	 * Returns the only Lettuce factory, or else the primary one if it uses Lettuce.
 	 */
 	@Nullable ApplicationFactory lettuce() {
 		List<ApplicationFactory> found = this.factories.stream()

@@ -51,7 +51,7 @@ final class ApplicationFactory implements ApplicationClient {
 		this.fromProperties = fromProperties;
 	}
 
-	/** Looks behind the proxies of scopes and of tracing libraries. */
+	/** Unwraps scoped proxies and the proxies of tracing libraries. */
 	private static Object target(Object bean) {
 		try {
 			Object target = (bean instanceof Advised proxy) ? proxy.getTargetSource().getTarget() : null;
@@ -99,7 +99,7 @@ final class ApplicationFactory implements ApplicationClient {
 		return null;
 	}
 
-	/** Returns a setting that Redisson cannot be given, {@code null} if there is none. */
+	/** Returns a setting that cannot be passed to Redisson, {@code null} if there is none. */
 	@Nullable String obstacleToRedisson() {
 		return isLettuce() ? LettuceTargetFactory.obstacleToRedisson(lettuce()) : null;
 	}

@@ -15,8 +15,7 @@ import org.springframework.util.ClassUtils;
  * Hides the JCache provider in Redisson's jar, so that the application keeps its caches.
  * Spring Boot and Hibernate use a provider if it is the only one.
  * <p>
- * An application that uses this provider keeps it. It has Redisson's own starter, a file
- * with the settings of these caches, or requests JCache and has no other provider. A
+ * An application that uses this provider keeps it. That is assumed if it has Redisson's own starter, has a configuration file for these caches, or requests JCache and has no other provider. A
  * provider that is requested by its name need not be visible.
  */
 final class CachingProviderInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
@@ -41,7 +40,7 @@ final class CachingProviderInitializer implements ApplicationContextInitializer<
 			}
 		}
 		catch (ServiceConfigurationError ex) {
-			// An application that uses caches fails with it by itself.
+			// An application that uses caches runs into this failure on its own.
 		}
 	}
 

@@ -32,7 +32,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /**
  * Creates a Lettuce client that only the locks use. The application's own client is not
- * used because it repeats commands after a reconnect.
+ * used because it resends commands after a reconnect.
  */
 final class LettuceConnector {
 
@@ -106,8 +106,7 @@ final class LettuceConnector {
 		ClientResources.Builder builder = DefaultClientResources.builder()
 			.ioThreadPoolSize(properties.nettyThreads())
 			.computationThreadPoolSize(properties.threads())
-			// By default, a node of a cluster may stay unused for 30 s after it has
-			// returned.
+			// By default, a cluster node may stay unused for 30 s after it has come back.
 			.reconnectDelay(Delay.constant(RECONNECT))
 			.nettyCustomizer(new NettyCustomizer() {
 
@@ -133,9 +132,7 @@ final class LettuceConnector {
 	}
 
 	/**
-	 * Lettuce 7 finds silent connections within a minute by default. Lettuce 6 has no
-	 * keep-alive by default. Switching it on in Lettuce 7 would mean that of the
-	 * operating system, which begins after two hours.
+	 * Lettuce 7 detects dead connections within a minute by default. Lettuce 6 has no keep-alive by default. Enabling it in Lettuce 7 would select the operating system's keep-alive, which only starts after two hours.
 	 */
 	static SocketOptions sockets(SocketOptions application, Duration connectTimeout) {
 		SocketOptions.Builder sockets = SocketOptions.builder()

@@ -16,7 +16,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 /**
  * Auto-configuration that makes Lettuce available to the
- * {@linkplain RedisLockStoreAutoConfiguration store on Redis}, unless
+ * {@linkplain RedisLockStoreAutoConfiguration Redis store}, unless
  * {@code distributed-lock.redis.client} is {@code redisson}.
  */
 @AutoConfiguration

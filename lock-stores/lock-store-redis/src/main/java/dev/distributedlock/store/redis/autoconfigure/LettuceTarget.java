@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The servers to which Lettuce connects.
  *
- * @param uris the address with credentials and database, or those of the nodes of a
- * cluster
+ * @param uris the address with credentials and database, or those of the cluster nodes
  * @param cluster whether the servers are a cluster
  * @param options the options of the application's client, such as protocol version and
  * certificates

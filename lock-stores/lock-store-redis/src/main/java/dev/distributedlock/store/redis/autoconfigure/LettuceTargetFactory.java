@@ -42,7 +42,7 @@ final class LettuceTargetFactory {
 	/**
 	 * Reads the configuration of a connection factory.
 	 * @param factory the factory, which need not have been started
-	 * @param timeout how long to wait for the first answer on a connection, for which
+	 * @param timeout how long to wait for the first response on a connection, for which
 	 * Lettuce waits a minute by default
 	 */
 	LettuceTargetFactory(LettuceConnectionFactory factory, Duration timeout) {
@@ -53,8 +53,8 @@ final class LettuceTargetFactory {
 	}
 
 	/**
-	 * The getters of the factory return a default configuration for localhost if the
-	 * factory was created with another kind, and for one that was created from a URL.
+	 * The factory's getters return a default configuration for localhost if the
+	 * factory was created with another kind of configuration, or from a URL.
 	 */
 	static RedisConfiguration configuration(LettuceConnectionFactory factory) {
 		Field field = ConfigurationField.find();
@@ -67,7 +67,7 @@ final class LettuceTargetFactory {
 				"Define a LettuceLockStore bean.", null);
 	}
 
-	/** Returns a setting that Redisson cannot be given, {@code null} if there is none. */
+	/** Returns a setting that cannot be passed to Redisson, {@code null} if there is none. */
 	static @Nullable String obstacleToRedisson(LettuceConnectionFactory factory) {
 		LettuceClientConfiguration client = factory.getClientConfiguration();
 		if (client.getRedisCredentialsProviderFactory().isPresent()) {
@@ -183,7 +183,7 @@ final class LettuceTargetFactory {
 		return (username != null) ? builder.withAuthentication(username, password) : builder.withPassword(password);
 	}
 
-	/** The field that holds the configuration, which native images must include. */
+	/** The field that holds the configuration, which must be registered for native images. */
 	static final class ConfigurationField implements RuntimeHintsRegistrar {
 
 		private static @Nullable Field find() {

@@ -11,19 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proves at startup that the locks are where the application's data is: writes a key
- * through the client for locks, and deletes it through the application's own client.
+ * Verifies at startup that the locks are stored with the application's data: writes a key through the lock client, and deletes it through the application's own client.
  */
 final class LocationCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocationCheck.class);
 
-	/** The application's client may connect for the first time. */
+	/** The application's client may be connecting for the first time. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private static final Duration KEY_LIFETIME = TIMEOUT.multipliedBy(3);
 
-	/** A failover or a repeated command can hide one key. */
+	/** A failover or a resent command can hide one key. */
 	private static final int ATTEMPTS = 3;
 
 	private LocationCheck() {
@@ -31,9 +30,9 @@ final class LocationCheck {
 
 	/**
 	 * Runs the check. If it cannot run, that is logged.
-	 * @param locks the client for locks
+	 * @param locks the lock client
 	 * @param failFast whether to wait for the result; if not, a mismatch is only logged
-	 * @throws StoreStartupException if a client of the application uses another server or
+	 * @throws StoreStartupException if one of the application's clients uses another server or
 	 * database
 	 */
 	static void run(LockRedisClient locks, boolean failFast) {

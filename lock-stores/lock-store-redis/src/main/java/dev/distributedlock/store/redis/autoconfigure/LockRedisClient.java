@@ -27,7 +27,7 @@ record LockRedisClient(ManagedStore managedStore, String target, Origin origin) 
 	/**
 	 * Where the connection settings come from.
 	 *
-	 * @param advice what a failure to connect says first, empty for
+	 * @param advice the first advice in a connection failure report, empty for
 	 * {@code spring.data.redis.*}
 	 * @param peers the application's clients that must reach the same server and database
 	 */

@@ -23,9 +23,7 @@ import org.redisson.config.SingleServerConfig;
 import org.redisson.config.SubscriptionMode;
 
 /**
- * The configuration of a Redisson client that only the locks use. It has the servers, the
- * login, the TLS settings and the names of keys of another configuration, which stays as
- * it is, and few connections and threads of its own.
+ * The configuration of a Redisson client that is used only for locks. It copies the servers, credentials, TLS settings and key name mapping from another configuration, which is not modified, and has a few connections and threads of its own.
  */
 final class LockRedissonConfig extends Config {
 
@@ -44,7 +42,7 @@ final class LockRedissonConfig extends Config {
 		setThreads(properties.threads());
 		setNettyThreads(properties.nettyThreads());
 		setLazyInitialization(!properties.failFast());
-		// Those of the application may be busy, or end earlier.
+		// The application's may be busy, or shut down earlier.
 		setExecutor(null);
 		setNettyExecutor(null);
 		setEventLoopGroup(null);
@@ -53,14 +51,12 @@ final class LockRedissonConfig extends Config {
 		BaseConfig<?> servers = servers();
 		servers.setTimeout(Math.toIntExact(commandTimeout.toMillis()));
 		servers.setConnectTimeout(Math.toIntExact(properties.connectTimeout().toMillis()));
-		// Redisson's pool offers a connection that has gone silent again until its ping
-		// fails, by default for longer than a lease. A ping must have the time of a
-		// command.
+		// Redisson's pool keeps handing out an unresponsive connection until its ping fails, which by default takes longer than a lease. A ping must be given as much time as a command.
 		servers
 			.setPingConnectionInterval(Math.max(MIN_PING_MILLIS, servers.getTimeout() + waitForReplicas(properties)));
 		servers.setRetryAttempts(0);
 		if (servers instanceof SentinelServersConfig sentinel) {
-			// Until the next scan, a master that was replaced still grants locks.
+			// Until the next scan, a replaced master still grants locks.
 			sentinel.setScanInterval(Math.min(sentinel.getScanInterval(), MAX_SCAN_MILLIS));
 		}
 		if (servers instanceof SingleServerConfig single) {
@@ -79,7 +75,7 @@ final class LockRedissonConfig extends Config {
 		}
 	}
 
-	/** Returns the settings whose place depends on the version of Redisson. */
+	/** Returns the settings whose location depends on the Redisson version. */
 	RedissonApi api() {
 		return new RedissonApi(this, servers());
 	}

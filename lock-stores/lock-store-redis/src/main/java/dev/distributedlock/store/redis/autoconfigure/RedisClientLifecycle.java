@@ -16,8 +16,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Closes the connections for locks while the context is stopped, as a checkpoint of the
- * JVM requires. They stay open while a lock is held or awaited, and are opened again by
+ * Closes the connections for locks while the context is stopped, as a JVM checkpoint requires. They stay open while a lock is held or awaited, and are reopened by
  * the next command.
  */
 final class RedisClientLifecycle implements SmartLifecycle {
@@ -57,7 +56,7 @@ final class RedisClientLifecycle implements SmartLifecycle {
 		this.watcher = null;
 		this.running = true;
 		if (stopped != null) {
-			// Otherwise the first lock would spend its time on connecting.
+			// Otherwise the first acquisition would spend its time connecting.
 			Throwable ignored = StoreProbe.problem(stopped.store(), this.timeout);
 		}
 	}

@@ -25,7 +25,7 @@ import org.springframework.util.StringUtils;
  * @param lettuce the connector, {@code null} if Lettuce is absent or not wanted
  * @param factories the connection factories, {@code null} without Spring Data Redis
  * @param configured the location in {@code spring.data.redis.*} or a service connection
- * @param properties the properties of the store
+ * @param properties the store properties
  * @param environment the configuration
  */
 record RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable LettuceConnector lettuce,
@@ -73,8 +73,7 @@ record RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable Lett
 	}
 
 	/**
-	 * With one server, an uncontended lock is faster through Lettuce. With several,
-	 * Redisson is the reference, unless it cannot be given the factory's settings.
+	 * With one server, an uncontended lock is faster through Lettuce. With several, Redisson is preferred, unless the factory's settings cannot be passed to it.
 	 */
 	private boolean suitsLettuce(ApplicationFactory factory) {
 		if (!factory.isLettuce() || this.properties.replicas() != 0) {

@@ -15,8 +15,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Describes why Redis cannot be used. Messages of Redisson are not repeated, as they may
- * contain arguments of commands.
+ * Describes why Redis cannot be used. Redisson's messages are not included, because they may contain command arguments.
  */
 final class RedisDiagnosis {
 
@@ -41,7 +40,7 @@ final class RedisDiagnosis {
 		return new StoreStartupException(description, origin.advice() + finding.check() + WAY_OUT, failure);
 	}
 
-	/** Returns the advice for settings that are not those of Spring Boot. */
+	/** Returns the advice for settings that do not come from Spring Boot. */
 	static String settingsFrom(String source) {
 		return "The connection settings come from " + source
 				+ ": correct them there, even if the following advice names " + "'spring.data.redis.*'."
@@ -118,7 +117,7 @@ final class RedisDiagnosis {
 	}
 
 	/**
-	 * Describes the failure to create a client of the application. Such a client connects
+	 * Describes the failure to create one of the application's clients. Such a client connects
 	 * on creation.
 	 */
 	static FailureAnalysis clientFailed(Throwable failure) {
@@ -240,7 +239,7 @@ final class RedisDiagnosis {
 	/**
 	 * The result of the diagnosis.
 	 *
-	 * @param reason the reason of the failure
+	 * @param reason the reason for the failure
 	 * @param check what to check
 	 */
 	private record Finding(String reason, String check) {

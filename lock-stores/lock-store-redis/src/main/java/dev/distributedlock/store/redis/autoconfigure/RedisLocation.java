@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Where Redis is and how to log in, independent of the client and of what has configured
- * it.
+ * The Redis address and credentials, independent of the client and of the configuration source.
  *
  * @param servers the servers
  * @param login the login to the servers
@@ -51,7 +50,7 @@ public record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBund
 	}
 
 	/**
-	 * The servers by the way in which they work together.
+	 * The servers, by topology.
 	 */
 	public sealed interface Servers {
 

@@ -30,11 +30,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Auto-configuration of the store on Redis. Creates a small client only for locks, with
+ * Auto-configuration for the Redis lock store. Creates a small dedicated client for locks, with
  * the connection settings of the application's own client, and verifies that both reach
  * the same server and database.
  * <p>
- * Client and store are created when the registry requests them at start-up. A test that
+ * The client and the store are created when the registry requests them at startup. A test that
  * replaces the registry therefore needs no server.
  */
 @AutoConfiguration(after = LettuceLockStoreAutoConfiguration.class,
@@ -137,7 +137,7 @@ public final class RedisLockStoreAutoConfiguration {
 
 	}
 
-	/** The application has Spring Boot's module for Redis. */
+	/** The application has Spring Boot's Redis module. */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(DataRedisConnectionDetails.class)
 	@ConditionalOnBean(DataRedisConnectionDetails.class)

@@ -15,7 +15,7 @@ import org.springframework.util.StringUtils;
 public record RedisLogin(@Nullable String username, @Nullable String password, boolean tls) {
 
 	/**
-	 * Returns a login in which empty credentials are absent.
+	 * Returns a login that treats empty credentials as absent.
 	 * @param username the user name
 	 * @param password the password
 	 * @param tls whether connections are encrypted

@@ -17,7 +17,7 @@ import org.redisson.config.SentinelServersConfig;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Creates the configuration of Redisson from the location of Redis.
+ * Creates the Redisson configuration from the Redis location.
  */
 final class RedisTargetFactory {
 

@@ -12,16 +12,16 @@ import org.springframework.core.annotation.Order;
 
 /**
  * Reports why a Redisson client defined by the application or another starter could not
- * be created, and a Redisson whose version does not fit. It may also be absent, so its
+ * be created, and reports incompatible Redisson versions. Redisson may also be absent, so its
  * exceptions are matched by name.
  */
-// Before the analyzers of Spring Boot, one of which reports every missing method.
+// Before Spring Boot's analyzers, one of which reports every missing method.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class RedissonClientFailureAnalyzer implements FailureAnalyzer {
 
 	@Override
 	public @Nullable FailureAnalysis analyze(Throwable failure) {
-		// First, because the diagnosis of a failed probe would blame the server.
+		// Checked first, because the diagnosis of a failed probe would blame the server.
 		String mismatch = RedissonVersion.mismatch(failure);
 		if (mismatch != null) {
 			return new FailureAnalysis(mismatch + ".", RedissonVersion.ADVICE + "." + System.lineSeparator()

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Redis.
+ * Auto-configuration for the Redis lock store.
  */
 @Internal
 @NullMarked

@@ -9,7 +9,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store over a quorum of independent Redis servers.
+ * Configuration properties for the Redlock store, a quorum of independent Redis servers.
  *
  * @param addresses addresses of the servers, such as redis://host:6379 or
  * rediss://host:6379: an odd number of at least three, independent of each other and
@@ -19,11 +19,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the
  * servers require one, the client certificate. The addresses must then begin with
  * rediss://.
- * @param storeTimeout how long a single server may take to answer. This time is deducted
+ * @param storeTimeout how long a single server may take to respond. This time is deducted
  * from the lease, so it must be far shorter than the shortest lease.
- * @param restartDelay how long a server does not vote after it has started, since it may
+ * @param restartDelay how long a server is excluded from voting after it has started, since it may
  * have lost its grants. Must be at least the longest lease of any lock. Zero is safe only
- * if the servers write each command to disk before they answer (appendfsync always).
+ * if the servers write each command to disk before they respond (appendfsync always).
  * @param failFast whether the application fails to start if no majority of the servers
  * can vote
  */
@@ -32,7 +32,7 @@ record RedlockProperties(@DefaultValue List<String> addresses, @Nullable String 
 		@Nullable String sslBundle, @DefaultValue("300ms") Duration storeTimeout,
 		@DefaultValue("1m") Duration restartDelay, @DefaultValue("true") boolean failFast) {
 
-	/** Leaves out the values, as one of them is a password. */
+	/** Omits the values, because one of them is a password. */
 	@Override
 	public String toString() {
 		return "distributed-lock.redlock";

@@ -47,7 +47,7 @@ final class RedlockServers implements AutoCloseable {
 
 	/**
 	 * Creates the clients, which connect in the background.
-	 * @param properties the addresses, credentials and time-outs
+	 * @param properties the addresses, credentials and timeouts
 	 * @param keyPrefix the prefix of all keys
 	 * @param bundle the certificates for TLS, {@code null} for those of the JVM
 	 */
@@ -146,8 +146,7 @@ final class RedlockServers implements AutoCloseable {
 	}
 
 	/**
-	 * A server that may lose its locks when it restarts. A lock with a longer lease than
-	 * its delay would still be valid when the server votes for the next holder.
+	 * A server that may lose its locks when it restarts. A lock whose lease is longer than the restart delay would still be valid when the server votes for the next holder.
 	 */
 	private static final class ForgetfulStore extends DelegatingLockStore {
 

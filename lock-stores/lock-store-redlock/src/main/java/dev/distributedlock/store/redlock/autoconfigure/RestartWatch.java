@@ -19,22 +19,22 @@ import org.slf4j.LoggerFactory;
  * Determines whether a server has been up long enough to vote. A restarted server may
  * have lost locks whose leases have not expired.
  */
-// Redisson deprecates the methods that are abstract.
+// Redisson deprecates the abstract methods.
 @SuppressWarnings("deprecation")
 final class RestartWatch implements BooleanSupplier, ConnectionListener {
 
 	/*-
 	 * A restart closes all connections. Each connection that opens or closes therefore
 	 * revokes the vote until the server has reported its uptime. 'events' counts them.
-	 * 'confirmed' is that count at the time of the request whose answer was long enough,
-	 * so an answer from before a restart confirms nothing.
+	 * 'confirmed' is that count at the time of the request that returned a sufficient
+	 * uptime, so a response from before a restart confirms nothing.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(RestartWatch.class);
 
 	private final Duration delay;
 
-	/** The servers of the quorum by the id of their run, each with its only watch. */
+	/** The quorum's servers by run id, each with its single watch. */
 	private final ConcurrentMap<String, RestartWatch> servers;
 
 	private final AtomicInteger events = new AtomicInteger();
@@ -138,7 +138,7 @@ final class RestartWatch implements BooleanSupplier, ConnectionListener {
 			return true;
 		}
 		String seconds = info.get("uptime_in_seconds");
-		// The server rounds, so the last second may have only begun.
+		// The server rounds, so the last second may have only just begun.
 		return seconds != null && Duration.ofSeconds(Long.parseLong(seconds.trim()) - 1).compareTo(this.delay) >= 0;
 	}
 

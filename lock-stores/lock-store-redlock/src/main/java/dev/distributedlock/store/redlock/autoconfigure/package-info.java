@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store over a quorum of independent Redis servers.
+ * Auto-configuration for the Redlock store, a quorum of independent Redis servers.
  */
 @Internal
 @NullMarked
