@@ -19,10 +19,7 @@ import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Attempts to acquire locks. Callers that share a lock each ask for themselves, again and
- * again. Their attempts are one call if no worker has begun with it, or hundreds of them
- * would keep all workers from other locks. Each keeps its own deadline: executed after
- * it, and after its release, an attempt would leave the lock busy without a holder.
+ * Runs attempts to acquire locks. Callers that share a lock each make their own attempts, repeatedly. Attempts for one lock are merged into a single call until a worker starts on it; otherwise hundreds of them would keep all workers from serving other locks. Each attempt keeps its own deadline: if it ran after that deadline, and after its release, it would leave the lock busy without a holder.
  */
 final class Attempts {
 
@@ -30,7 +27,7 @@ final class Attempts {
 
 	private final Workers workers;
 
-	/** Attempts by lock that no worker has begun with. */
+	/** The attempts that no worker has started yet, by lock. */
 	private final ConcurrentMap<LockKey, List<Attempt>> queued = new ConcurrentHashMap<>();
 
 	Attempts(LockRows lockRows, Workers workers) {

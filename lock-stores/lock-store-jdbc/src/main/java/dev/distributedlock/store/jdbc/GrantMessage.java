@@ -31,7 +31,7 @@ final class GrantMessage {
 
 	/**
 	 * Returns the message of a grant as a format string for Java and PostgreSQL.
-	 * Arguments: owner, first token, last token, whether others wait, and lease in ns.
+	 * Arguments: owner, first token, last token, whether others are waiting, and lease in ns.
 	 */
 	static String grantedFormat(LockKey key) {
 		return String.join("\n", GRANTED, encode(key), "%s", "%s", "%s", "%s", "%s");
@@ -42,14 +42,13 @@ final class GrantMessage {
 	}
 
 	/**
-	 * Parses a message. Anything that newer versions add is ignored, and so are texts
-	 * that are no messages, because every role of the database can send them.
+	 * Parses a message. Anything that newer versions add is ignored, and so are strings that are not messages, because any database role can send them.
 	 */
 	static Consumer<StoreListener> read(String text) {
 		try {
 			return parse(text.split("\n", -1));
 		}
-		// Lines are missing, or are not what they should be.
+		// Lines are missing or malformed.
 		catch (RuntimeException ex) {
 			return (listener) -> {
 			};

@@ -9,8 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes rows of unused locks. Each instance walks through the whole table about once an
- * hour, in ranges of a few rows.
+ * Deletes the rows of unused locks. Each instance scans the whole table about once an hour, a few rows at a time.
  */
 final class Housekeeping {
 
@@ -30,7 +29,7 @@ final class Housekeeping {
 
 	private final Duration purgeAfter;
 
-	/** The last row that was looked at. A failed walk goes on from there. */
+	/** The last row that was examined. A failed scan resumes from there. */
 	private volatile String place = LockTable.BEGIN;
 
 	private volatile boolean failed;
@@ -48,7 +47,7 @@ final class Housekeeping {
 		}
 	}
 
-	/** At random, which spreads the walks of the instances. */
+	/** Starts after a random delay, which spreads out the scans of different instances. */
 	private void startLater() {
 		this.timeline.after(ThreadLocalRandom.current().nextLong(2 * HOUR_NANOS), this::purge);
 	}

@@ -17,10 +17,10 @@ enum JdbcDialect {
 
 	/*-
 	 * The clock is one expression, the number of microseconds since 1970 in UTC. A
-	 * timestamp would depend on the time zone of the session and jump with daylight
-	 * saving time. The expression must have one value however often a statement contains
-	 * it (unlike clock_timestamp() of PostgreSQL), and be evaluated by the statement, not
-	 * by its transaction.
+	 * timestamp would depend on the session time zone and jump with daylight
+	 * saving time. The expression must have the same value no matter how often a statement contains
+	 * it (unlike PostgreSQL's clock_timestamp()), and be evaluated per statement, not per
+	 * transaction.
 	 *
 	 * FIRST, the first token of a grant, is spelled out because SQL Server has no
 	 * GREATEST before 2022. MySQL and MariaDB assign from left to right, so first_token
@@ -125,7 +125,7 @@ enum JdbcDialect {
 
 		@Override
 		boolean limitsStatements() {
-			// The limit is a setting of the session in H2.
+			// In H2, the timeout is a session setting.
 			return false;
 		}
 
@@ -242,7 +242,7 @@ enum JdbcDialect {
 	}
 
 	/**
-	 * Returns the dialect with a name.
+	 * Returns the dialect with the given name.
 	 */
 	static JdbcDialect of(String id) {
 		return Arrays.stream(values())
@@ -285,7 +285,7 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that grants a lock to one owner if it has no holder and no
-	 * waiter. Parameters: owner, instance, further tokens, lease, id; then the name if it
+	 * waiter. Parameters: owner, instance, additional tokens, lease, id; then the name if it
 	 * creates the row.
 	 */
 	String grant(String table) {
@@ -297,7 +297,7 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that creates the row of a lock and grants it to one owner.
-	 * Parameters: owner, instance, further tokens, lease, id, name.
+	 * Parameters: owner, instance, additional tokens, lease, id, name.
 	 */
 	String grantNew(String table) {
 		String now = now();
@@ -318,12 +318,12 @@ enum JdbcDialect {
 		return select + " limit " + rows;
 	}
 
-	/** Returns the characters that are wildcards in a pattern of {@code like}. */
+	/** Returns the wildcard characters of a {@code like} pattern. */
 	String wildcards() {
 		return "%_";
 	}
 
-	/** Returns whether the database has notifications between sessions. */
+	/** Returns whether the database supports notifications between sessions. */
 	boolean canNotify() {
 		return false;
 	}
@@ -336,7 +336,7 @@ enum JdbcDialect {
 	void requireWrite(Statement statement) throws SQLException {
 	}
 
-	/** Returns whether the time limit of a statement applies to that statement only. */
+	/** Returns whether a statement timeout applies to that statement only. */
 	boolean limitsStatements() {
 		return true;
 	}
@@ -364,7 +364,7 @@ enum JdbcDialect {
 	}
 
 	/**
-	 * Returns what follows the columns of a table whose rows transactions can lock.
+	 * Returns the clause that follows the column list when creating a table whose rows transactions can lock.
 	 */
 	String storage() {
 		return "";

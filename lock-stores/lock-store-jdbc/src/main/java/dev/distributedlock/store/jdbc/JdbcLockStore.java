@@ -35,10 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link LockStore} in a relational database, with a row for each lock.
  * <p>
- * Statements run on threads and connections of the store, and are never part of a
- * transaction of the application. The data source must have enough
+ * Statements run on the store's own threads and connections, and are never part of an application transaction. The data source must have enough
  * {@linkplain JdbcLockStoreOptions#connections() connections} to spare. Threads that wait
- * for a lock may occupy an application's whole pool, and the release that they wait for
+ * for a lock may occupy an application's whole pool, and the release that they are waiting for
  * needs a connection, too.
  */
 public final class JdbcLockStore implements LockStore {
@@ -46,7 +45,7 @@ public final class JdbcLockStore implements LockStore {
 	/** The name of this store in {@code distributed-lock.store}. */
 	public static final String NAME = "jdbc";
 
-	/** How much longer the network waits than the database should. */
+	/** How much longer the network timeout is than the statement timeout. */
 	private static final Duration GRACE = Duration.ofSeconds(2);
 
 	private static final Duration CREATION = Duration.ofMinutes(1);
@@ -163,8 +162,7 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Must run before the attempt, because the message of a grant may arrive before the
-	 * answer.
+	 * Must run before the attempt, because the grant message may arrive before the response.
 	 */
 	private boolean enlist(AcquireCommand command) {
 		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
@@ -212,7 +210,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public Subscription subscribe(StoreListener listener, Ticker ticker) {
 		if (this.channel != null) {
-			// First: if there is no thread for it, the caller subscribes again.
+			// Done first: if no thread can be started for it, the caller subscribes again.
 			this.channel.open();
 		}
 		Subscription subscription = this.subscribers.add(listener, ticker);
@@ -243,8 +241,7 @@ public final class JdbcLockStore implements LockStore {
 		return this.workers.call(Urgency.ATTEMPT, (connection) -> {
 			this.table.probe(connection);
 			if (this.channel != null) {
-				// Nobody listens there. A database without this function would fail only
-				// when a lock with waiters is released.
+				// Nobody listens on this channel. Without this check, a database that lacks the function would fail only when a lock with waiters is released.
 				this.table.tell(connection, new LockTable.Message("dl_probe", ""));
 			}
 			DatabaseMetaData metadata = connection.getMetaData();
@@ -258,13 +255,12 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Creates the table with the script for the database if it does not exist. Blocks
-	 * until the table exists.
+	 * Creates the table if it does not exist, using the schema script for the database. Blocks until the table exists.
 	 * @throws LockStoreException if the table cannot be created
 	 */
 	public void createTable() {
 		await(this.workers.call(Urgency.ATTEMPT, (connection) -> {
-			// A change of the schema may wait for others.
+			// A schema change may have to wait for other sessions.
 			Session.limit(connection, CREATION);
 			SchemaScript.create(connection, this.dialect, this.options.table(), this.table);
 			Session.limit(connection, this.options.commandTimeout().plus(GRACE));
@@ -273,8 +269,7 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Closes idle connections and keeps none until {@link #resume}, for example for a
-	 * checkpoint of the JVM. Commands still work, and held locks are renewed.
+	 * Closes idle connections and keeps none until {@link #resume}, for example for a JVM checkpoint. Commands still work, and held locks are renewed.
 	 */
 	public void suspend() {
 		setSuspended(true);
@@ -314,9 +309,9 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Returns what to do about a failure.
-	 * @param failure the exception of a store, a driver or a data source
-	 * @return the next step, which begins with a verb in lower case
+	 * Returns advice on how to resolve a failure.
+	 * @param failure the exception thrown by a store, a driver or a data source
+	 * @return the next step, which begins with a lowercase verb
 	 */
 	public static String nextStep(Throwable failure) {
 		return SqlProblem.of(failure).nextStep();

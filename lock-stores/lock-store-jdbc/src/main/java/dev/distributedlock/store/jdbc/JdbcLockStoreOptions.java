@@ -6,21 +6,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a {@link JdbcLockStore}.
+ * Options for a {@link JdbcLockStore}.
  *
  * @param table the table, optionally with its schema
  * @param dialect the database: {@code postgresql}, {@code mysql}, {@code mariadb},
  * {@code h2}, {@code sqlserver} or {@code oracle}; {@code null} to detect it when the
  * store is created
- * @param workers the maximum number of commands that run at the same time, each on a
- * connection of its own; all but two of them may be attempts to acquire a lock
- * @param pollInterval how often the store polls for grants, where the database has no
- * notifications
- * @param commandTimeout the time limit of a statement
- * @param purgeAfter when the row of an unused lock is deleted, zero for never; the clock
- * of the database must not be set back by that much
+ * @param workers the maximum number of commands that run at the same time, each on its own connection; all but two of them may be attempts to acquire a lock
+ * @param pollInterval how often the store polls for grants, if the database does not support notifications
+ * @param commandTimeout the statement timeout
+ * @param purgeAfter the time after which the row of an unused lock is deleted, zero for never; the database clock must not be set back by that much
  * @param notifications whether instances notify each other of grants through the
- * database, where it supports that; otherwise they poll
+ * database, if it supports that; otherwise they poll
  */
 public record JdbcLockStoreOptions(String table, @Nullable String dialect, int workers, Duration pollInterval,
 		Duration commandTimeout, Duration purgeAfter, boolean notifications) {
@@ -55,8 +52,7 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 	}
 
 	/**
-	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, polls
-	 * every 25 ms, 2 s for a statement, rows deleted after a day.
+	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, a 25 ms poll interval, a 2 s statement timeout, and unused rows deleted after a day.
 	 * @return the options
 	 */
 	public static JdbcLockStoreOptions defaults() {
@@ -101,7 +97,7 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		/**
 		 * Sets the table.
 		 * @param table the name, optionally with its schema
-		 * @return this
+		 * @return this builder
 		 */
 		public Builder table(String table) {
 			this.table = table;
@@ -109,9 +105,9 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		}
 
 		/**
-		 * Sets the database.
+		 * Sets the database dialect.
 		 * @param dialect the name, {@code null} to detect it
-		 * @return this
+		 * @return this builder
 		 */
 		public Builder dialect(@Nullable String dialect) {
 			this.dialect = dialect;
@@ -120,8 +116,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 
 		/**
 		 * Sets how many commands may run at the same time.
-		 * @param workers the number
-		 * @return this
+		 * @param workers the maximum number of concurrent commands
+		 * @return this builder
 		 */
 		public Builder workers(int workers) {
 			this.workers = workers;
@@ -130,8 +126,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 
 		/**
 		 * Sets how often the store polls for grants.
-		 * @param pollInterval the time
-		 * @return this
+		 * @param pollInterval the poll interval
+		 * @return this builder
 		 */
 		public Builder pollInterval(Duration pollInterval) {
 			this.pollInterval = pollInterval;
@@ -139,9 +135,9 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		}
 
 		/**
-		 * Sets the time limit of a statement.
-		 * @param commandTimeout the time
-		 * @return this
+		 * Sets the statement timeout.
+		 * @param commandTimeout the timeout
+		 * @return this builder
 		 */
 		public Builder commandTimeout(Duration commandTimeout) {
 			this.commandTimeout = commandTimeout;
@@ -149,9 +145,9 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		}
 
 		/**
-		 * Sets when the row of an unused lock is deleted.
+		 * Sets the time after which the row of an unused lock is deleted.
 		 * @param purgeAfter the time, zero for never
-		 * @return this
+		 * @return this builder
 		 */
 		public Builder purgeAfter(Duration purgeAfter) {
 			this.purgeAfter = purgeAfter;
@@ -161,8 +157,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		/**
 		 * Sets whether instances notify each other through the database, if it supports
 		 * that.
-		 * @param notifications whether they do
-		 * @return this
+		 * @param notifications {@code true} to use notifications
+		 * @return this builder
 		 */
 		public Builder notifications(boolean notifications) {
 			this.notifications = notifications;

@@ -13,9 +13,7 @@ import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether two data sources lead to the same table of locks: a row is written through one,
- * and read through the other.
- *
+ * Checks whether two data sources lead to the same lock table, by writing a row through one and reading it through the other.
  * @param locks where the row was written
  * @param application where it was looked for
  * @param outcome what was found
@@ -27,11 +25,11 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 
 	/**
 	 * Runs a probe, and deletes its row.
-	 * @param locks the data source of the store
-	 * @param application the data source of the application
-	 * @param table the table of locks
+	 * @param locks the store's data source
+	 * @param application the application's data source
+	 * @param table the lock table
 	 * @return the result
-	 * @throws SQLException if a statement was refused, or the database failed
+	 * @throws SQLException if a statement was rejected, or the database failed
 	 */
 	public static LocationProbe run(DataSource locks, DataSource application, String table) throws SQLException {
 		Session reader = Session.open(application, ANSWER);
@@ -59,7 +57,7 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 		JdbcDialect dialect = JdbcDialect.of(writer);
 		String id = "'probe-" + UUID.randomUUID() + "'";
 		try (Statement statement = writer.createStatement()) {
-			// With this token, the row is purged if it is left behind, but not yet.
+			// With this token, a row that is left behind is purged eventually, but not right away.
 			statement.executeUpdate("insert into " + table
 					+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(" + id
 					+ ",'probe',0,0," + dialect.now() + ",0,0)");
@@ -76,7 +74,7 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 	}
 
 	/**
-	 * In a transaction, which proxies that split reads from writes send to the primary.
+	 * Reads in a transaction, which read/write-splitting proxies route to the primary.
 	 */
 	private static Outcome read(Connection reader, String table, String id) throws SQLException {
 		reader.setAutoCommit(false);
@@ -105,7 +103,7 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 		}
 	}
 
-	/** What the data source of the application shows. */
+	/** What is visible through the application's data source. */
 	public enum Outcome {
 
 		/** The row. */

@@ -7,7 +7,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The row of a lock. A single exclusive holder has columns of its own, which the fast
+ * The row of a lock. A single exclusive holder has dedicated columns, which the fast
  * statements check. Everything else is in the state; the fast statements do not apply to
  * a row with a state.
  *
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner the exclusive holder
  * @param instance the instance of that owner
  * @param firstToken the first token of that owner
- * @param lastToken the last token that was given
+ * @param lastToken the last token that was issued
  * @param since when the lock was granted to that owner, in µs
  * @param until when its lease ends, or the last one of several holders, in µs
  * @param state the holders that share the lock, and the waiters; {@code null} if there
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record LockRow(long version, @Nullable String owner, @Nullable String instance, long firstToken, long lastToken,
 		long since, long until, @Nullable String state) {
 
-	/** The column after those of a row: the clock of the database when it was read. */
+	/** The column that follows the row's columns: the database clock when the row was read. */
 	static final int NOW = 9;
 
 	/** The column after the clock, if several rows are read: their id or name. */

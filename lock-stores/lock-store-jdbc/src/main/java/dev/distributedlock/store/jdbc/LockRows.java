@@ -41,7 +41,7 @@ import dev.distributedlock.store.record.RecordTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of a store, on a connection. A single statement handles exclusive locks
+ * Executes the store's commands on a connection. A single statement handles exclusive locks
  * without waiters. Otherwise {@link LockRecord} decides, and its decision is written if
  * the row has not changed meanwhile. In PostgreSQL, {@link PostgresQueue} avoids most of
  * these conflicts.
@@ -58,7 +58,7 @@ final class LockRows {
 
 	private final LockTable table;
 
-	/** Identifies this instance, and is where it receives messages, if it does. */
+	/** Identifies this instance, and is the address at which it receives messages, if any. */
 	private final String address;
 
 	private final @Nullable PostgresQueue queue;
@@ -88,7 +88,7 @@ final class LockRows {
 			.get(0);
 	}
 
-	/** Passes a lock on if a single statement can do that, and otherwise reads it. */
+	/** Hands a lock over if a single statement can do that, and otherwise reads it. */
 	private Outcome passOn(Connection connection, String id, LockKey key, String owner, long token,
 			@Nullable AcquireCommand next) throws SQLException {
 		if (this.queue == null || (next != null && !next.waiting())) {
@@ -136,7 +136,7 @@ final class LockRows {
 
 	/**
 	 * Writes the decisions about attempts.
-	 * @param alone whether a row that is missing can be created with a grant to the owner
+	 * @param alone whether a missing row can be created with a grant to the owner
 	 */
 	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone, Reader reader,
 			BiFunction<LockRecord, RecordTime, List<RecordDecision>> decide) throws SQLException {
@@ -175,8 +175,8 @@ final class LockRows {
 
 	/**
 	 * A denial that wrote nothing can fall between the clock reading of a grant and its
-	 * commit, so the lease must not count from it. Without the last token, the engine
-	 * asks again when it is notified of the grant.
+	 * commit, so the lease must not be counted from it. Without the last token, the engine
+	 * retries when it is notified of the grant.
 	 */
 	private static AcquireResult withoutToken(AcquireResult result) {
 		return (result instanceof Denied denied) ? new Denied(denied.holder(), Long.MAX_VALUE) : result;
@@ -239,7 +239,7 @@ final class LockRows {
 	/**
 	 * Writes a decision about a lock.
 	 * @param missing the result if the lock has no row
-	 * @param granted returns the grants of a decision, which their owners must hear of
+	 * @param granted returns the grants of a decision, whose owners must be notified
 	 */
 	private <T> T change(Connection connection, LockKey key, Reader reader, T missing,
 			BiFunction<LockRecord, RecordTime, T> decide, Function<T, List<Granted>> granted) throws SQLException {
@@ -281,8 +281,7 @@ final class LockRows {
 		if (this.queue != null && row.owner() != null) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(lock.holders())) {
-				// While the lock is passed on with single statements, its version may
-				// never last for a round trip.
+				// While the lock is handed over with single statements, its version may never stay the same for a whole round trip.
 				return this.queue.merge(connection, id, before.waiters(), record(reading).waiters(), lock.waiters());
 			}
 		}
@@ -294,7 +293,7 @@ final class LockRows {
 		return (reading != null) ? RowCodec.record(reading.row()).holder(reading.now()) : null;
 	}
 
-	/** Reads several locks. Those without a row are missing in the result. */
+	/** Reads several locks. Those without a row are omitted from the result. */
 	Map<LockKey, Observed> observe(Connection connection, Set<LockKey> keys) throws SQLException {
 		Map<String, LockKey> ids = keys.stream().collect(Collectors.toMap(Names::id, Function.identity()));
 		Map<LockKey, Observed> observed = new HashMap<>();
@@ -326,7 +325,7 @@ final class LockRows {
 			if (locks.size() >= limit || found.size() < most) {
 				return locks.stream().limit(limit).toList();
 			}
-			// Rows of shared locks whose leases have ended took the place of others.
+			// Rows of shared locks with expired leases displaced other rows from the result.
 			most *= 2;
 		}
 	}

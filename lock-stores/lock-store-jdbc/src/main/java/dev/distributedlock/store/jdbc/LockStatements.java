@@ -62,8 +62,8 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that reads locks that may be held or waited for. Parameters:
-	 * a name and the pattern of the names that continue it, unless it reads all locks.
+	 * Returns the statement that reads locks that may have a holder or a waiter. Parameters:
+	 * a name and the pattern of the names that extend it, unless it reads all locks.
 	 */
 	String list(boolean all, int locks) {
 		String now = this.dialect.now();
@@ -73,7 +73,7 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the text as a pattern, which only matches names that begin with it.
+	 * Returns a pattern that matches only the names that start with the given string.
 	 */
 	String beginning(String text) {
 		StringBuilder pattern = new StringBuilder();
@@ -96,7 +96,7 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that deletes rows unused for some time, which is in µs. Their
+	 * Returns the statement that deletes rows that have been unused for the given time in µs. Their
 	 * state may still contain holders and waiters that have crashed. Parameters: the id
 	 * before the first one, and the last id.
 	 */

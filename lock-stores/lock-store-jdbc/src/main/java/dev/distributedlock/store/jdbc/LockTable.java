@@ -20,14 +20,14 @@ import dev.distributedlock.store.RenewCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the statements for the table of locks. Contains no decisions.
+ * Executes the statements for the lock table. Contains no decisions.
  */
 final class LockTable {
 
-	/** Begins the address of an instance that receives no messages. */
+	/** The address prefix of an instance that receives no messages. */
 	static final String NOWHERE = "-";
 
-	/** Sorts before all ids, also in Oracle, where an empty text is null. */
+	/** Sorts before all ids, also in Oracle, where an empty string is null. */
 	static final String BEGIN = " ";
 
 	private static final int MAX_IDS = 256;
@@ -88,7 +88,7 @@ final class LockTable {
 						OptionalLong first = row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
 						if (first.isPresent()) {
 							// SQL Server sends the token before the statement ends,
-							// and a failure after it.
+							// and any failure afterwards.
 							row.next();
 						}
 						yield first;
@@ -224,8 +224,7 @@ final class LockTable {
 	}
 
 	/**
-	 * Reads locks that may be held or waited for, by their names: all, or one and those
-	 * whose names continue it.
+	 * Reads locks that may have a holder or a waiter, by name: either all locks, or one lock and those whose names extend it.
 	 */
 	Map<String, Reading> list(Connection connection, @Nullable String within, int limit) throws SQLException {
 		Map<String, Reading> found = new HashMap<>();
@@ -298,8 +297,7 @@ final class LockTable {
 	}
 
 	/**
-	 * Deletes rows that have been unused for the given time. Looks at a range of the
-	 * table only, which a command can do in its time however many rows there are.
+	 * Deletes rows that have been unused for the given time. Examines only a range of the table, so that the command finishes within its timeout regardless of the table size.
 	 * @param after the id before the range
 	 * @param rows the number of rows in the range
 	 * @return the last id of the range, {@link #BEGIN} if there were no rows
@@ -340,7 +338,7 @@ final class LockTable {
 	}
 
 	/**
-	 * A row, and the clock of the database when it was read.
+	 * A row, and the database clock when it was read.
 	 *
 	 * @param row the row
 	 * @param now the clock in µs
@@ -352,7 +350,7 @@ final class LockTable {
 	 * A message to another instance.
 	 *
 	 * @param channel the channel of the other instance
-	 * @param text the text, in ASCII
+	 * @param text the payload, in ASCII
 	 */
 	record Message(String channel, String text) {
 	}

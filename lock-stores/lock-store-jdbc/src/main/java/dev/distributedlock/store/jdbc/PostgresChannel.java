@@ -20,8 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channel of this instance in PostgreSQL: a thread that listens on a connection of
- * its own, and reconnects when that breaks. Does not listen behind a pooler, whose other
+ * The channel of this instance in PostgreSQL: a thread that listens on a dedicated connection, and reconnects when the connection breaks. Does not listen behind a connection pooler, whose other
  * clients would receive the messages.
  */
 final class PostgresChannel implements AutoCloseable {
@@ -29,7 +28,7 @@ final class PostgresChannel implements AutoCloseable {
 	private static final Logger logger = LoggerFactory.getLogger(PostgresChannel.class);
 
 	/**
-	 * The channel on which all instances learn of revoked grants. The row of a lock does
+	 * The channel on which all instances are notified of revoked grants. The row of a lock does
 	 * not contain the channel of every holder.
 	 */
 	static final String REVOCATIONS = "dl_revocations";
@@ -69,7 +68,7 @@ final class PostgresChannel implements AutoCloseable {
 
 	/**
 	 * Doubled after each connection that receives nothing. A data source may never supply
-	 * a suitable one, for example if its driver is of another class loader.
+	 * a suitable one, for example if its driver comes from another class loader.
 	 */
 	private long pause = MIN_PAUSE_NANOS;
 
@@ -101,7 +100,7 @@ final class PostgresChannel implements AutoCloseable {
 	/** Starts listening, unless it has already started. */
 	synchronized void open() {
 		if (this.thread == null && !this.closed) {
-			// As for the workers: it must listen where the locks are.
+			// As with the workers: it must listen on the database that holds the locks.
 			Thread started = new Thread(null, this::run, "distributed-lock-jdbc-listener",
 					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
 			started.setContextClassLoader(Thread.currentThread().getContextClassLoader());
@@ -119,8 +118,7 @@ final class PostgresChannel implements AutoCloseable {
 					connect();
 				}
 			}
-			// Neither a lack of memory nor an undeclared exception of a data source in
-			// Kotlin may end this thread.
+			// Neither an OutOfMemoryError nor an undeclared checked exception from a Kotlin data source may end this thread.
 			catch (Throwable ex) {
 				logger.debug("The message channel between instances was interrupted", ex);
 			}
@@ -214,7 +212,7 @@ final class PostgresChannel implements AutoCloseable {
 		}
 		LockSupport.unpark(running);
 		try {
-			// It returns its connection in good order, unless the database hangs.
+			// It returns its connection cleanly, unless the database hangs.
 			running.join(2 * PATIENCE_MILLIS);
 		}
 		catch (InterruptedException ex) {

@@ -8,7 +8,7 @@ import java.sql.Statement;
 import org.postgresql.PGConnection;
 
 /**
- * Detects a pooler such as PgBouncer between this instance and PostgreSQL, which may pass
+ * Detects a connection pooler such as PgBouncer between this instance and PostgreSQL, which may pass
  * a session on to another client after each transaction.
  */
 final class PostgresPooler {
@@ -28,7 +28,7 @@ final class PostgresPooler {
 		}
 	}
 
-	/** A pooler does not tell its clients the process of the session. */
+	/** A pooler does not report the session's process id to its clients. */
 	static boolean isBetween(Connection connection) throws SQLException {
 		if (!DRIVER || !connection.isWrapperFor(PGConnection.class)) {
 			return false;

@@ -31,12 +31,13 @@ final class PostgresQueue {
 	 *
 	 * EDIT adds, refreshes and removes waiters, and keeps all other lines. It applies only while
 	 * another owner holds the lock exclusively, so that no change of the queue can lead to a
-	 * grant. LockRecord decides what to change, and what to answer.
+	 * grant. LockRecord decides what to change, and what to return.
 	 *
 	 * PASS_ON ends an exclusive grant, and grants the lock to the first waiter. This repeats a
-	 * rule of LockRecord, but only for a waiter that is exclusive and has asked recently. Deciding
-	 * in Java would add a round trip to each section, because the previous holder joins the queue
-	 * again while the next one works. PostgresQueueIntegrationTests compares both.
+	 * rule of LockRecord, but only for a waiter that is exclusive and has retried
+	 * recently. Deciding in Java would add a round trip to each section, because the
+	 * previous holder joins the queue again while the next one works.
+	 * PostgresQueueIntegrationTests compares both.
 	 *
 	 * A statement that does not apply returns the row, so that it replaces the read that LockRecord
 	 * needs. Neither leaves anything in the session, which may belong to a pooler.
@@ -58,8 +59,8 @@ final class PostgresQueue {
 	 * The row is locked first, because an update cannot return the address of the waiter that it
 	 * removes. If there is no waiter, its fields are null, and the lock becomes free.
 	 *
-	 * The clock is that of the start of the statement, which may then wait for the row while the
-	 * waiter asks again. The waiter counts its lease from that attempt, so the lease must not
+	 * The clock is read at the start of the statement, which may then wait for the row while the
+	 * waiter retries. The waiter counts its lease from that attempt, so the lease must not
 	 * begin earlier.
 	 */
 	private static final String NEXT = """
@@ -85,7 +86,7 @@ final class PostgresQueue {
 			,case when address not like '{nowhere}%' then pg_notify(address
 			 ,format(?::text,owner,first_token,last_token,(state is not null)::text,lease*1000))::text end told""";
 
-	/** Follows a statement {@code w}. The last column is whether that has written. */
+	/** Follows a statement {@code w}. The last column is whether that statement wrote the row. */
 	private static final String OR_READ = """
 			select {columns},{now},true from w
 			union all select {columns},{now},false from {table} where id=? and not exists (select 1 from w)""";
@@ -100,7 +101,7 @@ final class PostgresQueue {
 
 	private final String address;
 
-	/** Without notifications, the database may not even have their function. */
+	/** Without notifications, the database may not even have the notification function. */
 	private final boolean notifies;
 
 	private final String edit;
@@ -164,8 +165,7 @@ final class PostgresQueue {
 	 * @param stored the waiters in the row
 	 * @param before the same waiters as they were decided on, with possibly later times
 	 * @param after the waiters after the decision
-	 * @return whether it was written, for which an owner that it does not concern must
-	 * hold the lock exclusively
+	 * @return whether the change was written, which requires that an unaffected owner holds the lock exclusively
 	 */
 	boolean merge(Connection connection, String id, List<RecordWaiter> stored, List<RecordWaiter> before,
 			List<RecordWaiter> after) throws SQLException {
@@ -180,7 +180,7 @@ final class PostgresQueue {
 			}
 		}
 		owners.addAll(gone.keySet());
-		// With the time, so that a silent waiter stays if it has asked in the meantime.
+		// Includes the time, so that a silent waiter stays queued if it has retried in the meantime.
 		List<String> removed = stored.stream()
 			.filter((waiter) -> gone.containsKey(waiter.owner()))
 			.map((waiter) -> waiter.owner() + ' ' + waiter.seen())

@@ -9,13 +9,12 @@ import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * Detects writes that PostgreSQL has not replicated although it is configured to. If the
- * time limit of a statement ends the wait for a synchronous replica, the server keeps the
+ * Detects writes that PostgreSQL has not replicated although it is configured to. If the statement timeout ends the wait for a synchronous replica, the server keeps the
  * write, reports success and adds a warning.
  */
 final class PostgresReplica {
 
-	/** The function of the server that waits. The text of the warning is translated. */
+	/** The server function that waits. The warning text is localized, so it cannot be matched. */
 	private static final String WAIT = "SyncRepWaitForLSN";
 
 	private PostgresReplica() {

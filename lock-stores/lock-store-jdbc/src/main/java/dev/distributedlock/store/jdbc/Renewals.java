@@ -24,7 +24,7 @@ final class Renewals {
 
 	private final Workers workers;
 
-	/** Renewals by owner that no worker has begun with. */
+	/** The renewals that no worker has started yet, by owner. */
 	private final ConcurrentMap<String, Renewal> queued = new ConcurrentHashMap<>();
 
 	Renewals(LockRows lockRows, Workers workers) {
@@ -33,9 +33,9 @@ final class Renewals {
 	}
 
 	/**
-	 * Renews several locks; the answers are in the order of the commands. A repeated
+	 * Renews several locks; the results are in the order of the commands. A repeated
 	 * renewal joins the first one if that is still queued. Otherwise, a slow database
-	 * would get more of them the slower it is.
+	 * would receive more renewals the slower it gets.
 	 */
 	List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
 		List<CompletionStage<Boolean>> answers = new ArrayList<>(commands.size());

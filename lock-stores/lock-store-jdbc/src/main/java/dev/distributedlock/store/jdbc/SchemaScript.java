@@ -10,7 +10,7 @@ import java.sql.Statement;
 import java.util.regex.Pattern;
 
 /**
- * The script that creates the table of locks in a database.
+ * The script that creates the lock table in a database.
  */
 final class SchemaScript {
 

@@ -7,16 +7,15 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /**
- * A connection while the store uses it: in auto-commit mode, as no statement of a store
- * is part of a transaction, and with a time limit for each answer.
+ * A connection while the store uses it. It is in auto-commit mode, because no store statement is part of a transaction, and has a network timeout.
  */
 final class Session {
 
 	/*-
-	 * The connection may belong to a pool of the application, and its session may belong to a
-	 * pooler such as PgBouncer, which lends it to somebody else after each statement. So the
-	 * store changes nothing that the database remembers, least of all the isolation level: its
-	 * statements are correct at each one. What it changes in the driver is restored.
+	 * The connection may belong to the application's pool, and its session may belong to a
+	 * pooler such as PgBouncer, which lends it to another client after each statement. So the
+	 * store changes nothing in the database session, not even the isolation level: its
+	 * statements are correct at every level. What it changes in the driver is restored.
 	 */
 
 	private static final int VALIDATION_SECONDS = 2;
@@ -42,13 +41,13 @@ final class Session {
 		this.prepareThreshold = this.pooled ? PostgresPooler.prepareAfter(connection, 0) : 0;
 	}
 
-	/** Opens a connection whose answers may take the given time. */
+	/** Opens a connection with the given network timeout. */
 	static Session open(DataSource dataSource, Duration limit) throws SQLException {
 		Connection connection = dataSource.getConnection();
 		boolean ready = false;
 		try {
 			Duration before = limitOf(connection);
-			// First, because the other calls may send commands.
+			// Done first, because the other calls may send commands.
 			limit(connection, limit);
 			Session session = new Session(connection, before);
 			ready = true;
@@ -70,7 +69,7 @@ final class Session {
 		}
 	}
 
-	/** Limits the time for each answer of the database. */
+	/** Sets the network timeout for each database response. */
 	static void limit(Connection connection, Duration limit) {
 		try {
 			connection.setNetworkTimeout(Runnable::run, (int) limit.toMillis());
@@ -85,7 +84,7 @@ final class Session {
 	}
 
 	/**
-	 * Runs work, and repeats it after the conflicts that higher isolation levels report.
+	 * Runs work, and retries it after the conflicts that higher isolation levels report.
 	 */
 	<T> T run(Workers.Work<T> work) throws SQLException {
 		for (int conflicts = 1;; conflicts++) {
@@ -116,8 +115,7 @@ final class Session {
 	}
 
 	/**
-	 * Returns the connection as it was, unless it may be broken: then no pool must use it
-	 * again.
+	 * Returns the connection in its original state, unless it may be broken, in which case no pool must reuse it.
 	 */
 	void close(boolean usable) {
 		try {
@@ -132,7 +130,7 @@ final class Session {
 			}
 			else {
 				this.connection.abort(Runnable::run);
-				// Fails, by which a pool learns that it must not lend the connection.
+				// This call fails, which tells a pool not to reuse the connection.
 				this.connection.getAutoCommit();
 			}
 		}

@@ -14,13 +14,11 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wrong if the database fails, and what to do about it. Failures are classified
- * by the SQLSTATE classes of the standard, and by the error numbers of databases that do
- * not use them.
+ * The cause of a database failure, and what to do about it. Failures are classified by the standard SQLSTATE classes, and by vendor error codes for databases that do not use them.
  */
 enum SqlProblem {
 
-	/** A later attempt may succeed. */
+	/** A transient failure: a later attempt may succeed. */
 	PASSING("check the address ('spring.datasource.url', or 'distributed-lock.jdbc.url' if it is set), that the "
 			+ "database is running and accepts further connections, and that firewalls allow the traffic"),
 
@@ -64,7 +62,7 @@ enum SqlProblem {
 			Map.entry(1142, NO_PERMISSION), Map.entry(1143, NO_PERMISSION), Map.entry(1045, NO_LOGIN),
 			Map.entry(1205, PASSING), Map.entry(1969, PASSING), Map.entry(3024, PASSING),
 			Map.entry(MARIADB_CHANGED, PASSING),
-			// Too many connections of a user, which the drivers report as a syntax error.
+			// Too many connections for a user, which the drivers report as a syntax error.
 			Map.entry(1203, PASSING), Map.entry(1226, PASSING),
 			// An unknown database, which the drivers report as a syntax error.
 			Map.entry(1049, OTHER));
@@ -72,7 +70,7 @@ enum SqlProblem {
 	private static final Map<Integer, SqlProblem> SQLSERVER_CODES = Map.of(208, NO_TABLE, 229, NO_PERMISSION, 3906,
 			READ_ONLY, 18456, NO_LOGIN, 207, OTHER_TABLE, 102, UNFIT_SERVER, 195, UNFIT_SERVER);
 
-	// Too few resources, a lock timeout, and failovers of Azure SQL.
+	// Insufficient resources, a lock timeout, and Azure SQL failovers.
 	private static final Set<Integer> SQLSERVER_PASSING = Set.of(1204, 1222, 4221, 10928, 10929, 40143, 40197, 40501,
 			40540, 40613, 49918, 49919, 49920);
 
@@ -156,8 +154,8 @@ enum SqlProblem {
 
 	/**
 	 * Creates the exception for a failed call.
-	 * @param failure the exception of the driver or the data source
-	 * @param table the table of locks
+	 * @param failure the exception thrown by the driver or the data source
+	 * @param table the lock table
 	 * @return the exception
 	 */
 	static LockStoreException exception(Throwable failure, String table) {

@@ -21,17 +21,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exclusive locks that are bound to a transaction of the caller. The database releases
- * them when the transaction commits or rolls back, or when the connection is lost, and
- * never earlier; but MySQL, MariaDB, H2 and Oracle commit before statements such as
+ * Exclusive locks that are bound to the caller's transaction. The database releases
+ * them when the transaction commits or rolls back, or when the connection is lost, and never earlier. Note that MySQL, MariaDB, H2 and Oracle commit implicitly before statements such as
  * {@code truncate} and {@code create}. There is no lease to lose, and no fencing token is
  * needed.
  * <p>
- * PostgreSQL and SQL Server have such locks. In other databases a lock is a row of a
+ * PostgreSQL and SQL Server support such locks natively. In other databases a lock is a row of a
  * table with {@value #SLOTS} rows, which the transaction locks. Two keys may share a row,
  * and then exclude each other.
  * <p>
- * Thread-safe. Taking a lock again in the transaction that holds it has no effect.
+ * Thread-safe. Acquiring a lock again in the transaction that holds it has no effect.
  */
 @Internal
 public final class TransactionLocks {
@@ -67,13 +66,13 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Creates the locks of a database.
+	 * Creates the transaction locks for a database.
 	 * @param connection a connection to it
 	 * @param table the table, for databases that need one
 	 * @param create whether the table is created if it is missing
 	 * @return the locks
-	 * @throws SQLException if the table is missing or unfit, the database has no such
-	 * locks, or it failed
+	 * @throws SQLException if the table is missing or invalid, the database has no such
+	 * locks, or a statement failed
 	 */
 	public static TransactionLocks of(Connection connection, String table, boolean create) throws SQLException {
 		TransactionLocks locks = unchecked(connection, table);
@@ -96,7 +95,7 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Creates the locks of a database without running a statement. The caller must
+	 * Creates the transaction locks for a database without running a statement. The caller must
 	 * {@linkplain #checkTable check the table}.
 	 * @param connection a connection to it, which may be in a transaction
 	 * @param table the table, for databases that need one
@@ -132,7 +131,7 @@ public final class TransactionLocks {
 	/**
 	 * Checks the table, if the database needs one. Only reads.
 	 * @param connection a connection to the database
-	 * @throws SQLException if the table is missing or unfit
+	 * @throws SQLException if the table is missing or invalid
 	 */
 	public void checkTable(Connection connection) throws SQLException {
 		if (!this.dialect.locksRows()) {
@@ -148,7 +147,7 @@ public final class TransactionLocks {
 		}
 	}
 
-	/** Other engines ignore the lock of a row without an error. */
+	/** Other storage engines silently ignore row locks. */
 	private void checkEngine(Connection connection) throws SQLException {
 		int dot = this.table.indexOf('.');
 		String schema = (dot >= 0) ? "'" + this.table.substring(0, dot) + "'" : "database()";
@@ -164,8 +163,7 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Runs the statement once, with a number that no key has, because not every version
-	 * of a database supports it.
+	 * Runs the statement once, with a number that no key has, because not every database version supports it.
 	 */
 	private void checkStatement(Connection connection) throws SQLException {
 		boolean before = connection.getAutoCommit();
@@ -201,7 +199,7 @@ public final class TransactionLocks {
 		catch (SQLException ex) {
 			// The table exists, or the check of its rows reports the problem.
 		}
-		// Also if it exists, because an instance may have ended before it had filled it.
+		// Runs even if the table exists, because an instance may have stopped before filling it.
 		if (count(connection) == 0) {
 			fill(connection);
 		}
@@ -212,7 +210,7 @@ public final class TransactionLocks {
 		String insert = "insert into " + this.table + "(id) ";
 		try (Statement statement = connection.createStatement()) {
 			statement.executeUpdate(insert + "values (0)");
-			// MariaDB refuses batches if its binary log contains statements.
+			// MariaDB rejects batches with statement-based binary logging.
 			for (int rows = 1; rows < SLOTS; rows *= 2) {
 				statement.executeUpdate(
 						insert + "select id+" + rows + " from " + this.table + " where id+" + rows + "<" + SLOTS);
@@ -229,14 +227,14 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Takes locks until the end of the transaction. Blocks while other transactions hold
+	 * Acquires locks until the end of the transaction. Blocks while other transactions hold
 	 * them. Not fair: the transaction that has waited longest is not necessarily next.
 	 * @param connection the connection of the transaction, which must not be in
 	 * auto-commit mode
 	 * @param keys the identities of the locks
 	 * @param wait the maximum time to wait for all of them, zero to try once
-	 * @return {@code false} if the time has elapsed; the transaction keeps the locks that
-	 * it has taken
+	 * @return {@code false} if the wait timed out; the transaction keeps the locks that
+	 * it has acquired
 	 * @throws SQLException if the database failed, or is a replica
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */
@@ -263,7 +261,7 @@ public final class TransactionLocks {
 			throws SQLException, InterruptedException {
 		long pause = MIN_PAUSE_NANOS;
 		while (!succeeds(attempt)) {
-			// Unlike toNanos(), this accepts an endless wait.
+			// Unlike toNanos(), this accepts an unlimited wait.
 			long left = TimeUnit.NANOSECONDS.convert(wait) - (this.ticker.nanos() - start);
 			if (left <= 0) {
 				return false;
@@ -288,8 +286,8 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Creates the exception for a lock that could not be taken.
-	 * @param failure the exception of {@link #lock}
+	 * Creates the exception for a lock that could not be acquired.
+	 * @param failure the exception thrown by {@link #lock}
 	 * @return the exception, with the next step if it is known
 	 */
 	public static LockStoreException exception(SQLException failure) {

@@ -26,22 +26,20 @@ import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads and the connections of a store: each worker has a connection of its own for
- * as long as it lives. Thread-safe.
+ * The store's threads and connections: each worker keeps its own connection for as long as it lives. Thread-safe.
  */
 final class Workers implements AutoCloseable {
 
 	/*-
 	 * Calls wait in one queue, the most urgent first, and only workers that have a connection
 	 * take them. So no call waits for a connection while another one is idle, and a database
-	 * that refuses further connections, or takes seconds to open one, costs throughput and
-	 * nothing else.
+	 * that refuses further connections, or takes seconds to open one, only reduces throughput.
 	 *
 	 * One worker at a time opens its connection. If that fails while others have one, they do
 	 * the work alone for a while. If no other has one, all waiting calls fail with the reason.
 	 *
-	 * The last worker stays, and checks its connection every minute: the first call after a
-	 * quiet night does not wait for a new one.
+	 * The last worker stays, and checks its connection every minute: the first call after
+	 * a long idle period does not have to wait for a new one.
 	 */
 
 	private static final int MAX_CALLS = 10_000;
@@ -74,7 +72,7 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private final Set<Worker> workers = new HashSet<>();
 
-	/** Those without a call, the most recently used one first. */
+	/** The idle workers, most recently used first. */
 	@GuardedBy("this")
 	private final Deque<Worker> idle = new ArrayDeque<>();
 
@@ -88,17 +86,17 @@ final class Workers implements AutoCloseable {
 
 	private volatile boolean suspended;
 
-	/** When a call failed: connections that were not used since must be checked. */
+	/** The time of the last failed call. Connections that have not been used since then must be validated. */
 	private volatile long failedAt;
 
-	/** When a check failed: after a failover, it would fail for all others, too. */
+	/** The time of the last failed validation. After a failover, validation would fail for all other connections too. */
 	private volatile long brokenAt;
 
 	/**
-	 * Creates the workers, of which none has started yet.
+	 * Creates the workers, none of which has started yet.
 	 * @param most the maximum number of workers
-	 * @param answerLimit the time limit for each answer of the database
-	 * @param table the table of locks, for messages
+	 * @param answerLimit the timeout for each database response
+	 * @param table the lock table, for messages
 	 */
 	Workers(DataSource dataSource, int most, Duration answerLimit, String table, Ticker ticker) {
 		this.dataSource = dataSource;
@@ -112,7 +110,7 @@ final class Workers implements AutoCloseable {
 	}
 
 	/**
-	 * Runs work on the connection of a worker, and repeats it if another transaction was
+	 * Runs work on the connection of a worker, and retries it if another transaction was
 	 * faster.
 	 * @return a stage that completes with the result, or with a
 	 * {@link LockStoreException}
@@ -166,7 +164,7 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private void start() {
 		if (this.opening == null && !this.closed) {
-			// A data source may choose its database by a tenant that threads inherit.
+			// A data source may select its database by a tenant in an inheritable thread-local.
 			Thread thread = new Thread(null, this::run, "distributed-lock-jdbc",
 					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
 			// Otherwise, newer JDKs set the system class loader.
@@ -182,7 +180,7 @@ final class Workers implements AutoCloseable {
 		try {
 			session = Session.open(this.dataSource, this.answerLimit);
 		}
-		// Code in Kotlin need not declare its exceptions.
+		// Kotlin code can throw undeclared checked exceptions.
 		catch (Throwable ex) {
 			refused(ex);
 			return;
@@ -228,7 +226,7 @@ final class Workers implements AutoCloseable {
 		distribute();
 	}
 
-	/** Dismisses an idle worker, unless it is the last one or has just got a call. */
+	/** Stops an idle worker, unless it is the last one or has just received a call. */
 	private synchronized boolean dismiss(Worker worker) {
 		return (this.closed || this.suspended || this.workers.size() > 1) && this.idle.remove(worker)
 				&& this.workers.remove(worker);
@@ -245,7 +243,7 @@ final class Workers implements AutoCloseable {
 			}
 		}
 		if (call != null && !call.answer.isDone()) {
-			// It has not begun.
+			// The call has not started.
 			add(call);
 		}
 	}
@@ -262,7 +260,7 @@ final class Workers implements AutoCloseable {
 			lost = removeCalls();
 			left = List.copyOf(this.workers);
 			if (this.opening != null) {
-				// A pool that is closed, too, may let it wait for a long time.
+				// A pool that is also being closed may block it for a long time.
 				this.opening.interrupt();
 			}
 		}
@@ -270,7 +268,7 @@ final class Workers implements AutoCloseable {
 		awaitEnd(left);
 	}
 
-	/** While suspended, calls are still served, but no worker stays without work. */
+	/** While suspended, calls are still served, but idle workers are stopped. */
 	void setSuspended(boolean suspended) {
 		List<Worker> left;
 		synchronized (this) {
@@ -293,7 +291,7 @@ final class Workers implements AutoCloseable {
 		}
 	}
 
-	/** How urgent a call is. Less urgent calls spare workers for the others. */
+	/** How urgent a call is. Less urgent calls leave workers free for the others. */
 	enum Urgency {
 
 		RENEWAL(0), RELEASE(1), LOOK(1), ATTEMPT(2);
@@ -306,7 +304,7 @@ final class Workers implements AutoCloseable {
 
 	}
 
-	/** Work on a connection, which can be repeated if it fails. */
+	/** Work on a connection, which can be retried if it fails. */
 	@FunctionalInterface
 	interface Work<T> {
 
@@ -383,7 +381,7 @@ final class Workers implements AutoCloseable {
 				rest(this);
 				return true;
 			}
-			// After an Error, too, the caller must not be left waiting.
+			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
 				Workers.this.failedAt = Workers.this.ticker.nanos();
 				next.answer.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));

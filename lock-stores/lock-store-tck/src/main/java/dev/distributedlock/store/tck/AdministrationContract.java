@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that lists the locks of all instances and revokes grants.
+ * Tests for a lock store that lists the locks of all instances and revokes grants.
  */
 public interface AdministrationContract extends StoreSubject {
 

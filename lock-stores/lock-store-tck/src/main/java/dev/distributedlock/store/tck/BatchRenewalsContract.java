@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of the renewal of many locks together.
+ * Tests for renewing many locks in one batch.
  */
 public interface BatchRenewalsContract extends StoreSubject {
 
@@ -25,14 +25,14 @@ public interface BatchRenewalsContract extends StoreSubject {
 	default void everyLockOfALargeBatchIsRenewed() {
 		List<RenewCommand> batch = new ArrayList<>();
 		List<CompletionStage<AcquireResult>> grants = new ArrayList<>();
-		// A database on a busy machine needs minutes for so many.
+		// A database on a busy machine needs minutes for that many locks.
 		Duration lease = LONG.multipliedBy(10);
 		for (int i = 0; i < 2345; i++) {
 			RenewCommand command = new RenewCommand(newKey(), newOwner(), LockStore.ANY_GRANT, lease.multipliedBy(3));
 			grants.add(store().acquire(new AcquireCommand(command.key(), command.owner(), "instance-1", lease, false)));
 			batch.add(command);
 			if (i % 500 == 0) {
-				// Stores with blocking clients limit the number of waiting commands.
+				// Lock stores with blocking clients limit the number of waiting commands.
 				grants.forEach(this::await);
 			}
 		}
@@ -89,7 +89,7 @@ public interface BatchRenewalsContract extends StoreSubject {
 		assertThat(renewed(List.of())).isEmpty();
 	}
 
-	/** Reports the first stage that does not, instead of printing thousands. */
+	/** Asserts the result of each stage. Reports only the first mismatch, instead of printing thousands. */
 	private <T> void eachCompletesWith(String command, List<CompletionStage<T>> stages, Predicate<T> expected) {
 		for (int i = 0; i < stages.size(); i++) {
 			try {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that can look up the holder of a lock.
+ * Tests for a lock store that can look up the holder of a lock.
  */
 public interface HolderLookupContract extends DeadlockContract {
 

@@ -16,7 +16,7 @@ import dev.distributedlock.store.log.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ReplicatedLog} in memory. One thread is the leader, and passes each record to
+ * An in-memory {@link ReplicatedLog}. One thread is the leader, and passes each record to
  * all {@linkplain #instance() instances}. The log also keeps snapshots, and can restart
  * instances from them.
  */
@@ -63,7 +63,7 @@ public final class InMemoryReplicatedLog implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the log as seen by an instance that is configured for another number of
+	 * Returns the log as seen by an instance that is configured for a different number of
 	 * partitions.
 	 * @param partitions the number
 	 * @return the log
@@ -78,8 +78,8 @@ public final class InMemoryReplicatedLog implements AutoCloseable {
 	}
 
 	/**
-	 * Sets whether the log accepts records without showing them.
-	 * @param silent whether it does
+	 * Sets whether the log accepts records without delivering them.
+	 * @param silent {@code true} to withhold records
 	 */
 	public void setSilent(boolean silent) {
 		this.silent = silent;
@@ -103,7 +103,7 @@ public final class InMemoryReplicatedLog implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the number of records that the log has shown to all instances.
+	 * Returns the number of records that the log has delivered to all instances.
 	 * @return the number
 	 */
 	public int size() {
@@ -121,7 +121,7 @@ public final class InMemoryReplicatedLog implements AutoCloseable {
 	}
 
 	/**
-	 * Appends a record of another sender.
+	 * Appends a record from another sender.
 	 * @param partition the partition
 	 * @param record the record
 	 */
@@ -224,7 +224,7 @@ public final class InMemoryReplicatedLog implements AutoCloseable {
 				run(() -> InMemoryReplicatedLog.this.instances.remove(this));
 			}
 			catch (RejectedExecutionException ex) {
-				// The log was closed before.
+				// The log has already been closed.
 			}
 		}
 

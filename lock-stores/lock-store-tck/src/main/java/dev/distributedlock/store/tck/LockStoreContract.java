@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that apply to every store. They run in real time, because the store's clock is
+ * Tests that apply to every lock store. They run in real time, because the server's clock is
  * part of the test.
  */
 public abstract class LockStoreContract implements BatchRenewalsContract, OverloadContract {
@@ -243,7 +243,7 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 			.until(() -> {
 				long now = System.nanoTime();
 				if (!await(store().renew(key, owner, LockStore.ANY_GRANT, shortLease()))) {
-					// This test was too slow, and starts again.
+					// This run was too slow, so the test starts over.
 					shortLeaseMayHaveEnded(renewedAt.get());
 					now = System.nanoTime();
 					start.set(now);
@@ -347,9 +347,8 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 	}
 
 	/**
-	 * Returns whether one of several simultaneous attempts always gets a free lock. In a
-	 * store that decides by votes, none of them may have enough.
-	 * @return whether one does
+	 * Returns whether one of several simultaneous attempts always acquires an available lock. In a lock store that decides by voting, it is possible that none of them gets enough votes.
+	 * @return {@code true} if one attempt always succeeds
 	 */
 	protected boolean grantsAlwaysToOne() {
 		return true;

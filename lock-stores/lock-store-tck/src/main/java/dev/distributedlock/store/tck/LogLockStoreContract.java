@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The contract for stores on a replicated log. The log cannot be inspected without an
+ * The contract for lock stores on a replicated log. The log cannot be inspected without an
  * instance, so the state is read through another instance, which reads the whole log
  * itself.
  */
@@ -42,12 +42,12 @@ public abstract class LogLockStoreContract extends LockStoreContract implements 
 
 	/**
 	 * Returns an instance that the tests do not use.
-	 * @return the store, always the same in one test
+	 * @return the lock store, the same instance throughout a test
 	 */
 	protected abstract LockStore witness();
 
 	/**
-	 * Revokes what a test has left to its lease, for a log that all tests share.
+	 * Revokes the locks that a test has left to expire, for a log that all tests share.
 	 */
 	protected final void revokeWhatIsLeft() {
 		eventually("nothing is left").untilAsserted(() -> {
@@ -94,7 +94,7 @@ public abstract class LogLockStoreContract extends LockStoreContract implements 
 	}
 
 	/**
-	 * {@inheritDoc} Each instance answers only after it has received all earlier
+	 * {@inheritDoc} Each instance responds only after it has received all earlier
 	 * messages.
 	 */
 	@Override

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that reports grants that have ended without a release.
+ * Tests for a lock store that reports grants that have ended without a release.
  */
 public interface LossContract extends StoreSubject {
 
 	/**
-	 * Takes a lock away from its holder without using the store, as an operator would.
+	 * Takes a lock away from its holder without using the lock store, as an operator would.
 	 * @param key the lock
 	 */
 	void evict(LockKey key);

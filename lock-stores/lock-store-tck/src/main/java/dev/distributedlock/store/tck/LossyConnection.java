@@ -3,11 +3,11 @@ package dev.distributedlock.store.tck;
 import java.util.function.Consumer;
 
 /**
- * A store whose replies can be lost, typically because its client connects through a TCP
+ * A lock store whose replies can be lost, typically because its client connects through a TCP
  * proxy. The client should have the retry settings that it has in production.
  *
- * @param <S> the type of the store
- * @param store the store, which the test closes
+ * @param <S> the type of the lock store
+ * @param store the lock store, which the test closes
  * @param dropReplies called with {@code true} to let requests reach the server and
  * discard its replies, and with {@code false} to reset the affected connections and
  * deliver replies again

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a client does not hide a lost reply. Many drivers repeat a request after a
- * connection reset, and return the result of the repetition.
+ * Tests that a client does not hide a lost reply. Many drivers retry a request after a
+ * connection reset, and return the result of the retry.
  */
 public interface LostRepliesContract extends StoreSubject {
 
 	/**
-	 * Opens another store on the same store, whose replies can be lost.
+	 * Opens another lock store on the same server, over a connection whose replies can be lost.
 	 * @return the connection
 	 */
 	LossyConnection<LockStore> openLossyStore();

@@ -14,14 +14,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that overload ends when the load ends. The engine limits the commands in flight,
- * so a store passes unless it hides its backlog, for example by failing commands early
- * and executing them nevertheless, or serves renewals last.
+ * so a lock store passes unless it hides its backlog, for example by failing commands early
+ * and executing them anyway, or serves renewals last.
  */
 public interface OverloadContract extends StoreSubject {
 
 	/**
 	 * Returns the number of calls that arrive at the same time. It should be more than
-	 * the store can serve in two seconds.
+	 * the lock store can serve in two seconds.
 	 * @return the number
 	 */
 	default int burst() {
@@ -29,7 +29,7 @@ public interface OverloadContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns how soon after a burst the store must serve calls again.
+	 * Returns how soon after a burst the lock store must serve calls again.
 	 * @return the time
 	 */
 	default Duration recovery() {

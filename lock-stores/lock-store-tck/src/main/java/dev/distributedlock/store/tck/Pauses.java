@@ -6,21 +6,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Notices when this process stands still, because it was stopped or the machine is busy.
- * Tests do not count that time if something must not take too long.
+ * Detects pauses of this process, which occur when it is suspended or the machine is busy. Tests exclude that time when they check an upper bound on a duration.
  */
 public final class Pauses {
 
 	private static final long BEAT = TimeUnit.MILLISECONDS.toNanos(20);
 
-	/** A longer time between two beats is a pause. */
+	/** A longer gap between two heartbeats counts as a pause. */
 	private static final long GAP = TimeUnit.MILLISECONDS.toNanos(60);
 
 	private final ConcurrentLinkedQueue<long[]> gaps = new ConcurrentLinkedQueue<>();
 
 	private volatile long lastBeat = System.nanoTime();
 
-	/** Starts to watch this process, until it ends. */
+	/** Starts monitoring this process until it exits. */
 	public Pauses() {
 		Thread thread = new Thread(this::beat, "pauses");
 		thread.setDaemon(true);
@@ -38,13 +37,13 @@ public final class Pauses {
 				this.lastBeat = now;
 			}
 			catch (OutOfMemoryError ex) {
-				// The next beat finds the same gap.
+				// The next heartbeat finds the same gap.
 			}
 		}
 	}
 
 	/**
-	 * Returns how long something took, without the pauses of this process.
+	 * Returns how long something took, excluding the pauses of this process.
 	 * @param start the {@link System#nanoTime()} at its start
 	 * @param end the {@link System#nanoTime()} at its end
 	 * @return the time
@@ -52,7 +51,7 @@ public final class Pauses {
 	public Duration timeWithout(long start, long end) {
 		long time = end - start;
 		if (time > GAP) {
-			// A process that goes on after a pause may come here before it has noticed.
+			// A process that resumes after a pause may get here before the pause has been detected.
 			while (this.lastBeat - end < 0) {
 				Thread.onSpinWait();
 			}

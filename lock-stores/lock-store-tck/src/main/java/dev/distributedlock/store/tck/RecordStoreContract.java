@@ -41,8 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * All tests of a {@link RecordStore}: its five operations, and the whole contract of
- * locks on it. Each test needs a place without values, such as a new prefix.
+ * All tests for a {@link RecordStore}: its five operations, and the whole contract for locks built on it. Each test needs an empty namespace, such as a new prefix.
  */
 @SuppressWarnings("NullAway.Init")
 public abstract class RecordStoreContract extends LockStoreContract implements SharedQueueContract,
@@ -57,22 +56,21 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 	private LockStore observer;
 
 	/**
-	 * Creates a store on the values of the current test.
-	 * @param instance 0 or 1; if possible, each has a client and a server of its own
+	 * Creates a record store on the current test's data.
+	 * @param instance 0 or 1; if possible, each has its own client and server
 	 * @return the store, which the test closes
 	 */
 	protected abstract RecordStore open(int instance);
 
 	/**
-	 * Creates a store whose server cannot be reached.
+	 * Creates a record store whose server is unreachable.
 	 * @return the store, which the test closes
 	 */
 	protected abstract RecordStore openUnreachable();
 
 	/**
-	 * Creates a store on the values of the current test whose replies can be lost.
-	 * Override it for every client that connects over a network: the default skips the
-	 * test of lost replies.
+	 * Creates a record store on the current test's data whose replies can be lost.
+	 * Override it for every client that connects over a network: the default skips the lost-reply test.
 	 * @return the connection
 	 */
 	protected LossyConnection<RecordStore> openLossy() {
@@ -103,7 +101,7 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 	}
 
 	/**
-	 * Returns a store on the values of the current test.
+	 * Returns a record store on the current test's data.
 	 * @return the store, which is closed after the test
 	 */
 	public final RecordStore records() {
@@ -170,7 +168,7 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		isRefused(key, replaced, Stored.NONE);
 	}
 
-	/** Otherwise, tokens would fall, and a late write would replace another's lock. */
+	/** Otherwise, tokens would decrease, and a late write would replace another owner's lock. */
 	@Test
 	void valueThatIsCreatedAgainIsAnotherOneWithALargerVersion() {
 		LockKey key = newKey();

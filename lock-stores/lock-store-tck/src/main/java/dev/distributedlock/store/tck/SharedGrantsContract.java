@@ -23,9 +23,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that grants a lock to several owners at a time: readers and holders of
- * permits. Where the limit does not matter, readers represent the holders if the store
- * cannot count permits.
+ * Tests for a lock store that grants a lock to several owners at a time: readers and permit holders. Where the limit does not matter, readers stand in for permit holders if the lock store does not support permits.
  */
 public interface SharedGrantsContract extends StoreSubject {
 
@@ -131,7 +129,7 @@ public interface SharedGrantsContract extends StoreSubject {
 		AcquireCommand lives = command(key, LockRequest.SHARED, shortLease(), false);
 		AcquireCommand writer = tries(key, ALONE);
 		granted(store(), dies);
-		// The answers of several servers may differ at the moment when a lease ends.
+		// The responses of several servers may differ at the moment when a lease ends.
 		Awaitility.await("a renewal in time")
 			.atMost(patience())
 			.ignoreExceptionsInstanceOf(LockStoreException.class)
@@ -265,8 +263,8 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns the limit of each of some owners that can hold a lock together.
-	 * @param holders how many there are
+	 * Returns the limit to use for each owner so that the given number of owners can hold a lock together.
+	 * @param holders the number of holders
 	 * @return the limit
 	 */
 	private int among(int holders) {
@@ -274,8 +272,8 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns the limit of an owner that is refused by those that hold a lock together.
-	 * @param holders how many there are
+	 * Returns the limit of an owner that is denied while the given number of owners hold the lock.
+	 * @param holders the number of holders
 	 * @return the limit
 	 */
 	private int beyond(int holders) {
@@ -297,7 +295,7 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns an attempt. Skips the test if it needs permits that the store cannot count.
+	 * Returns an attempt. Skips the test if it needs permits and the lock store does not support them.
 	 * @param key the lock
 	 * @param maxHolders the limit of its owner
 	 * @param lease the lease
@@ -312,7 +310,7 @@ public interface SharedGrantsContract extends StoreSubject {
 
 	/**
 	 * Makes an attempt that must succeed.
-	 * @param store the instance
+	 * @param store the lock store
 	 * @param command the attempt
 	 * @return the grant
 	 */
@@ -324,7 +322,7 @@ public interface SharedGrantsContract extends StoreSubject {
 
 	/**
 	 * Makes an attempt that must be denied.
-	 * @param store the instance
+	 * @param store the lock store
 	 * @param command the attempt
 	 * @return the denial
 	 */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of the places of readers, writers and holders of permits in the queue of a store.
+ * Tests for the order of readers, writers and permit holders in a lock store's wait queue.
  */
 public interface SharedQueueContract extends SharedGrantsContract, WaitQueueContract {
 
@@ -59,7 +59,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			denied(otherInstance(), behind);
 			await(store().release(key, writer.owner()));
 			readers.forEach((reader) -> recorder.awaitGrant(reader.owner(), patience()));
-			// Together, because all of their grants end after seconds otherwise.
+			// Done together, because otherwise all of their grants expire within seconds.
 			otherInstance()
 				.renewAll(readers.stream()
 					.map((reader) -> new RenewCommand(key, reader.owner(), LockStore.ANY_GRANT, LONG))

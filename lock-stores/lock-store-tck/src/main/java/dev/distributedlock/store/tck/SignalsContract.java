@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that reports locks that have become free.
+ * Tests for a lock store that signals when a lock becomes available.
  */
 public interface SignalsContract extends StoreSubject {
 

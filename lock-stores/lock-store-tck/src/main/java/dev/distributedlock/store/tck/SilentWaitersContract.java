@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that notices by the silence of an instance that it has died.
+ * Tests for a lock store that detects a dead instance by its inactivity.
  */
 public interface SilentWaitersContract extends WaitQueueContract {
 

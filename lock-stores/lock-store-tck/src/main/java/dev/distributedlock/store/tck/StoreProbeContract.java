@@ -11,16 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests of a store that can check whether it is able to grant locks.
+ * Tests for a lock store that can check whether it is able to grant locks.
  */
 public interface StoreProbeContract extends StoreSubject {
 
-	/** A call does not block while the whole JVM stands still. */
+	/** Time during which the whole JVM is paused does not count as blocking. */
 	Pauses PAUSES = new Pauses();
 
 	/**
-	 * Creates a store whose store is unreachable.
-	 * @return the store, which the test closes
+	 * Creates a lock store whose server is unreachable.
+	 * @return the lock store, which the test closes
 	 */
 	LockStore unreachable();
 
@@ -41,7 +41,7 @@ public interface StoreProbeContract extends StoreSubject {
 	@Test
 	default void commandsFailWithoutBlockingTheCallerWhenTheStoreIsGone() {
 		try (LockStore store = unreachable()) {
-			// Loads the classes, which would count on a slow machine.
+			// Loads the classes first, because class loading would distort the timing on a slow machine.
 			await(store().release(newKey(), newOwner()));
 			await(store().renew(newKey(), newOwner(), LockStore.ANY_GRANT, LONG));
 			long start = System.nanoTime();

@@ -19,7 +19,7 @@ import org.awaitility.core.ConditionFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The subject of the tests, and the operations that the contracts use.
+ * The lock store under test, and the helper methods that the contracts use.
  */
 public interface StoreSubject {
 
@@ -27,19 +27,19 @@ public interface StoreSubject {
 	Duration LONG = Duration.ofSeconds(60);
 
 	/**
-	 * Returns the store under test, always the same in one test.
-	 * @return the store
+	 * Returns the lock store under test, which must be the same instance throughout a test.
+	 * @return the lock store
 	 */
 	LockStore store();
 
 	/**
-	 * Returns the store of another instance on the same store.
-	 * @return the store, always the same in one test
+	 * Returns the lock store of another application instance that uses the same server.
+	 * @return the lock store, the same instance throughout a test
 	 */
 	LockStore otherInstance();
 
 	/**
-	 * Returns a view of the store that bypasses the store.
+	 * Returns a view of the server that bypasses the lock store under test.
 	 * @return the view
 	 */
 	StoreView storeView();
@@ -54,9 +54,8 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Checks that a short lease may have ended. This may happen between two commands on a
-	 * loaded machine, and is then no fault of the store.
-	 * @param askedAt the {@link System#nanoTime()} before the lease was asked for
+	 * Checks that enough time has passed for a short lease to have expired. This can happen between two commands on a loaded machine, and is then not a fault of the lock store.
+	 * @param askedAt the {@link System#nanoTime()} before the lease was requested
 	 */
 	default void shortLeaseMayHaveEnded(long askedAt) {
 		assertThat(Duration.ofNanos(System.nanoTime() - askedAt)).as("since a short lease was asked for")
@@ -64,9 +63,9 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Checks that the store keeps a lock for more than a given time.
+	 * Checks that the server keeps a lock for more than the given time.
 	 * @param key the lock
-	 * @param least the time
+	 * @param least the exclusive lower bound
 	 */
 	default void isKeptForMoreThan(LockKey key, Duration least) {
 		assertThat(storeView().holds(key)).as(key.value()).isTrue();
@@ -74,9 +73,9 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Checks that the store keeps a lock for at most a given time.
+	 * Checks that the server keeps a lock for at most the given time.
 	 * @param key the lock
-	 * @param most the time
+	 * @param most the upper bound
 	 */
 	default void isKeptForAtMost(LockKey key, Duration most) {
 		assertThat(storeView().holds(key)).as(key.value()).isTrue();
@@ -84,16 +83,15 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Returns how long to wait for answers and expected events on a loaded machine.
-	 * @return the time
+	 * Returns how long to wait for responses and expected events on a loaded machine.
+	 * @return the timeout
 	 */
 	default Duration patience() {
 		return Duration.ofSeconds(60);
 	}
 
 	/**
-	 * Waits with {@link #patience()} for what must happen soon. Looks often, because a
-	 * contract waits a hundred times.
+	 * Waits up to {@link #patience()} for something that must happen soon. Polls frequently, because a contract waits about a hundred times.
 	 * @param condition what to wait for
 	 * @return the wait, to be given the condition
 	 */
@@ -119,7 +117,7 @@ public interface StoreSubject {
 
 	/**
 	 * Subscribes and waits until the subscription is active.
-	 * @param store the store of the instance
+	 * @param store the lock store to subscribe to
 	 * @param recorder the listener
 	 * @return the subscription
 	 */
@@ -157,7 +155,7 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Waits for a stage of the store.
+	 * Waits for a stage that the lock store has returned.
 	 * @param stage the stage
 	 * @param <T> the type of its value
 	 * @return the value

@@ -7,12 +7,12 @@ import java.util.Set;
 import dev.distributedlock.LockKey;
 
 /**
- * A view of the store itself, which bypasses the store under test.
+ * A direct view of the server, which bypasses the lock store under test.
  */
 public interface StoreView {
 
 	/**
-	 * Returns whether the store has a lock.
+	 * Returns whether the server has a lock.
 	 * @param key the lock
 	 * @return whether the lock is held
 	 */
@@ -21,16 +21,15 @@ public interface StoreView {
 	}
 
 	/**
-	 * Returns how long the store keeps a lock.
+	 * Returns how long the server still keeps a lock.
 	 * @param key the lock
-	 * @return the time, empty if the store has no such lock
+	 * @return the remaining time, empty if the server has no such lock
 	 */
 	Optional<Duration> remaining(LockKey key);
 
 	/**
-	 * Returns everything that the store has written to the store, except what it is
-	 * documented to keep.
-	 * @return names, empty if nothing is held
+	 * Returns everything that the lock store has written to the server, except what it is documented to keep.
+	 * @return the entry names, empty if nothing is held
 	 */
 	Set<String> entries();
 

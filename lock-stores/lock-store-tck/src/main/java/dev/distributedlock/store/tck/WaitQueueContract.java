@@ -23,12 +23,12 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a store that has a queue of waiters.
+ * Tests for a lock store that has a wait queue.
  */
 public interface WaitQueueContract extends StoreSubject {
 
 	/**
-	 * Counts the messages that the store has sent since a fixed time, such as its start.
+	 * Counts the messages that the server has sent since a fixed time, such as its startup.
 	 * @return the number of messages, negative if they cannot be counted, for example
 	 * where waiters poll for their grants
 	 */
@@ -125,10 +125,10 @@ public interface WaitQueueContract extends StoreSubject {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			// The server of this instance may learn of the release a moment later.
+			// The server of this instance may see the release a moment later.
 			Acquired acquired = (Acquired) eventually("the grant").until(() -> await(otherInstance().acquire(waiter)),
 					Acquired.class::isInstance);
-			// An instance that polls for its grants may stop when it has the answer.
+			// An instance that polls for its grants may stop polling once it has the result.
 			recorder.grants.stream()
 				.filter((grant) -> grant.owner().equals(waiter.owner()))
 				.forEach((grant) -> assertThat(grant.acquired()).isEqualTo(acquired));
@@ -149,7 +149,7 @@ public interface WaitQueueContract extends StoreSubject {
 			for (int i = 0; i < 6; i++) {
 				waiters.add(enlist(instance(i), key));
 			}
-			// repeated in another order; the places do not change
+			// retried in a different order; the queue positions do not change
 			for (int i = 5; i >= 0; i--) {
 				assertThat(await(instance(i).acquire(waiters.get(i)))).isInstanceOf(Denied.class);
 			}
@@ -386,7 +386,7 @@ public interface WaitQueueContract extends StoreSubject {
 		}
 
 		Grant awaitGrant(String owner, Duration patience) {
-			// Often, because the grant ends after seconds unless the test goes on.
+			// Polls frequently, because the grant expires within seconds unless the test continues.
 			Awaitility.await("the grant")
 				.atMost(patience)
 				.pollInterval(Duration.ofMillis(20))

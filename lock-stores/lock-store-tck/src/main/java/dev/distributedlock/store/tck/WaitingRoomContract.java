@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of a {@link RecordStore} that has a {@link WaitingRoom}. Implement it in the
+ * Tests for a {@link RecordStore} that has a {@link WaitingRoom}. Implement it in the
  * subclass of {@link RecordStoreContract}.
  */
 public interface WaitingRoomContract extends StoreSubject {
 
 	/**
-	 * Returns the store of the current test.
+	 * Returns the record store of the current test.
 	 * @return the store
 	 */
 	RecordStore records();

@@ -28,7 +28,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Finds the data source of the application whose database holds the locks.
+ * Finds the application data source whose database holds the locks.
  */
 public final class ApplicationDataSource {
 
@@ -40,11 +40,11 @@ public final class ApplicationDataSource {
 	/**
 	 * Returns the data source that is configured by name, or else the only or primary
 	 * one.
-	 * @param dataSources the data sources of the application
+	 * @param dataSources the application's data sources
 	 * @param beans finds the one that is configured by name
-	 * @param properties have that name
+	 * @param properties the properties that contain that name
 	 * @return the data source as transaction managers know it; its connections do not
-	 * belong to the transaction of the caller
+	 * belong to the caller's transaction
 	 */
 	static DataSource of(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
 			JdbcLockStoreProperties properties) {
@@ -55,9 +55,9 @@ public final class ApplicationDataSource {
 	 * Returns the data source for locks in transactions and for idempotent calls. This is
 	 * the one that is configured by name, unless only the primary one has a transaction
 	 * manager: then the name is meant for the store alone.
-	 * @param dataSources the data sources of the application
+	 * @param dataSources the application's data sources
 	 * @param beans finds the one that is configured by name
-	 * @param properties have that name
+	 * @param properties the properties that contain that name
 	 * @return the data source as transaction managers know it
 	 */
 	public static DataSource ofTransactions(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
@@ -72,7 +72,7 @@ public final class ApplicationDataSource {
 	}
 
 	/**
-	 * The managers for JDBC, JPA and Hibernate have no common type with this property.
+	 * The JDBC, JPA and Hibernate transaction managers have no common type with this property.
 	 */
 	private static boolean hasTransactionManager(DataSource source, ListableBeanFactory beans) {
 		return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, PlatformTransactionManager.class)
@@ -88,7 +88,7 @@ public final class ApplicationDataSource {
 	 * not. A routing data source may need a tenant.
 	 * @param source the data source
 	 * @param feature what cannot be checked otherwise
-	 * @return {@code true} also if that database is unavailable
+	 * @return {@code true} even if that database is unavailable
 	 */
 	public static boolean hasDefault(DataSource source, String feature) {
 		try (Connection connection = source.getConnection()) {
@@ -124,7 +124,7 @@ public final class ApplicationDataSource {
 	}
 
 	/**
-	 * Uses a data source as the threads of the store would. A routing data source is used
+	 * Uses a data source as the store's threads would. A routing data source is used
 	 * on a new thread, as this one may have a tenant that differs between instances.
 	 * @throws ExecutionException if the work failed or took too long
 	 */

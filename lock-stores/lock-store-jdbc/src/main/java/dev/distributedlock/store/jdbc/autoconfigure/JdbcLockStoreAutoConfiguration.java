@@ -35,12 +35,12 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.StringUtils;
 
 /**
- * Auto-configuration of the store in a relational database. Uses the database of the
+ * Auto-configuration for the JDBC lock store. Uses the database of the
  * application's {@link DataSource}, but separate connections that are opened only for
  * locks, unless {@code distributed-lock.jdbc.url} is set.
  * <p>
- * The store is created when the registry requests it at start-up, after Flyway, Liquibase
- * and the scripts of the application have run.
+ * The store is created when the registry requests it at startup, after Flyway, Liquibase
+ * and the application's SQL scripts have run.
  */
 @AutoConfiguration(
 		afterName = { "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
@@ -82,7 +82,7 @@ public final class JdbcLockStoreAutoConfiguration {
 		boolean failFast = jdbcProperties.failFast();
 		String dialect = (jdbcProperties.dialect() != null || failFast) ? jdbcProperties.dialect()
 				: dialectOf(dataSource);
-		// Receiving notifications takes a connection of its own.
+		// Receiving notifications requires a dedicated connection.
 		boolean notifications = jdbcProperties.notifications() && dataSource.most() > 2;
 		JdbcLockStoreOptions.Builder options = JdbcLockStoreOptions.builder()
 			.table(jdbcProperties.qualified(jdbcProperties.table()))
@@ -122,7 +122,7 @@ public final class JdbcLockStoreAutoConfiguration {
 		StoreProbe.check(store, target, failFast, LockDataSource.FIRST_ANSWER.plus(options.commandTimeout()),
 				diagnosis);
 		LocationCheck location = new LocationCheck(dataSource, options.table(), failFast, environment);
-		// Also without fail-fast, the first call should find an open connection.
+		// Even without fail-fast, the first call should find an open connection.
 		if (!failFast && StoreProbe.problem(store, SHORT_WAIT) != null) {
 			location.skip("the store is not available yet");
 			return store;
@@ -147,7 +147,7 @@ public final class JdbcLockStoreAutoConfiguration {
 		DatabaseDriver driver = DatabaseDriver.fromJdbcUrl(dataSource.url());
 		return switch (driver) {
 			case POSTGRESQL, MYSQL, MARIADB, H2, SQLSERVER, ORACLE -> driver.getId();
-			// The connection tells it, for example behind a wrapper.
+			// The dialect is then detected from the connection, for example behind a wrapper.
 			default -> null;
 		};
 	}

@@ -14,28 +14,25 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 
 /**
- * Configuration properties for the store in a relational database. By default, locks are
- * in the database of the application's data source.
+ * Configuration properties for the JDBC lock store. By default, locks are stored in the database of the application's data source.
  *
  * @param failFast whether the application fails to start if the database cannot be used.
- * When disabled, it starts and reports the store as down, and locks work as soon as the
- * database does.
+ * When disabled, it starts and reports the store as down, and locks work as soon as the database is available.
  * @param dataSource name of the DataSource bean, for an application that has several
  * @param url JDBC URL of a separate database for the store, or of the database of an
  * application that has no DataSource bean, for example because it uses R2DBC
  * @param username login username for that URL
  * @param password login password for that URL
- * @param connections where the connections of the store come from
- * @param schema database schema of all tables of the library (in MySQL and MariaDB, the
- * database). Defaults to that of the connection.
- * @param table name of the table of locks. A schema in this name takes precedence.
- * @param initializeSchema whether the table of locks is created at start-up: never, in
+ * @param connections source of the store's connections
+ * @param schema database schema for all of the library's tables (in MySQL and MariaDB, the
+ * database). Defaults to the connection's schema.
+ * @param table name of the lock table. A schema in this name takes precedence.
+ * @param initializeSchema whether the lock table is created at startup: never, in
  * embedded databases only, or always
  * @param dialect type of the database: postgresql, mysql, mariadb, h2, sqlserver or
  * oracle. Detected from the database if not set.
- * @param workers maximum number of commands that run at the same time, each on a
- * connection of its own
- * @param pollInterval time between two checks for new grants, in databases that cannot
+ * @param workers maximum number of commands that run at the same time, each on its own connection
+ * @param pollInterval interval between polls for new grants, in databases that cannot
  * send notifications between instances
  * @param notifications whether instances notify each other of grants through the
  * database, if it supports notifications (PostgreSQL)
@@ -51,9 +48,9 @@ public record JdbcLockStoreProperties(@DefaultValue("true") boolean failFast, @N
 		@DefaultValue("true") boolean notifications, @DefaultValue("1d") Duration purgeAfter) {
 
 	/**
-	 * Returns whether tables are created at start-up in a database.
+	 * Returns whether tables are created at startup in a database.
 	 * @param database the database
-	 * @return whether they are
+	 * @return {@code true} if tables are created
 	 */
 	public boolean createsTables(DataSource database) {
 		return this.initializeSchema == DatabaseInitializationMode.ALWAYS
@@ -76,18 +73,18 @@ public record JdbcLockStoreProperties(@DefaultValue("true") boolean failFast, @N
 		return "JdbcLockStoreProperties[table=" + this.table + "]";
 	}
 
-	/** Where the connections of the store come from. */
+	/** The source of the store's connections. */
 	public enum Connections {
 
 		/**
 		 * The store opens its own connections in the same way as the application's pool,
-		 * so that threads that have taken every connection of the pool cannot delay a
+		 * so that an exhausted pool cannot delay a
 		 * release.
 		 */
 		OWN,
 
 		/**
-		 * The store borrows up to a third of the connections of the application's pool.
+		 * The store borrows up to a third of the connections in the application's pool.
 		 */
 		APPLICATION
 

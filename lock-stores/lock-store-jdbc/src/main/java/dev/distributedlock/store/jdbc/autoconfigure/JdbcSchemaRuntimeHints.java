@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Includes the schema scripts of the table of locks in native images. */
+/** Includes the lock table's schema scripts in native images. */
 final class JdbcSchemaRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override

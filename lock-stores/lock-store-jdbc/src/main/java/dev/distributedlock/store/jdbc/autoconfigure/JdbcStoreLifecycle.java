@@ -7,8 +7,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Closes the idle connections of the store while the context is stopped. An open socket
- * prevents a checkpoint of the JVM.
+ * Closes the store's idle connections while the context is stopped. An open socket
+ * prevents a JVM checkpoint.
  */
 final class JdbcStoreLifecycle implements SmartLifecycle {
 
@@ -53,7 +53,7 @@ final class JdbcStoreLifecycle implements SmartLifecycle {
 
 	@Override
 	public int getPhase() {
-		// Stops before the pool, which waits for the connections that it has lent.
+		// Stops before the pool, which waits for borrowed connections to be returned.
 		return 1;
 	}
 

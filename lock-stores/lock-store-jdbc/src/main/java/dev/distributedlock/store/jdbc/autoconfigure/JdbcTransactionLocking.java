@@ -27,8 +27,9 @@ final class JdbcTransactionLocking implements TransactionLocking {
 
 	/*-
 	 * A routing data source leads to databases that cannot be checked at startup. Each of them
-	 * is checked by the first transaction that takes a lock in it. The check runs at the end of
-	 * that transaction: in MySQL, a query would fix its snapshot before it has all of its locks.
+	 * is checked by the first transaction that acquires a lock in it. The check runs at the end of
+	 * that transaction: in MySQL, a query would establish its snapshot before it has all
+	 * of its locks.
 	 */
 
 	private final DataSource dataSource;
@@ -104,7 +105,7 @@ final class JdbcTransactionLocking implements TransactionLocking {
 
 	}
 
-	/** Rolls a transaction back if the table in its database is unfit. */
+	/** Rolls a transaction back if the table in its database is invalid. */
 	private final class FirstUse implements TransactionSynchronization {
 
 		private final Database database;

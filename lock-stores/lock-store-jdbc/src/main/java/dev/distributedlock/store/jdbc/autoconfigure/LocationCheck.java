@@ -17,19 +17,19 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Checks at startup that locks are stored where the data of the application is. The store
+ * Checks at startup that locks are stored with the application's data. The store
  * copies the settings of the application's data source, and cannot know all of them.
  *
- * @param connections the connections of the store
- * @param table the table of locks
+ * @param connections the store's connections
+ * @param table the lock table
  * @param failFast whether a mismatch fails startup; otherwise it is logged
- * @param environment has the settings of Hibernate and the migration tools
+ * @param environment provides the Hibernate and migration tool settings
  */
 record LocationCheck(LockDataSource connections, String table, boolean failFast, Environment environment) {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocationCheck.class);
 
-	/** With these, the data is in a schema of which the connections know nothing. */
+	/** If one of these properties is set, the data is in a schema that the connections do not know about. */
 	private static final List<String> SCHEMA_PROPERTIES = List.of("spring.jpa.properties.hibernate.default_schema",
 			"spring.flyway.default-schema", "spring.flyway.schemas", "spring.flyway.schemas[0]",
 			"spring.liquibase.default-schema");

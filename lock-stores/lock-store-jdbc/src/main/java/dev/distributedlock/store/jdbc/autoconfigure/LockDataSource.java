@@ -38,7 +38,7 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.util.ClassUtils;
 
 /**
- * Supplies the connections of the store, which keeps them: the store is a pool itself.
+ * Supplies connections to the store, which keeps them open and thus acts as its own pool.
  */
 final class LockDataSource {
 
@@ -50,7 +50,7 @@ final class LockDataSource {
 	 * credentials of another data source. One that exposes neither (from JNDI, or a custom
 	 * one) lends at most a third of its connections.
 	 *
-	 * Proxies that take part in transactions are unwrapped: a statement of the store must
+	 * Proxies that take part in transactions are unwrapped: a store statement must
 	 * not be rolled back with the caller's transaction. Other proxies may select a schema,
 	 * so they stay if the user asks for the application's connections. LocationCheck detects
 	 * a setting that was lost here.
@@ -58,10 +58,10 @@ final class LockDataSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockDataSource.class);
 
-	/** The time limit for the first answer of a database, which may have to wake up. */
+	/** The timeout for the first response from a database, which may have to wake up. */
 	static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
 
-	/** The smallest default of the common pools. */
+	/** The smallest default size among the common connection pools. */
 	private static final int UNKNOWN_SIZE = 8;
 
 	/**
@@ -148,8 +148,7 @@ final class LockDataSource {
 	}
 
 	/**
-	 * Returns the data source whose database is meant, or {@code null} if locks have a
-	 * URL of their own.
+	 * Returns the data source whose database is used, or {@code null} if locks have their own URL.
 	 */
 	@Nullable DataSource application() {
 		return this.application;
@@ -169,7 +168,7 @@ final class LockDataSource {
 		return SECRETS.matcher(url).replaceAll("");
 	}
 
-	/** Opens a connection with the present credentials, which may change. */
+	/** Opens a connection with the current credentials, which may change. */
 	private interface Opener {
 
 		@Nullable String url();
@@ -178,7 +177,7 @@ final class LockDataSource {
 
 	}
 
-	/** Limits the time for opening a connection. */
+	/** Applies a timeout to opening a connection. */
 	private static final class Own extends AbstractDataSource {
 
 		/** Otherwise, a host that is down could block the store for minutes. */
@@ -204,7 +203,7 @@ final class LockDataSource {
 			return getConnection();
 		}
 
-		/** The login timeout of JDBC would apply to all drivers of the JVM. */
+		/** The JDBC login timeout would apply to all drivers in the JVM. */
 		private Properties limits(Duration answer) {
 			String url = Objects.requireNonNullElse(this.opener.url(), "");
 			String seconds = Long.toString(answer.toSeconds());
@@ -284,7 +283,7 @@ final class LockDataSource {
 	/** Connects as the pool does. Loaded only if Hikari is present. */
 	private record Hikari(HikariDataSource pool) implements Opener {
 
-		/** They came with HikariCP 7, and Spring Boot 3.5 has version 6. */
+		/** Credentials providers were added in HikariCP 7, and Spring Boot 3.5 uses version 6. */
 		private static final boolean CREDENTIALS_PROVIDERS = ClassUtils.hasMethod(HikariDataSource.class,
 				"getCredentialsProvider");
 

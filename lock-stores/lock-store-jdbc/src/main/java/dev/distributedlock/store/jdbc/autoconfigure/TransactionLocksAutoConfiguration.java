@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Auto-configuration of the locks that live in the application's transactions,
+ * Auto-configuration for locks that are bound to the application's transactions,
  * independent of the store for other locks. Created only if the application has such a
  * lock.
  */

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store in a relational database.
+ * Auto-configuration for the JDBC lock store.
  */
 @Internal
 @NullMarked
