@@ -57,7 +57,7 @@ final class Housekeeping {
 			.call(Urgency.ATTEMPT, (connection) -> this.table.purge(connection, this.purgeAfter, this.place, ROWS))
 			.whenComplete((last, ex) -> {
 				if (ex != null && this.failed) {
-					logger.warn("Rows of unused locks were not deleted, so the table grows. Tried again within 2 hours",
+					logger.warn("Rows of unused locks were not deleted, so the table keeps growing. Retrying within 2 hours",
 							ex);
 				}
 				this.failed = ex != null;

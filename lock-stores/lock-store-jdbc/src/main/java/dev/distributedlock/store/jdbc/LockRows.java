@@ -362,7 +362,7 @@ final class LockRows {
 	}
 
 	private static SQLException tooManyConflicts() {
-		return new SQLTransientException("Others changed the lock " + MAX_CONFLICTS + " times in the meantime");
+		return new SQLTransientException("Other clients changed the lock " + MAX_CONFLICTS + " times in the meantime");
 	}
 
 	/** Returns how many messages were written, for grants and for revocation requests. */

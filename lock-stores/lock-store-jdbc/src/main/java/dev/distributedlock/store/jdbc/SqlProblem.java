@@ -22,9 +22,9 @@ enum SqlProblem {
 	PASSING("check the address ('spring.datasource.url', or 'distributed-lock.jdbc.url' if it is set), that the "
 			+ "database is running and accepts further connections, and that firewalls allow the traffic"),
 
-	READ_ONLY("connect to the primary: this is a read-only replica, or a failover is under way"),
+	READ_ONLY("connect to the primary: this is a read-only replica, or a failover is in progress"),
 
-	NO_TABLE("create the table, with Flyway, Liquibase or by hand (the scripts are schema-<database>.sql in "
+	NO_TABLE("create the table, with Flyway, Liquibase or manually (the scripts are schema-<database>.sql in "
 			+ "lock-store-jdbc), or set 'distributed-lock.jdbc.initialize-schema' to 'always'. If it exists, check "
 			+ "'distributed-lock.jdbc.table', and set 'distributed-lock.jdbc.schema' if it is not in the default schema "
 			+ "of the connection. That schema must exist"),

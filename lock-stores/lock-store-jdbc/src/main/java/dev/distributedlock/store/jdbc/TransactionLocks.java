@@ -113,9 +113,9 @@ public final class TransactionLocks {
 			if (setting.next() && "0".equals(setting.getString(1))) {
 				logger.warn(
 						"If a machine is cut off during a transaction with a lock, PostgreSQL keeps the lock until it "
-								+ "notices, which can take hours. Run this once in the database, as the user of the "
-								+ "application, with more than the longest time that such a transaction works without "
-								+ "it: alter role current_user set {} = '5min'",
+								+ "notices, which can take hours. Run this once as the application's database user, with a value "
+								+ "above the longest time that such a transaction is idle: "
+								+ "alter role current_user set {} = '5min'",
 						SILENCE);
 			}
 		}
@@ -299,7 +299,7 @@ public final class TransactionLocks {
 			default -> "";
 		};
 		return new LockStoreException(
-				"A lock could not be taken in the transaction: " + failure.getMessage() + nextStep, failure,
+				"A lock could not be acquired in the transaction: " + failure.getMessage() + nextStep, failure,
 				/* retryable= */ false);
 	}
 

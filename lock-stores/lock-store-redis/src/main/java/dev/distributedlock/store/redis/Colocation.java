@@ -119,7 +119,7 @@ final class Colocation {
 		if (found == Scope.LOCK && this.scope != Scope.LOCK) {
 			// Not on a client thread, which must not block on logging.
 			CompletionStage<?> ignored = CompletableFuture.runAsync(() -> logger
-				.info("The address of Redis leads to several shards, so each lock is sent in a script of its own"));
+				.info("The Redis address leads to several shards, so each lock is sent in a separate script"));
 		}
 		this.scope = found;
 	}

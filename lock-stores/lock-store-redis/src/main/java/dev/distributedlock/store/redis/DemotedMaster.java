@@ -33,7 +33,7 @@ final class DemotedMaster {
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.debug("Connections to a master that was demoted are not replaced", ex);
+			logger.debug("Connections to a demoted master are not replaced", ex);
 		}
 	}
 

@@ -36,7 +36,7 @@ final class LettuceFailure {
 			return RedisErrors.exception(what, RedisErrors.code(text), text, new RedisCommandExecutionException(text));
 		}
 		if (isTimeout(cause)) {
-			return new LockStoreException(what + "no answer in time, the outcome is unknown", cause, true);
+			return new LockStoreException(what + "no response in time, the outcome is unknown", cause, true);
 		}
 		if (cause instanceof RejectedExecutionException || cause instanceof IllegalStateException) {
 			return new LockStoreException(what + "the Lettuce client has been shut down", cause, false);

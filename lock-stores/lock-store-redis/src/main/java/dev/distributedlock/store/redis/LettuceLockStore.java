@@ -180,8 +180,8 @@ public final class LettuceLockStore extends RedisLockStore {
 	private static RedisClient checked(RedisClient client) {
 		ClientOptions options = client.getOptions();
 		if (options.isAutoReconnect() || !options.getTimeoutOptions().isTimeoutCommands()) {
-			throw new IllegalArgumentException("A Lettuce client for locks must not reconnect automatically, as it "
-					+ "then repeats commands, and must time out commands: use LettuceLockStore.options(..)");
+			throw new IllegalArgumentException("A Lettuce client for locks must not reconnect automatically, "
+					+ "because it then resends commands, and must time out commands: use LettuceLockStore.options(..)");
 		}
 		return client;
 	}

@@ -200,7 +200,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		if (this.searches.incrementAndGet() > MAX_SEARCHES) {
 			this.searches.decrementAndGet();
 			return CompletableFuture.failedStage(new LockStoreException(
-					MAX_SEARCHES + " other searches for locks in Redis are under way: try again later", null,
+					MAX_SEARCHES + " other searches for locks in Redis are in progress: try again later", null,
 					/* retryable= */ true));
 		}
 		CompletionStage<Set<String>> names = this.commands.get()

@@ -36,12 +36,12 @@ final class RedisErrors {
 			"WRONGPASS", "correct the user name or password of the Redis connection", //
 			"NOPERM", "grant the Redis user the commands, keys and channels that locks need", //
 			"OOM", "the server's memory is full: raise 'maxmemory' or remove other data", //
-			"MISCONF", "the server refuses writes as it cannot save to disk: free disk space", //
+			"MISCONF", "the server rejects writes because it cannot save to disk: free disk space", //
 			"WRONGTYPE", "another application uses a key of the same name: choose another key prefix", //
 			"LOCKFORMAT", "a later version of this library has written the lock: upgrade this instance");
 
 	private static final Map<String, String> PASSING = Map.of( //
-			"READONLY", "this node is a replica, a failover may be under way", //
+			"READONLY", "this node is a replica, a failover may be in progress", //
 			"LOADING", "the server is loading its data", //
 			"MASTERDOWN", "the replica has lost its master", //
 			"CLUSTERDOWN", "the cluster does not serve all slots", //
@@ -115,7 +115,7 @@ final class RedisErrors {
 	static LockStoreException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
 		String passing = (code != null) ? PASSING.get(code) : null;
 		if (passing != null) {
-			return new LockStoreException(what + code + ", " + passing + "; it is worth trying again", cause, true);
+			return new LockStoreException(what + code + ", " + passing + "; a retry may succeed", cause, true);
 		}
 		// Redisson removes some codes from the message.
 		String reason = (code == null || text.contains(code)) ? text : code + ' ' + text;

@@ -119,7 +119,7 @@ final class RedisFailure {
 
 	private static String transport(Throwable cause) {
 		return (cause instanceof RedisTimeoutException || cause instanceof TimeoutException)
-				? "no answer in time, the outcome is unknown" : "no connection (" + root(cause) + ")";
+				? "no response in time, the outcome is unknown" : "no connection (" + root(cause) + ")";
 	}
 
 	/**

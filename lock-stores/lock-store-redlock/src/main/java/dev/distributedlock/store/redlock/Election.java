@@ -151,7 +151,7 @@ final class Election {
 
 	private static CompletionStage<AcquireResult> tooYoung(Member member) {
 		return Quorum.failed("The store '" + member.store().name()
-				+ "' has started too recently to vote: it may have forgotten what it granted", null);
+				+ "' started too recently to vote: it may have lost its grants", null);
 	}
 
 	/**
@@ -217,7 +217,7 @@ final class Election {
 	private CompletionStage<AcquireResult> refuse(Answers<AcquireResult> answers) {
 		if (!isAnswered(answers)) {
 			return Quorum.failed(
-					"Only " + answers.count((result) -> true) + " of " + this.quorum.size() + " stores answered",
+					"Only " + answers.count((result) -> true) + " of " + this.quorum.size() + " stores responded",
 					answers.failure());
 		}
 		LockHolder holder = answers.where((result) -> result instanceof Denied denied && denied.holder() != null)

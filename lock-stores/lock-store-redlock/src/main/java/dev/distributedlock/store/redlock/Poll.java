@@ -92,7 +92,7 @@ final class Poll<T> {
 		synchronized (this) {
 			for (int i = 0; i < this.values.length; i++) {
 				if (this.values[i] == null && this.failures[i] == null) {
-					this.failures[i] = new TimeoutException("It did not answer in time");
+					this.failures[i] = new TimeoutException("It did not respond in time");
 				}
 			}
 			answers = answers();

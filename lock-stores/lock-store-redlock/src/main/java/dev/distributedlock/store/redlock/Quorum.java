@@ -28,7 +28,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		members = List.copyOf(members);
 		if (members.size() < 3 || members.size() % 2 == 0) {
 			throw new IllegalArgumentException("A quorum needs an odd number of at least 3 independent stores, but got "
-					+ members.size() + ": an even number tolerates no more failures than one less");
+					+ members.size() + ": an even number tolerates no more failures than the next smaller odd number");
 		}
 		if (storeTimeout.isNegative() || storeTimeout.isZero()) {
 			throw new IllegalArgumentException("'storeTimeout' must be positive but was " + storeTimeout);
@@ -69,7 +69,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		return ask(question, (answers) -> verdict(answers) != null).thenCompose((answers) -> {
 			Boolean verdict = verdict(answers);
 			return (verdict != null) ? CompletableFuture.completedStage(verdict)
-					: failed("No majority of the " + size() + " stores answered", answers.failure());
+					: failed("No majority of the " + size() + " stores responded", answers.failure());
 		});
 	}
 

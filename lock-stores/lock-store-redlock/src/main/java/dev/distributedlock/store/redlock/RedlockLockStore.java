@@ -205,7 +205,7 @@ public final class RedlockLockStore implements LockStore {
 			.<Optional<LockHolder>>ask((store) -> this.quorum.store(store).holder(key), (answers) -> false)
 			.thenCompose((answers) -> {
 				if (answers.count((holder) -> true) < this.quorum.majority()) {
-					return Quorum.failed("No majority of the " + this.quorum.size() + " stores answered",
+					return Quorum.failed("No majority of the " + this.quorum.size() + " stores responded",
 							answers.failure());
 				}
 				List<LockHolder> holders = answers.where(Optional::isPresent)

@@ -21,9 +21,9 @@ final class JdbcDiagnosis {
 
 	private static final String TRANSACTION_TABLE = "Create or correct the table '" + TransactionLocks.DEFAULT_TABLE
 			+ "' as docs/transactions.md shows. If it is missing, you can also set "
-			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it when it starts. "
+			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it at startup. "
 			+ "If it is in another schema, set 'distributed-lock.jdbc.schema'. "
-			+ "If the database refuses the statement, use a later version (MariaDB has such locks from 10.6 on), or "
+			+ "If the database rejects the statement, use a later version (MariaDB has such locks from 10.6 on), or "
 			+ "remove inTransaction = true.";
 
 	private JdbcDiagnosis() {
@@ -56,11 +56,11 @@ final class JdbcDiagnosis {
 
 	static StoreStartupException elsewhere(String table, String locks, String application) {
 		return new StoreStartupException(
-				"Locks would not be stored with the data of the application: the lock store uses the table '" + table
+				"Locks would not be stored with the application's data: the lock store uses the table '" + table
 						+ "' in " + locks + ", but the application's data source leads to " + application
 						+ ", and does not see its rows.",
-				"Set 'distributed-lock.jdbc.connections' to 'application', so that locks use the connections of the "
-						+ "application. To choose the location yourself, set 'distributed-lock.jdbc.schema' for a schema "
+				"Set 'distributed-lock.jdbc.connections' to 'application', so that locks use the application's connections. "
+						+ "To choose the location yourself, set 'distributed-lock.jdbc.schema' for a schema "
 						+ "of the same database, or 'distributed-lock.jdbc.url' for another database.",
 				null);
 	}
@@ -102,7 +102,7 @@ final class JdbcDiagnosis {
 				"The store for distributed locks is a relational database ('distributed-lock.store' is 'jdbc'), "
 						+ "but the application has no DataSource bean.",
 				"Set 'distributed-lock.jdbc.url', '.username' and '.password', and add the JDBC driver of the database. "
-						+ "This is the way for applications that use R2DBC, in which Spring Boot ignores "
+						+ "This is required for applications that use R2DBC, in which Spring Boot ignores "
 						+ "'spring.datasource.*'. Otherwise, add a dependency on "
 						+ "'org.springframework.boot:spring-boot-starter-jdbc' and set 'spring.datasource.*', or define a "
 						+ "DataSource bean, or set 'distributed-lock.store' to another store.",

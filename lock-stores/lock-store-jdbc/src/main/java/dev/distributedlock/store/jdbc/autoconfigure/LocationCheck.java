@@ -73,7 +73,7 @@ record LocationCheck(LockDataSource connections, String table, boolean failFast,
 	/** Logs that the check cannot run. */
 	void skip(String reason) {
 		if (this.connections.application() != null) {
-			logger.info("Could not verify that locks are stored in the database of the application: {}", reason);
+			logger.info("Could not verify that locks are stored in the application's database: {}", reason);
 		}
 	}
 

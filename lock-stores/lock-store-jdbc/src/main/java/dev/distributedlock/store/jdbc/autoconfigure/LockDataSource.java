@@ -99,8 +99,8 @@ final class LockDataSource {
 		Integer size = (pool != null) ? pool.getMax() : null;
 		int most = Math.max(1, ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3);
 		if (opener == null) {
-			logger.info("The data source does not say how to open connections: the lock store uses up to {} of its "
-					+ "connections. Allow for them in the size of its pool", most);
+			logger.info("The data source does not expose its connection settings: the lock store uses up to {} of its "
+					+ "connections. Size its pool accordingly", most);
 		}
 		return new LockDataSource((connections == Connections.APPLICATION) ? application : target,
 				(opener != null) ? opener.url() : null, most, application);

@@ -42,7 +42,7 @@ final class LockRedissonConfig extends Config {
 		setThreads(properties.threads());
 		setNettyThreads(properties.nettyThreads());
 		setLazyInitialization(!properties.failFast());
-		// The application's may be busy, or shut down earlier.
+		// The application's executors and event loops may be busy, or shut down earlier.
 		setExecutor(null);
 		setNettyExecutor(null);
 		setEventLoopGroup(null);

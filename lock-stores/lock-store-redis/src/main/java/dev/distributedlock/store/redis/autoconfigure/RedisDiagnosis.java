@@ -69,8 +69,8 @@ final class RedisDiagnosis {
 				"Distributed locks would be at " + locks.target() + ", but the application's " + peer.name()
 						+ " uses another server or database: a key that was written next to the locks is not visible "
 						+ "through it. That bean is configured for " + peer.address() + ".",
-				choice + "To name the server for locks, set 'distributed-lock.redis.url' or define a LockStore bean. "
-						+ "All instances must have their locks in the same place.",
+				choice + "To specify the server for locks, set 'distributed-lock.redis.url' or define a LockStore bean. "
+						+ "All instances must store their locks in the same place.",
 				null);
 	}
 
@@ -98,7 +98,7 @@ final class RedisDiagnosis {
 		return new StoreStartupException(
 				"Distributed locks cannot use the key names of the application's " + source.name() + ". "
 						+ problem.getMessage() + ".",
-				"Let the mapper add only a constant prefix, or nothing, if the thread has no tenant. Or set "
+				"Make the mapper add only a constant prefix, or nothing, if the thread has no tenant. Or set "
 						+ "'distributed-lock.redis.url', to which no mapper applies, and separate environments with "
 						+ "'distributed-lock.key-prefix'.",
 				problem);
@@ -135,7 +135,7 @@ final class RedisDiagnosis {
 
 	private static Finding finding(Throwable failure) {
 		if (StoreProbe.mentions(failure, "WRONGPASS")) {
-			return new Finding("the server refused the user name or the password (WRONGPASS).",
+			return new Finding("the server rejected the user name or the password (WRONGPASS).",
 					"Check 'spring.data.redis.username' and 'spring.data.redis.password', or the user information "
 							+ "in 'spring.data.redis.url'.");
 		}
@@ -159,14 +159,14 @@ final class RedisDiagnosis {
 					"List the nodes of a cluster in 'spring.data.redis.cluster.nodes', not as a host or URL.");
 		}
 		if (StoreProbe.mentions(failure, "Can't decode replay") || StoreProbe.mentions(failure, "HTTP/1.")) {
-			return new Finding("the answer did not come from a Redis server.",
+			return new Finding("the response did not come from a Redis server.",
 					"Check 'spring.data.redis.host' and 'spring.data.redis.port' (or 'spring.data.redis.url'): "
-							+ "something else, such as a web server, listens there.");
+							+ "something else, such as a web server, is listening there.");
 		}
 		Throwable handshake = StoreProbe.find(failure, SSLException.class);
 		if (handshake != null) {
 			return new Finding("the TLS handshake failed: " + root(handshake) + ".",
-					"Check that the server speaks TLS on this port, that its certificate names this host, and that "
+					"Check that the server uses TLS on this port, that its certificate names this host, and that "
 							+ "the SSL bundle in 'spring.data.redis.ssl.bundle' trusts the certificate's issuer. If the "
 							+ "certificate cannot name this host, define a RedissonClient bean with "
 							+ "'sslVerificationMode: CA_ONLY'.");
@@ -178,7 +178,7 @@ final class RedisDiagnosis {
 		ConnectException connecting = StoreProbe.find(failure, ConnectException.class);
 		if (connecting != null && !isTimeout(connecting)) {
 			return new Finding("the connection was refused.",
-					"Check that Redis is running and listens there, and that 'spring.data.redis.host' and "
+					"Check that Redis is running and listening there, and that 'spring.data.redis.host' and "
 							+ "'spring.data.redis.port' (or 'spring.data.redis.url') are correct.");
 		}
 		if (StoreProbe.mentions(failure, "closed prematurely")) {
@@ -187,10 +187,10 @@ final class RedisDiagnosis {
 							+ "server.");
 		}
 		if (isTimeout(failure)) {
-			return new Finding("there was no answer in time.",
+			return new Finding("there was no response in time.",
 					"Check that firewalls allow the traffic, that the server is not overloaded, and that "
 							+ "'spring.data.redis.ssl.enabled' matches the server: one that requires TLS or a client "
-							+ "certificate may simply not answer.");
+							+ "certificate may simply not respond.");
 		}
 		if (failure instanceof LockStoreException refused) {
 			return refusal(String.valueOf(refused.getMessage()));

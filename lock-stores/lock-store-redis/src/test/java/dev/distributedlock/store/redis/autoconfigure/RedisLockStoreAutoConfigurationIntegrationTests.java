@@ -217,7 +217,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 						"spring.data.redis.port=" + silent.getLocalPort(), "distributed-lock.command-timeout=500ms",
 						"distributed-lock.redis.connect-timeout=500ms")
 				.run((context) -> assertThat(StartupFailure.analysis(context).getDescription())
-					.contains("no answer in time"));
+					.contains("no response in time"));
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(15));
 		}
 		catch (IOException ex) {

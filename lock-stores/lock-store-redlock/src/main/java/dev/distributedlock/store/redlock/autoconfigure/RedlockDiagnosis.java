@@ -30,18 +30,18 @@ final class RedlockDiagnosis {
 					+ "same on all servers.";
 		}
 		if (StoreProbe.mentions(failure, "NOPERM")) {
-			return "Allow the user 'distributed-lock.redlock.username' the commands, keys and channels that locks need, "
+			return "Grant the user 'distributed-lock.redlock.username' the commands, keys and channels that locks need, "
 					+ "and INFO.";
 		}
 		if (StoreProbe.find(failure, SSLException.class) != null) {
-			return "Check that the servers speak TLS on these ports, that their certificates name these hosts, and "
+			return "Check that the servers use TLS on these ports, that their certificates name these hosts, and "
 					+ "that the SSL bundle in 'distributed-lock.redlock.ssl-bundle' trusts them.";
 		}
 		if (failure.getCause() == null && StoreProbe.mentions(failure, "can vote")) {
 			return "Wait until a majority has been up for 'distributed-lock.redlock.restart-delay' ("
 					+ properties.restartDelay().toSeconds()
 					+ "s), because a server may have lost its locks when it restarted. If the servers have been up for "
-					+ "longer, allow their user the command INFO.";
+					+ "longer, allow their user to run the INFO command.";
 		}
 		return "Check that a majority of the servers is running, is neither full nor read-only, and can be reached at "
 				+ "'distributed-lock.redlock.addresses'.";

@@ -102,7 +102,7 @@ final class RestartWatch implements BooleanSupplier, ConnectionListener {
 			if (!this.warned && String.valueOf(ex.getMessage()).contains("NOPERM")) {
 				this.warned = true;
 				logger.warn("The server {} of the quorum cannot vote, because it does not report its uptime. "
-						+ "Next step: allow the command INFO to the user of the locks", address(asked), ex);
+						+ "Next step: allow the Redis user for locks to run the INFO command", address(asked), ex);
 			}
 		}
 		finally {
