@@ -31,7 +31,7 @@ import org.redisson.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster of which one master hangs: its locks are lost, those of the others are not.
+ * A cluster in which one master hangs: its locks are lost, but those of the other masters are not.
  */
 @Tag("proof")
 class ClusterHangIntegrationTests {

@@ -64,7 +64,7 @@ class FailoverIntegrationTests {
 
 	private Duration lease = Duration.ofSeconds(3);
 
-	/** Between the sections of a thread. */
+	/** The pause between a thread's critical sections. */
 	private long pauseNanos;
 
 	@BeforeEach
@@ -102,7 +102,7 @@ class FailoverIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, 0", "2, 0", "1, 1" })
-	void locksGoOnWithEachNewMaster(int failovers, int replicas) throws Exception {
+	void locksContinueWithEachNewMaster(int failovers, int replicas) throws Exception {
 		RedissonClient client = connect();
 		try (RedissonLockStore store = new RedissonLockStore(client, "failover", replicas)) {
 			underLoad(store, failovers, this::kill);
@@ -113,12 +113,11 @@ class FailoverIntegrationTests {
 	}
 
 	/**
-	 * It goes on as a master until it is demoted, and its successor lacks what it did
-	 * last.
+	 * It keeps acting as a master until it is demoted, and its successor lacks its latest writes.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 2 })
-	void releasedLocksAreFreeAfterTheMasterStoodStill(int replicas) throws Exception {
+	void releasedLocksAreFreeAfterTheMasterWasPaused(int replicas) throws Exception {
 		this.lease = Duration.ofMinutes(1);
 		// An instance remembers its last ten thousand releases.
 		this.pauseNanos = TimeUnit.MILLISECONDS.toNanos(50);
@@ -132,7 +131,7 @@ class FailoverIntegrationTests {
 	}
 
 	@Test
-	void locksThroughLettuceGoOnWithTheNewMaster() throws Exception {
+	void locksThroughLettuceContinueWithTheNewMaster() throws Exception {
 		RedisURI.Builder uri = RedisURI.builder().withSentinelMasterId("mymaster").withTimeout(COMMAND_TIMEOUT);
 		this.sentinels.forEach((sentinel) -> uri.withSentinel("127.0.0.1", sentinel.port()));
 		RedisClient client = RedisClient.create();
@@ -172,7 +171,7 @@ class FailoverIntegrationTests {
 			.commandTimeout(COMMAND_TIMEOUT)
 			.build()) {
 			for (int i = 0; i < THREADS; i++) {
-				// half of them want locks of their own, half of them one lock
+				// half of them want their own locks, the other half share one lock
 				LockRequest request = LockRequest.of("failover", Math.min(i, THREADS / 2))
 					.waitTime(Duration.ofSeconds(2))
 					.leaseTime(this.lease);
@@ -212,10 +211,10 @@ class FailoverIntegrationTests {
 				}
 			}
 			catch (LockLostException ex) {
-				// granted by the master that died, forgotten by the new one: as told
+				// granted by the master that died and unknown to the new one, as documented
 			}
 			catch (LockBusyException ex) {
-				// behind a holder that waits for the answer to its release
+				// behind a holder that waits for the response to its release
 			}
 			catch (RuntimeException | Error ex) {
 				this.unexpected.add(ex);

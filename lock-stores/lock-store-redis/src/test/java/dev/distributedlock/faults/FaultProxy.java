@@ -17,8 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
 /**
- * A TCP proxy on the loopback interface that a test can make hold back requests or
- * replies, or cut all connections.
+ * A TCP proxy on the loopback interface that lets a test hold back requests or replies, or cut all connections.
  */
 final class FaultProxy implements AutoCloseable {
 
@@ -70,14 +69,13 @@ final class FaultProxy implements AutoCloseable {
 		set(false, true);
 	}
 
-	/** Let requests through and hold back what the server answers. */
+	/** Let requests through and hold back the server's responses. */
 	void holdReplies() {
 		set(true, false);
 	}
 
 	/**
-	 * Hold back everything on the connections that exist, and nothing on new ones, as a
-	 * firewall does that has forgotten them.
+	 * Hold back everything on existing connections and nothing on new ones, like a firewall that has dropped their state.
 	 */
 	void silenceExisting() {
 		this.guard.lock();
@@ -89,17 +87,17 @@ final class FaultProxy implements AutoCloseable {
 		}
 	}
 
-	/** Lead new connections to another server on the same host. Those that exist stay. */
+	/** Route new connections to another server on the same host. Existing connections stay. */
 	void leadTo(int other) {
 		this.port = other;
 	}
 
-	/** Let requests and replies take a time each, one after the other. */
+	/** Delay each request and reply by the given time, one after the other. */
 	void delay(Duration delay) {
 		this.delayNanos = delay.toNanos();
 	}
 
-	/** Let everything through, also what was held back. */
+	/** Let everything through, including what was held back. */
 	void pass() {
 		set(true, true);
 	}
@@ -112,7 +110,7 @@ final class FaultProxy implements AutoCloseable {
 				socket.close();
 			}
 			catch (IOException ex) {
-				// Closed is what it is to be.
+				// The goal is to have it closed anyway.
 			}
 		}
 	}
@@ -173,7 +171,7 @@ final class FaultProxy implements AutoCloseable {
 			}
 		}
 		catch (IOException ex) {
-			// The other side is told by the end of its connection.
+			// The other side notices because its connection ends.
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A master behind a fixed address, such as a service of Kubernetes, is demoted and keeps
+ * A master behind a fixed address, such as a Kubernetes service, is demoted and keeps
  * its connections. Only new ones lead to its successor.
  */
 @Tag("proof")
@@ -66,7 +66,7 @@ class FixedAddressIntegrationTests {
 
 	@ParameterizedTest
 	@CsvSource({ "single, 8, 0", "single, 8, 1", "single, 3, 0", "replicated, 8, 1", "replicated, 3, 0" })
-	void locksGoOnWithTheNewMaster(String mode, int pool, int replicas) {
+	void locksContinueWithTheNewMaster(String mode, int pool, int replicas) {
 		RedissonClient client = Redisson.create(config(mode, pool));
 		try (RedissonLockStore store = new RedissonLockStore(client, this.keys.prefix(), replicas);
 				DefaultLockRegistry locks = DefaultLockRegistry.builder(store).build()) {
@@ -131,7 +131,7 @@ class FixedAddressIntegrationTests {
 			.until(() -> !Objects.equals(this.master.send("PUBSUB", "CHANNELS"), List.of()));
 	}
 
-	/** The instance has never waited, so no subscription tells it of the failover. */
+	/** The instance has never waited, so no subscription notifies it of the failover. */
 	@ParameterizedTest
 	@ValueSource(strings = { "redisson", "lettuce" })
 	void instanceIsNotDeniedByGrantsThatItHasReleased(String client) {

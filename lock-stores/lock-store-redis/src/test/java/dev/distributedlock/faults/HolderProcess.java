@@ -20,7 +20,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 
 /**
- * A lock holder in a JVM of its own, which a test can kill and stop.
+ * A lock holder in a separate JVM, which a test can kill and pause.
  */
 final class HolderProcess implements AutoCloseable {
 
@@ -58,7 +58,7 @@ final class HolderProcess implements AutoCloseable {
 		}
 	}
 
-	/** The next thing the process says. */
+	/** The next line of the process's output. */
 	String next() throws InterruptedException {
 		return Objects.requireNonNullElse(this.lines.poll(60, TimeUnit.SECONDS), "nothing for 60 s");
 	}
@@ -75,7 +75,7 @@ final class HolderProcess implements AutoCloseable {
 		this.process.destroyForcibly();
 	}
 
-	/** Hold the lock and write under it, on and on; runs in the process. */
+	/** Hold the lock and write under it, continuously; runs in the process. */
 	public static void main(String[] arguments) throws Exception {
 		LockRequest request = LockRequest.of("shared")
 			.leaseTime(Duration.parse(arguments[2]))

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A holder in another process is killed or stopped while it writes to a database.
+ * A holder in another process is killed or paused while it writes to a database.
  */
 @Tag("proof")
 class HolderProcessIntegrationTests {
@@ -78,7 +78,7 @@ class HolderProcessIntegrationTests {
 	}
 
 	@Test
-	void closedInstanceLeavesItsLockForItsLeastTime() throws Exception {
+	void closedInstanceLeavesItsLockForItsMinimumHoldTime() throws Exception {
 		Duration least = LEASE.plusSeconds(2);
 		try (Node there = new Node(this.redis.url(), this.keys.prefix(), "there", Duration.ofSeconds(1))) {
 			long askedAt = System.nanoTime();
@@ -95,7 +95,7 @@ class HolderProcessIntegrationTests {
 	}
 
 	@Test
-	void earlyEndKeepsTheLockUntilItsLeastTimeIsOver() throws Exception {
+	void earlyEndKeepsTheLockUntilItsMinimumHoldTimeIsOver() throws Exception {
 		Duration least = Duration.ofSeconds(1);
 		try (Node here = new Node(this.redis.url(), this.keys.prefix(), "here", Duration.ofSeconds(1));
 				Node there = new Node(this.redis.url(), this.keys.prefix(), "there", Duration.ofSeconds(1))) {
@@ -109,7 +109,7 @@ class HolderProcessIntegrationTests {
 	}
 
 	@Test
-	void killedWaiterIsPassedOver() throws Exception {
+	void killedWaiterIsSkipped() throws Exception {
 		try (Database database = new Database();
 				Node here = new Node(this.redis.url(), this.keys.prefix(), "here", Duration.ofSeconds(1));
 				Node there = new Node(this.redis.url(), this.keys.prefix(), "there", Duration.ofSeconds(1));

@@ -18,7 +18,7 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 
 /**
- * A JVM whose stack ends while it uses locks, and what is found afterwards.
+ * A JVM whose stack overflows while it uses locks, and what is found afterwards.
  */
 public final class JvmErrors {
 
@@ -39,7 +39,7 @@ public final class JvmErrors {
 		Runtime.getRuntime().halt(0);
 	}
 
-	/** A recursion without end through one lock, as a cycle of entities would be. */
+	/** An infinite recursion through one lock, as a cycle of entities would cause. */
 	private static void recursionThroughOneLock(int rounds, boolean warm) throws Exception {
 		for (int i = 0; i < rounds; i++) {
 			InMemoryLockStore store = new InMemoryLockStore();

@@ -14,20 +14,19 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A stack overflow costs its call, and the lock is free afterwards.
+ * A stack overflow fails its call, and the lock is free afterwards.
  */
 @Tag("proof")
 class JvmErrorsIntegrationTests {
 
 	@Test
-	void recursionWithoutEndThroughOneLockReleasesIt() throws Exception {
+	void infiniteRecursionThroughOneLockReleasesIt() throws Exception {
 		run("-Xmx128m", "nested");
 	}
 
-	// The first call that ever ends is at the end of the stack, where there is no room to
-	// load classes and to link call sites.
+	// The first call that ever finishes is at the top of the full stack, where there is no room to load classes and link call sites.
 	@Test
-	void recursionWithoutEndReleasesItsLockInAJvmThatHasNeverReleasedOne() throws Exception {
+	void infiniteRecursionReleasesItsLockInAJvmThatHasNeverReleasedOne() throws Exception {
 		run("-Xmx128m", "cold");
 	}
 

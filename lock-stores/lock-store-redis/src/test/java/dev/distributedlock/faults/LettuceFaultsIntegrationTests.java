@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Faults of Redis, through Lettuce.
+ * Redis fault tests for Lettuce.
  */
 class LettuceFaultsIntegrationTests extends FaultsContract {
 
@@ -64,7 +64,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	// A replica keeps the connections that it had as a master.
 	@Test
 	void connectionsToADemotedMasterAreReplaced() throws Exception {
-		// The first command of a client may take longer than the limit of the others.
+		// The first command of a client may take longer than the timeout for later commands.
 		LockStore store = closing(open(this.server.port(), PATIENCE));
 		LockKey key = LockKey.of("demoted");
 		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).succeedsWithin(PATIENCE).isEqualTo(false);
@@ -79,7 +79,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 			.untilAsserted(() -> assertThat(connections("eval")).doesNotContainAnyElementsOf(renewals));
 	}
 
-	/** Otherwise, it would learn late that its lock was taken away. */
+	/** Otherwise, it would detect the loss of its lock late. */
 	@Test
 	void holderListensAgainAfterItsSubscriptionWasCut() {
 		LockLease held = registry().acquire(LockRequest.of("held").leaseTime(Duration.ofSeconds(9)));
@@ -89,7 +89,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 		assertThat(held.isValid()).isTrue();
 	}
 
-	// Each new subscription would wake the waiter, whose refusal would replace it again.
+	// Each new subscription would wake the waiter, whose rejected attempt would replace it again.
 	@Test
 	void waiterPausesWhileTheAddressLeadsToAReplica() {
 		LockRequest request = LockRequest.of("demoted").waitTime(Duration.ofSeconds(10));
@@ -114,7 +114,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 			.sum();
 	}
 
-	/** Returns the connections whose last command begins with a text. */
+	/** Returns the connections whose last command starts with the given string. */
 	private List<String> connections(String command) {
 		return String.valueOf(this.server.send("CLIENT", "LIST"))
 			.lines()

@@ -45,7 +45,7 @@ class NetworkFaultsIntegrationTests {
 				assertThat(slow.isValid()).isTrue();
 				assertThat(slow.remaining()).isLessThan(lease.minusMillis(200));
 			}
-			// Nobody believes in a lease that the store has ended.
+			// No client considers a lease valid after it has expired in the store.
 			LockLease late = here.locks().acquire(ORDER.leaseTime(lease).renew(false));
 			LockLease next = there.locks().acquire(ORDER);
 			assertThat(late.isValid()).isFalse();

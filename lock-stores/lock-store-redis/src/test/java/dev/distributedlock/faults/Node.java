@@ -47,7 +47,7 @@ final class Node implements AutoCloseable {
 				return Redisson.create(config);
 			}
 			catch (RedisConnectionException ex) {
-				// Several processes start on few cores: the first answer may be late.
+				// Several processes start on few cores: the first response may be late.
 				if (System.nanoTime() - deadline > 0) {
 					throw ex;
 				}

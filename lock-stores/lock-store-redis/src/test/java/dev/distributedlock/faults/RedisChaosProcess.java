@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.testsupport.ChaosWorker;
 
 /**
- * A process that locks in every way in Redis.
+ * A process that uses every kind of lock in Redis.
  */
 final class RedisChaosProcess {
 

@@ -104,7 +104,7 @@ class RedisFaultsIntegrationTests {
 			this.keys.assertNoneLeft(redis);
 			assertThat(node.locks().held()).isEmpty();
 		}
-		// Else the moments were not random.
+		// Otherwise the moments were not random.
 		assertThat(interrupted).as("interrupted, seed " + seed).isGreaterThan(50);
 		assertThat(granted).as("granted, seed " + seed).isGreaterThan(50);
 	}
@@ -176,7 +176,7 @@ class RedisFaultsIntegrationTests {
 	}
 
 	@Test
-	void redisThatIsStoppedAndStartedUnderLoadIsSurvived() throws Exception {
+	void locksSurviveARedisRestartUnderLoad() throws Exception {
 		Duration budget = Duration.ofSeconds(2);
 		AtomicBoolean stop = new AtomicBoolean();
 		AtomicInteger sections = new AtomicInteger();
@@ -200,10 +200,10 @@ class RedisFaultsIntegrationTests {
 								slowest.accumulateAndGet(took, (a, b) -> (a.compareTo(b) > 0) ? a : b);
 							}
 							catch (LockLostException ex) {
-								// Held while Redis forgot everything: as told.
+								// Held while Redis lost all its data, as documented.
 							}
 							catch (LockBusyException ex) {
-								// Behind a holder that waits for the answer to its
+								// Behind a holder that waits for the response to its
 								// release.
 							}
 						}
@@ -249,7 +249,7 @@ class RedisFaultsIntegrationTests {
 				.isThrownBy(() -> node.locks().tryAcquire(ORDER.waitTime(Duration.ZERO)));
 			assertThat(PAUSES.timeWithout(start, System.nanoTime())).isLessThan(Duration.ofMillis(3500));
 			redis.resume();
-			// What was on its way is done now, and given back.
+			// The commands that were in flight have now been executed, and their grants released.
 			this.keys.assertNoneLeft(redis);
 			node.locks().acquire(ORDER).close();
 		}
@@ -261,7 +261,7 @@ class RedisFaultsIntegrationTests {
 		try (FaultProxy proxy = new FaultProxy(redis.host(), redis.port());
 				Node here = new Node(proxy.url(), this.keys.prefix(), "here", COMMAND_TIMEOUT)) {
 			here.locks().acquire(ORDER).close();
-			// The lock itself may be given back before anybody looks.
+			// The lock itself may be released before the test can see it.
 			List<?> before = counters(redis);
 			proxy.holdReplies();
 			CompletableFuture<LockLease> caller = here.locks()

@@ -103,8 +103,7 @@ class ReplicasIntegrationTests {
 	}
 
 	/**
-	 * A master stands still until a replica has taken its place, and then goes on with
-	 * the other replica, until that one is told to follow the new master.
+	 * A master is paused until a replica has taken its place, and then continues with the other replica until that one is reconfigured to follow the new master.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1, true", "2, false" })
@@ -172,7 +171,7 @@ class ReplicasIntegrationTests {
 			assertThat(store.probe()).succeedsWithin(Duration.ofSeconds(20));
 			other.kill();
 			this.master.send("SCRIPT", "FLUSH");
-			// The engine would try again, so the store is asked directly.
+			// The engine would retry, so the store is asked directly.
 			assertThat(store.probe()).succeedsWithin(Duration.ofSeconds(20));
 		}
 		finally {
@@ -182,7 +181,7 @@ class ReplicasIntegrationTests {
 	}
 
 	@Test
-	void changesOfHolderAreFastAllTheSame() throws Exception {
+	void holderChangesAreStillFast() throws Exception {
 		RedissonClient other = client(this.master);
 		try (RedissonLockStore store = new RedissonLockStore(other, "lock", 1);
 				DefaultLockRegistry others = DefaultLockRegistry.builder(store).build()) {
@@ -190,7 +189,7 @@ class ReplicasIntegrationTests {
 			CompletableFuture<Void> one = CompletableFuture.runAsync(() -> sections(this.locks));
 			sections(others);
 			one.get(60, TimeUnit.SECONDS);
-			// Whoever polls for each change needs more than a minute.
+			// Polling for each change would take more than a minute.
 			assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(30));
 		}
 		finally {

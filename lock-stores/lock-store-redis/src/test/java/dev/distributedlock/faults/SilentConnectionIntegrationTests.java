@@ -16,12 +16,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Connections that stay open and never answer again, while new ones work.
+ * Connections that stay open and never respond again, while new ones work.
  */
 @Tag("proof")
 class SilentConnectionIntegrationTests {
 
-	/** Leaves seconds for a busy machine after the time-out of the first renewal. */
+	/** Leaves seconds for a busy machine after the timeout of the first renewal. */
 	private static final Duration LEASE = Duration.ofSeconds(10);
 
 	@RegisterExtension
@@ -43,7 +43,7 @@ class SilentConnectionIntegrationTests {
 				.pollDelay(LEASE.plusSeconds(2))
 				.until(() -> true);
 			assertThat(leases).allMatch(LockLease::isValid);
-			// twice: a command may be needed to find out that its connection is silent
+			// twice: a command may be needed to detect that its connection is dead
 			Awaitility.await("locks are granted again").atMost(Duration.ofSeconds(20)).ignoreExceptions().until(() -> {
 				node.locks().acquire(LockRequest.of("new", 1).waitTime(Duration.ofSeconds(3))).close();
 				return true;

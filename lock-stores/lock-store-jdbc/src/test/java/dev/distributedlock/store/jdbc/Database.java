@@ -55,13 +55,13 @@ enum Database {
 		return (this != SQLSERVER && this != ORACLE) || server().isExpected();
 	}
 
-	/** A pool of connections to the database; skips the test if that is not there. */
+	/** A connection pool for the database; skips the test if the database is unavailable. */
 	HikariDataSource pool(int connections) {
 		return pool(connections, (config) -> {
 		});
 	}
 
-	/** A pool of connections with a configuration of its own. */
+	/** A connection pool with a custom configuration. */
 	HikariDataSource pool(int connections, Consumer<HikariConfig> further) {
 		HikariConfig config = new HikariConfig();
 		config.setMaximumPoolSize(connections);
@@ -93,7 +93,7 @@ enum Database {
 		return this.address.formatted(port);
 	}
 
-	/** A pool of connections to an address where nobody listens. */
+	/** A connection pool for an address where nothing listens. */
 	HikariDataSource nowhere() {
 		HikariConfig config = new HikariConfig();
 		// A pool that tries by itself is closed only when H2 has given up, after a

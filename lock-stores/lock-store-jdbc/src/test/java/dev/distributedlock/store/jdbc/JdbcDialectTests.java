@@ -32,12 +32,12 @@ class JdbcDialectTests {
 	@CsvSource({ "PostgreSQL, 15.18, POSTGRESQL", "MySQL, 8.4.0, MYSQL", "MySQL, 5.5.5-10.11.6-MariaDB, MARIADB",
 			"MariaDB, 10.11.6-MariaDB, MARIADB", "H2, 2.4.240, H2", "Microsoft SQL Server, 16.00.4105, SQLSERVER",
 			"Oracle, Oracle Database 23ai, ORACLE" })
-	void databaseTellsItsDialect(String product, String version, JdbcDialect dialect) throws SQLException {
+	void dialectIsDetectedFromTheDatabase(String product, String version, JdbcDialect dialect) throws SQLException {
 		assertThat(JdbcDialect.of(database(product, version))).isEqualTo(dialect);
 	}
 
 	@Test
-	void otherDatabaseIsToldWithTheKnownOnes() throws SQLException {
+	void otherDatabaseIsReportedWithTheKnownOnes() throws SQLException {
 		Connection hsql = database("HSQL Database Engine", "2.7");
 		assertThatExceptionOfType(SQLException.class).isThrownBy(() -> JdbcDialect.of(hsql))
 			.withMessageContaining("HSQL Database Engine")

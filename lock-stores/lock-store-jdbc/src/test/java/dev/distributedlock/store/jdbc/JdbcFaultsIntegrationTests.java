@@ -60,7 +60,7 @@ class JdbcFaultsIntegrationTests {
 	}
 
 	@Test
-	void waiterGetsItsLockAlthoughTheConnectionThatHearsOfItWasKilled() throws Exception {
+	void waiterGetsItsLockAlthoughTheNotificationConnectionWasKilled() throws Exception {
 		HikariDataSource pool = pool(Database.POSTGRESQL, 30);
 		JdbcLockStore one = store(pool, 2);
 		JdbcLockStore other = store(pool, 2);
@@ -90,7 +90,7 @@ class JdbcFaultsIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void applicationThatHasTakenAllConnectionsStopsNoRenewalAndNoRelease(Database database) throws Exception {
+	void exhaustedApplicationPoolBlocksNeitherRenewalNorRelease(Database database) throws Exception {
 		HikariDataSource pool = pool(database, 8);
 		pool.setConnectionTimeout(1_000);
 		JdbcLockStore store = store(pool, 1);

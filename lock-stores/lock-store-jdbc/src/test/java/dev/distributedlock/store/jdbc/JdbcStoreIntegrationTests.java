@@ -212,7 +212,7 @@ class JdbcStoreIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void rowsThatNobodyUsesAreDeletedAndTokensGoOnRising(Database database) throws Exception {
+	void rowsThatNobodyUsesAreDeletedAndTokensKeepRising(Database database) throws Exception {
 		HikariDataSource pool = database.pool(10);
 		JdbcLockStore store = storeWithTable(pool);
 		long first = acquire(store, "one");
@@ -256,7 +256,7 @@ class JdbcStoreIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void missingTableIsToldWithTheNextStep(Database database) {
+	void missingTableIsReportedWithTheNextStep(Database database) {
 		JdbcLockStore store = store(database.pool(10));
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> await(store.probe()))
 			.withMessageContaining(this.table)
@@ -269,7 +269,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@Test
-	void databaseThatTakesNoWritesIsWorthATry() {
+	void readOnlyDatabaseIsRetryable() {
 		storeWithTable(Database.POSTGRESQL.pool(10));
 		JdbcLockStore store = store(Database.POSTGRESQL.pool(10,
 				(config) -> config.setConnectionInitSql("set default_transaction_read_only=on")));
@@ -281,7 +281,7 @@ class JdbcStoreIntegrationTests {
 		}
 	}
 
-	/** PostgreSQL only warns if the time limit ends its wait for a replica. */
+	/** PostgreSQL only warns if the timeout ends its wait for a replica. */
 	@Test
 	void grantThatNoSynchronousReplicaHasConfirmedFails() {
 		HikariDataSource operator = Database.POSTGRESQL.pool(10);
@@ -312,13 +312,13 @@ class JdbcStoreIntegrationTests {
 	}
 
 	@Test
-	void poolOfReadOnlyConnectionsIsUsedForWritesAllTheSame() {
+	void poolOfReadOnlyConnectionsIsStillUsedForWrites() {
 		JdbcLockStore store = storeWithTable(Database.POSTGRESQL.pool(10, (config) -> config.setReadOnly(true)));
 		assertThat(acquire(store, "one")).isPositive();
 	}
 
 	@Test
-	void missingRightsAreToldWithTheNextStep() {
+	void missingPrivilegesAreReportedWithTheNextStep() {
 		HikariDataSource operator = Database.POSTGRESQL.pool(10);
 		storeWithTable(operator);
 		String visitor = "v" + this.table;
@@ -329,7 +329,7 @@ class JdbcStoreIntegrationTests {
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse());
 	}
 
-	/** As CockroachDB, which has the protocol of PostgreSQL. */
+	/** Like CockroachDB, which uses the PostgreSQL protocol. */
 	@Test
 	void databaseWithoutNotificationsNeedsTheOptionThatSaysSo() {
 		HikariDataSource operator = Database.POSTGRESQL.pool(10);
@@ -351,7 +351,7 @@ class JdbcStoreIntegrationTests {
 		assertThat(await(silent.revoke(KEY, acquire(silent, "one")))).isTrue();
 	}
 
-	/** Each of them asks for itself, about once a second. */
+	/** Each of them retries on its own, about once a second. */
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
 	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) {

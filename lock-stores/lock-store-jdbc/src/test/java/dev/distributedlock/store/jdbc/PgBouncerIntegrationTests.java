@@ -54,7 +54,7 @@ class PgBouncerIntegrationTests {
 	}
 
 	@Test
-	void sessionsOfTheApplicationStayAsTheyAre() throws SQLException {
+	void applicationSessionsStayAsTheyAre() throws SQLException {
 		try (JdbcLockStore one = new JdbcLockStore(this.application);
 				JdbcLockStore other = new JdbcLockStore(this.application)) {
 			one.createTable();

@@ -86,7 +86,7 @@ class PostgresChannelTests {
 
 	/** Any role of the database can send it. */
 	@Test
-	void textThatIsNoMessageIsIgnored() throws SQLException {
+	void payloadThatIsNotAMessageIsIgnored() throws SQLException {
 		LockKey key = LockKey.of("orders", 42);
 		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
 				PostgresChannel channel = channel(() -> Session.open(pool, TIMEOUT))) {
@@ -106,7 +106,7 @@ class PostgresChannelTests {
 
 	/** As in an application server whose driver has another class loader. */
 	@Test
-	void dataSourceWithoutASuitableConnectionIsAskedLessAndLess() {
+	void dataSourceWithoutASuitableConnectionIsRetriedWithBackoff() {
 		try (PostgresChannel channel = channel(() -> {
 			throw new SQLException("Not a connection of PostgreSQL");
 		})) {
@@ -117,7 +117,7 @@ class PostgresChannelTests {
 		}
 	}
 
-	/** The engine then subscribes again, and must hear each message once. */
+	/** The engine then subscribes again, and must receive each message once. */
 	@Test
 	void subscriptionThatFailsForLackOfThreadsLeavesNoListener() {
 		JdbcLockStoreOptions options = JdbcLockStoreOptions.builder().dialect("postgresql").build();

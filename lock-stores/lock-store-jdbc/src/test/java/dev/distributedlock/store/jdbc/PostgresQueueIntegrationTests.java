@@ -143,7 +143,7 @@ class PostgresQueueIntegrationTests {
 	}
 
 	@Test
-	void waitersJoinAskAgainAndLeaveAlthoughTheRowChangesBeforeEachStatement() throws SQLException {
+	void waitersJoinRetryAndLeaveAlthoughTheRowChangesBeforeEachStatement() throws SQLException {
 		put(heldWith("first"));
 		Connection busy = before(() -> this.connection.createStatement()
 			.executeUpdate("update " + this.name + " set version=version+1"));
@@ -164,7 +164,7 @@ class PostgresQueueIntegrationTests {
 	}
 
 	@Test
-	void waiterThatIsGrantedTheLockWhileItAsksAgainDoesNotJoinAgain() throws SQLException {
+	void waiterThatIsGrantedTheLockWhileItRetriesDoesNotJoinAgain() throws SQLException {
 		put(held(waiter("first", "dl_one", read().now() - 2 * SECOND)));
 		Connection racing = before(
 				() -> (this.statements == 2) && this.other.release(this.connection, KEY, "holder", 1));

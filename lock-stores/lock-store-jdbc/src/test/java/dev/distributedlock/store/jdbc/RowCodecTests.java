@@ -33,7 +33,7 @@ class RowCodecTests {
 	}
 
 	@Test
-	void ownerThatHoldsAloneHasTheColumns() {
+	void exclusiveHolderIsStoredInColumns() {
 		attempt("one", 1);
 		LockRow row = RowCodec.row(this.lock, 7);
 		assertThat(row.owner()).isEqualTo("one");
@@ -43,7 +43,7 @@ class RowCodecTests {
 	}
 
 	@Test
-	void waitersAndThoseWhoShareAreReadBack() {
+	void waitersAndSharedHoldersAreReadBack() {
 		attempt("one", 5);
 		attempt("two", 5);
 		attempt("writer", 1);
@@ -53,7 +53,7 @@ class RowCodecTests {
 	}
 
 	@Test
-	void waitersBehindAnOwnerThatHoldsAloneAreReadBack() {
+	void waitersBehindAnExclusiveHolderAreReadBack() {
 		attempt("one", 1);
 		attempt("two", 1);
 		attempt("three", 3);
@@ -79,7 +79,7 @@ class RowCodecTests {
 	}
 
 	@Test
-	void formatOfANewerVersionIsRefused() {
+	void formatOfANewerVersionIsRejected() {
 		LockRow row = new LockRow(1, null, null, 0, 0, 0, 0, "2\nH\tone\n");
 		assertThatIllegalStateException().isThrownBy(() -> RowCodec.record(row)).withMessageContaining("format 2");
 	}
@@ -93,7 +93,7 @@ class RowCodecTests {
 	}
 
 	@Test
-	void keysThatADatabaseMightTakeForOneHaveDifferentIds() {
+	void keysThatADatabaseMightTreatAsEqualHaveDifferentIds() {
 		assertThat(List.of("a", "A", "a ", "ä", "a\u0308").stream().map(LockKey::of).map(Names::id))
 			.doesNotHaveDuplicates()
 			.allMatch((id) -> id.matches("[0-9a-f]{64}"));

@@ -20,21 +20,21 @@ class SqlProblemTests {
 			"42000, 1142, NO_PERMISSION", "28P01, 0, NO_LOGIN", "42703, 0, OTHER_TABLE", "42S22, 1054, OTHER_TABLE",
 			"42601, 0, UNFIT_SERVER", "42883, 0, UNFIT_SERVER", "0A000, 0, UNFIT_SERVER", "42000, 1049, OTHER",
 			"22001, 0, OTHER", "S0002, 9002, OTHER" })
-	void stateOrNumberTellsWhatIsWrong(String state, int code, SqlProblem problem) {
+	void sqlStateOrErrorCodeIdentifiesTheProblem(String state, int code, SqlProblem problem) {
 		assertThat(SqlProblem.of(new SQLException("text", state, code))).isEqualTo(problem);
 	}
 
 	/** The state of most errors is only "S" and a number that has no general meaning. */
 	@ParameterizedTest
 	@CsvSource({ "208, NO_TABLE", "3906, READ_ONLY", "1222, PASSING", "40613, PASSING" })
-	void sqlServerTellsByItsNumbers(int code, SqlProblem problem) {
+	void sqlServerFailuresAreClassifiedByErrorCode(int code, SqlProblem problem) {
 		assertThat(SqlProblem.ofDatabase(new SQLException("text", "S0002", code),
 				"com.microsoft.sqlserver.jdbc.SQLServerException"))
 			.isEqualTo(problem);
 	}
 
 	@Test
-	void oracleTellsByItsNumbers() {
+	void oracleFailuresAreClassifiedByErrorCode() {
 		assertThat(SqlProblem.of(new SQLException("ORA-00942: table or view does not exist", "42000", 942)))
 			.isEqualTo(SqlProblem.NO_TABLE);
 		assertThat(SqlProblem.of(new SQLException("ORA-01031: insufficient privileges", "72000", 1031)))
@@ -52,7 +52,7 @@ class SqlProblemTests {
 	}
 
 	@Test
-	void onlyWhatMayPassIsWorthATry() {
+	void onlyTransientFailuresAreRetryable() {
 		assertThat(SqlProblem.exception(new SQLException("gone", "08006"), "locks").isRetryable()).isTrue();
 		assertThat(SqlProblem.exception(new SQLException("read-only", "25006"), "locks").isRetryable()).isTrue();
 		assertThat(SqlProblem.exception(new SQLException("no table", "42P01"), "locks").isRetryable()).isFalse();

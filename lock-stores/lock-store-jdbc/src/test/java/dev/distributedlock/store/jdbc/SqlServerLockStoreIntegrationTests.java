@@ -6,7 +6,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The contract on SQL Server, if there is an address of one.
+ * The contract on SQL Server, if an address is configured.
  */
 @ParameterizedClass(allowZeroInvocations = true)
 @MethodSource("database")

@@ -109,11 +109,11 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@Test
-	void waitMayBeEndless() throws Exception {
+	void waitMayBeUnlimited() throws Exception {
 		Connection connection = mock(Connection.class, RETURNS_DEEP_STUBS);
 		given(connection.getMetaData().getDatabaseProductName()).willReturn("PostgreSQL");
 		given(connection.getMetaData().getDatabaseProductVersion()).willReturn("18.0");
-		// The first answer is for the check of the statement.
+		// The first response is for the check of the statement.
 		given(connection.prepareStatement(anyString()).executeQuery().next()).willReturn(false, false, true);
 		TransactionLocks locks = TransactionLocks.of(connection, TransactionLocks.DEFAULT_TABLE,
 				/* create= */ false);
@@ -122,7 +122,7 @@ class TransactionLocksIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void transactionThatFailedToLockGoesOn(Database database) throws Exception {
+	void transactionThatFailedToLockContinues(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(3);
 				Connection one = transaction(pool);
 				Connection other = transaction(pool)) {
@@ -139,7 +139,7 @@ class TransactionLocksIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void connectionWithoutATransactionIsRefused(Database database) throws Exception {
+	void connectionWithoutATransactionIsRejected(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(1)) {
 			TransactionLocks locks = locks(pool);
 			try (Connection connection = pool.getConnection()) {
@@ -151,7 +151,7 @@ class TransactionLocksIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MARIADB", "H2" })
-	void tableThatIsMissingOrEmptyIsRefused(Database database) throws Exception {
+	void tableThatIsMissingOrEmptyIsRejected(Database database) throws Exception {
 		try (HikariDataSource pool = database.pool(1); Connection connection = pool.getConnection()) {
 			String table = Database.newTable();
 			assertThatExceptionOfType(SQLException.class)
@@ -184,7 +184,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@Test
-	void tableWhoseRowsCannotBeLockedIsRefused() throws Exception {
+	void tableWhoseRowsCannotBeLockedIsRejected() throws Exception {
 		try (HikariDataSource pool = Database.MARIADB.pool(2); Connection connection = pool.getConnection()) {
 			String table = Database.newTable();
 			TransactionLocks.of(connection, table, /* create= */ true);
@@ -201,7 +201,7 @@ class TransactionLocksIntegrationTests {
 	}
 
 	@Test
-	void databaseWithoutTheStatementIsRefused() throws SQLException {
+	void databaseWithoutTheStatementIsRejected() throws SQLException {
 		Connection connection = mock(Connection.class, RETURNS_DEEP_STUBS);
 		given(connection.getMetaData().getDatabaseProductName()).willReturn("PostgreSQL");
 		given(connection.getMetaData().getDatabaseProductVersion()).willReturn("13.0.0");
@@ -214,7 +214,7 @@ class TransactionLocksIntegrationTests {
 
 	/** TiDB calls itself MySQL, and returns the row to everybody. */
 	@Test
-	void databaseThatIgnoresTheLockOfARowIsRefused() throws SQLException {
+	void databaseThatIgnoresTheLockOfARowIsRejected() throws SQLException {
 		Connection connection = mock(Connection.class, RETURNS_DEEP_STUBS);
 		given(connection.getMetaData().getDatabaseProductName()).willReturn("MySQL");
 		given(connection.getMetaData().getDatabaseProductVersion()).willReturn("8.0.11-TiDB-v8.5.6");
@@ -242,7 +242,7 @@ class TransactionLocksIntegrationTests {
 		}
 	}
 
-	/** The server lets administrators lock rows, and refuses other users. */
+	/** The server lets administrators lock rows, and rejects other users. */
 	@ParameterizedTest
 	@EnumSource(names = { "MARIADB", "MYSQL" })
 	void replicaOfMySqlGrantsNoLock(Database database) throws Exception {

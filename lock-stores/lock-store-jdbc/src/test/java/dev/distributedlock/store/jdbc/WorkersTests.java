@@ -183,7 +183,7 @@ class WorkersTests {
 		attempt.join();
 	}
 
-	/** Each check of a dead connection takes its whole time. */
+	/** Each validation of a dead connection takes the full timeout. */
 	@Test
 	void failoverCostsOneCheckUntilTheNextConnection() throws Exception {
 		occupy(3).countDown();
@@ -195,7 +195,7 @@ class WorkersTests {
 	}
 
 	@Test
-	void workThatLosesAgainstAnotherTransactionIsRepeated() {
+	void workThatConflictsWithAnotherTransactionIsRetried() {
 		AtomicInteger attempts = new AtomicInteger();
 		CompletionStage<Boolean> answer = this.workers.call(Urgency.ATTEMPT, (connection) -> {
 			if (attempts.incrementAndGet() < 4) {

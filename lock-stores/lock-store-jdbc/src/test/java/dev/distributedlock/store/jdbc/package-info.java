@@ -1,5 +1,5 @@
 /**
- * Tests of the store in a relational database.
+ * Tests for the JDBC store.
  */
 @NullMarked
 package dev.distributedlock.store.jdbc;

@@ -15,7 +15,7 @@ import org.redisson.config.SubscriptionMode;
  */
 final class Clients {
 
-	/** Longer than a busy machine stands still, in milliseconds. */
+	/** Longer than any pause of a busy machine, in milliseconds. */
 	private static final int PATIENT = 15_000;
 
 	private Clients() {
@@ -26,7 +26,7 @@ final class Clients {
 		});
 	}
 
-	/** Connects a client that soon gives up on a server that does not answer. */
+	/** Connects a client that times out quickly if the server does not respond. */
 	static RedissonClient connectHasty(RedisServer server) {
 		return connect(server, (config) -> config.useSingleServer().setTimeout(2000));
 	}

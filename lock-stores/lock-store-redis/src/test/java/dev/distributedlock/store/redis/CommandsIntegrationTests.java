@@ -53,7 +53,7 @@ class CommandsIntegrationTests {
 		this.server.close();
 	}
 
-	/** Goes on with a client that soon gives up. */
+	/** Continues with a client that times out quickly. */
 	private void connectHasty() {
 		this.store.close();
 		this.client.shutdown(0, 2, TimeUnit.SECONDS);
@@ -63,8 +63,7 @@ class CommandsIntegrationTests {
 
 	@Test
 	void commandsIssuedTogetherShareFewConnections() throws IOException {
-		// With ten or more, Redisson gives each command under way a connection of its
-		// own.
+		// With ten or more, Redisson gives each in-flight command its own connection.
 		RedissonClient large = Clients.connect(this.server,
 				(config) -> config.useSingleServer().setConnectionPoolSize(24));
 		try (RedissonLockStore own = new RedissonLockStore(large, "lock"); RespClient monitor = this.server.client()) {
@@ -120,9 +119,9 @@ class CommandsIntegrationTests {
 			.allMatch((result) -> result instanceof Acquired);
 	}
 
-	/** A batch ends without an answer to the calls that met this error. */
+	/** A batch ends without a response to the calls that hit this error. */
 	@Test
-	void everyCommandOfABatchIsToldThatTheServerIsLoading() {
+	void everyCommandOfABatchReportsThatTheServerIsLoading() {
 		RedisVersion.REDIS_7.assumePresent();
 		try (RedisServer loading = RedisServer.start(RedisVersion.REDIS_7, "--enable-debug-command", "yes",
 				"--loading-process-events-interval-bytes", "1024", "--rdbcompression", "no")) {
@@ -231,7 +230,7 @@ class CommandsIntegrationTests {
 	}
 
 	@Test
-	void connectionsToADemotedMasterAreConnectedAnew() {
+	void connectionsToADemotedMasterAreReopened() {
 		await(List.of(acquire(1)));
 		await(List.of(this.store.renew(key(1), "owner", LockStore.ANY_GRANT, LEASE).toCompletableFuture()));
 		List<String> before = carriers();
@@ -248,7 +247,7 @@ class CommandsIntegrationTests {
 	}
 
 	@Test
-	void commandsUnderWayEndWhenTheClientIsShutDown() {
+	void inFlightCommandsEndWhenTheClientIsShutDown() {
 		connectHasty();
 		await(List.of(this.store.probe().toCompletableFuture()));
 		await(List.of(acquire(0)));
@@ -301,7 +300,7 @@ class CommandsIntegrationTests {
 		return answers.stream().map(CompletableFuture::join).toList();
 	}
 
-	/** Wait until all have answered or failed. */
+	/** Wait until all have responded or failed. */
 	private static void settle(List<? extends CompletableFuture<?>> answers) {
 		Awaitility.await("all answers")
 			.atMost(Duration.ofSeconds(60))

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Keys of the library's names that another application has filled with data of its own.
+ * Keys with the library's names that another application has filled with its own data.
  */
 @Tag("merge")
 class ForeignDataIntegrationTests {

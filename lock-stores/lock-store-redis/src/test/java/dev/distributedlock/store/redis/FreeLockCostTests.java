@@ -26,8 +26,7 @@ import org.junit.jupiter.api.condition.JRE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the work for a free lock within its budget. A debugger counts the instructions of
- * bytecode from the request to the end of the release, including those of the JDK. Unlike
+ * Keeps the work for an uncontended lock within its budget. A debugger counts the bytecode instructions from the request to the end of the release, including those of the JDK. Unlike
  * a time, that number does not depend on the machine or its load.
  */
 @Tag("merge")
@@ -37,10 +36,10 @@ class FreeLockCostTests {
 	private static final int BUDGET = 22_500;
 
 	@Test
-	void freeLockStaysWithinItsBudgetAndOneMoreStreamDoesNot() throws Exception {
+	void uncontendedLockStaysWithinItsBudgetAndOneMoreStreamDoesNot() throws Exception {
 		List<Integer> instructions = count();
 		System.out.println("Instructions for uncontended locks, and with planted work: " + instructions);
-		// On a busy machine, a single lock occasionally takes some hundred more.
+		// On a busy machine, a single lock occasionally takes a few hundred more.
 		assertThat(Collections.min(instructions.subList(0, FreeLocks.SAMPLES))).isLessThanOrEqualTo(BUDGET);
 		assertThat(instructions.get(FreeLocks.SAMPLES)).as("with planted work").isGreaterThan(BUDGET);
 	}

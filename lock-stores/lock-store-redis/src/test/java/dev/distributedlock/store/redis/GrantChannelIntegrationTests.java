@@ -28,7 +28,7 @@ import org.redisson.misc.CompletableFutureWrapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The subscription to grants when it fails half way.
+ * The subscription to grants when it fails halfway.
  */
 class GrantChannelIntegrationTests {
 
@@ -42,7 +42,7 @@ class GrantChannelIntegrationTests {
 	}
 
 	@Test
-	void subscriptionThatFailedHalfWayIsNotMadeTwice() {
+	void subscriptionThatFailedHalfwayIsNotMadeTwice() {
 		AtomicBoolean fails = new AtomicBoolean(true);
 		AtomicInteger resumed = new AtomicInteger();
 		List<Grant> grants = new CopyOnWriteArrayList<>();

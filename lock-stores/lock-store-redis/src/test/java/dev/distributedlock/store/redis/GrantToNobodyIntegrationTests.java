@@ -14,14 +14,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What a subscriber hears of a grant that its server took back as nobody was there to
- * receive it.
+ * Tests what a subscriber receives for a grant that its server withdrew because nobody was listening.
  */
 @Tag("merge")
 class GrantToNobodyIntegrationTests {
 
-	// A master that was demoted keeps its subscribers, and hears what its new master
-	// publishes.
+	// A demoted master keeps its subscribers, and receives what its new master publishes.
 	@Test
 	void subscriberOfReplicaIsNotGrantedWhatTheMasterHasTakenBack() throws IOException {
 		try (RedisServer master = RedisServer.start();

@@ -14,14 +14,14 @@ import org.redisson.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The first contact of a lazy client when it fails.
+ * Tests a lazy client whose first connection attempt fails.
  */
 class LazyConnectorTests {
 
 	private final AtomicInteger attempts = new AtomicInteger();
 
 	@Test
-	void errorCostsItsAttemptOnly() {
+	void errorFailsOnlyItsOwnAttempt() {
 		LazyConnector contact = new LazyConnector(client());
 		assertThat(attempt(contact)).failsWithin(Duration.ofSeconds(5))
 			.withThrowableThat()

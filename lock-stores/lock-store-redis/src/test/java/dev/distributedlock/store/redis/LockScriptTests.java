@@ -17,12 +17,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The scripts compile, and use no name that they do not define: Redis would find that
- * only when the line is run.
+ * The scripts compile, and use no name that they do not define: Redis would detect that only when the line runs.
  */
 class LockScriptTests {
 
-	/** What Redis and Lua 5.1 give to a script. */
+	/** What Redis and Lua 5.1 provide to a script. */
 	private static final Set<String> KNOWN = Set.of("redis", "KEYS", "ARGV", "string", "table", "math", "error",
 			"ipairs", "pairs", "pcall", "tonumber", "tostring", "type", "unpack");
 

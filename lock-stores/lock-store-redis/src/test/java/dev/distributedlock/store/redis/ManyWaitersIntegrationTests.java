@@ -26,7 +26,7 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a long line of callers for a lock that another instance holds.
+ * Tests a long queue of callers for a lock that another instance holds.
  */
 @Tag("merge")
 @Isolated("measures the heap")

@@ -33,7 +33,7 @@ class NameMappingIntegrationTests {
 	private final String prefix = "names-" + UUID.randomUUID();
 
 	@Test
-	void storeOnTheClientOfTheApplicationUsesOneKeyForAllTenants() {
+	void storeOnTheApplicationClientUsesOneKeyForAllTenants() {
 		// Its own server, which knows no script: the retry comes from another thread.
 		try (RedisServer server = RedisServer.start()) {
 			RedissonClient client = TenantMapper.as("startup",
@@ -64,7 +64,7 @@ class NameMappingIntegrationTests {
 	}
 
 	@Test
-	void storeRefusesAClientWhoseMapperNeedsATenant() {
+	void storeRejectsAClientWhoseMapperNeedsATenant() {
 		RedissonClient client = Clients.connect(RedisServer.shared(),
 				(config) -> TenantMapper.set(config, true).setLazyInitialization(true));
 		try {
@@ -85,7 +85,7 @@ class NameMappingIntegrationTests {
 	}
 
 	@Test
-	void mapperThatCannotBeFrozenIsRefused() {
+	void mapperThatCannotBeFrozenIsRejected() {
 		List.<UnaryOperator<String>>of((name) -> name.replace(':', '/'), (name) -> UUID.randomUUID() + name,
 				(name) -> name.contains(":lock:") ? "a:" + name : name)
 			.forEach((mapping) -> assertThatIllegalStateException().isThrownBy(() -> frozen(mapping))

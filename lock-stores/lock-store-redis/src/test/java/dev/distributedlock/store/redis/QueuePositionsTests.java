@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of what is known of places in queues.
+ * Tests the tracking of queue positions.
  */
 class QueuePositionsTests {
 
@@ -17,7 +17,7 @@ class QueuePositionsTests {
 	private final QueuePositions places = new QueuePositions(this.now::get);
 
 	@Test
-	void placeOfOneThatWasSeenIsKnownForTenSecondsAtLeast() {
+	void recordedPositionIsKeptForAtLeastTenSeconds() {
 		for (int i = 0; i < 20; i++) {
 			this.places.seen("owner-" + i, "place-" + i);
 			this.now.addAndGet(Duration.ofSeconds(1).toNanos());
@@ -28,7 +28,7 @@ class QueuePositionsTests {
 	}
 
 	@Test
-	void placeOfOneThatDoesNotAskAnyMoreIsForgottenWhenOthersAsk() {
+	void positionOfAnInactiveOwnerIsDiscardedWhenOthersRetry() {
 		this.places.seen("silent", "place");
 		for (int i = 0; i < 3; i++) {
 			this.now.addAndGet(Duration.ofSeconds(11).toNanos());
@@ -39,7 +39,7 @@ class QueuePositionsTests {
 	}
 
 	@Test
-	void strangerHasNoPlace() {
+	void unknownOwnerHasNoPosition() {
 		assertThat(this.places.of("stranger")).isEmpty();
 	}
 

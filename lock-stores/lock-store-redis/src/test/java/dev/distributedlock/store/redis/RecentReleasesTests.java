@@ -76,7 +76,7 @@ class RecentReleasesTests {
 	}
 
 	@Test
-	void releasesAreRepeatedAfterAReplicaWasMet() {
+	void releasesAreResentAfterReachingAReplica() {
 		release(1);
 		this.releases.metReplica();
 		assertThat(this.repeated).isEmpty();

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RedisErrorsTests {
 
 	@Test
-	void masterThatIsDemotedWhileItWaitsForReplicasIsWorthATry() {
+	void masterThatIsDemotedWhileItWaitsForReplicasIsRetryable() {
 		RedisException failure = new RedisException("UNBLOCKED force unblock from blocking operation, "
 				+ "instance state changed (master -> replica?). channel: [id: 0x1] command: (WAIT), params: [1, 1000]");
 		assertThat(RedisFailure.isReadOnly(failure)).isTrue();
@@ -22,7 +22,7 @@ class RedisErrorsTests {
 	}
 
 	@Test
-	void messageSaysTheReasonAndTheNextStepAndNotThePlaceInTheScript() {
+	void messageHasTheReasonAndTheNextStepButNotTheScriptPosition() {
 		String text = "OOM command not allowed when used memory > 'maxmemory'. script: db8d8f63, on @user_script:14.";
 		String message = "Redis could not acquire a lock: OOM command not allowed when used memory > 'maxmemory'. "
 				+ "Next step: the server's memory is full: raise 'maxmemory' or remove other data";
@@ -32,9 +32,9 @@ class RedisErrorsTests {
 			.hasMessage(message);
 	}
 
-	/** Redisson says so of the connections to a master that was replaced. */
+	/** Redisson reports this for connections to a replaced master. */
 	@Test
-	void onlyTheEndOfTheWholeClientIsNotWorthATry() {
+	void onlyShutdownOfTheWholeClientIsNotRetryable() {
 		assertThat(RedisFailure.of("acquire a lock",
 				new RedissonShutdownException("Redis client 10.0.0.1/10.0.0.1:6379 is shutdown")))
 			.hasMessageContaining("no connection")
@@ -45,7 +45,7 @@ class RedisErrorsTests {
 	}
 
 	@Test
-	void serverWithoutRoomForAnotherConnectionIsWorthATry() {
+	void serverWithoutRoomForAnotherConnectionIsRetryable() {
 		RedisException failure = new RedisException(
 				"ERR max number of clients reached. channel: [id: 0x1] command: (PING), params: []");
 		assertThat(RedisFailure.of("acquire a lock", failure)).hasMessageContaining("MAXCLIENTS")

@@ -51,7 +51,7 @@ final class RedisStoreView implements StoreView {
 		return names;
 	}
 
-	/** They may stay for three seconds. */
+	/** They may remain for three seconds. */
 	private boolean isNotes(String name) {
 		if (!name.matches(".*:\\{b[0-6][0-9]}:asked:.*")) {
 			return false;

@@ -39,7 +39,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What happens to locks when something happens to Redis.
+ * Tests how locks behave during Redis faults.
  */
 @Tag("proof")
 @ParameterizedClass
@@ -79,7 +79,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void tokensGoOnRisingWhenAllDataIsLost() throws Exception {
+	void tokensKeepRisingWhenAllDataIsLost() throws Exception {
 		long before = acquire("a");
 		this.server.send("FLUSHALL");
 		assertThat(get(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE))).as("the holder notices").isFalse();
@@ -208,7 +208,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void silentServerIsAnUnknownOutcomeThatIsWorthATry() throws Exception {
+	void silentServerIsAnUnknownOutcomeThatIsRetryable() throws Exception {
 		acquire("a");
 		this.server.pause();
 		long start = System.nanoTime();
@@ -225,7 +225,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void replicaRefusesAndItIsWorthATry() throws Exception {
+	void rejectionByAReplicaIsRetryable() throws Exception {
 		get(this.store.probe());
 		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
 		assertThat(failure(this.store.acquire(command(KEY, "a", false)))).returns(true, LockStoreException::isRetryable)
@@ -250,7 +250,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void replicaDoesNotTellThatALockIsLost() throws Exception {
+	void replicaDoesNotReportALockAsLost() throws Exception {
 		acquire("a");
 		assertThat(renewalByReplica("b")).hasMessageContaining("READONLY");
 	}
@@ -270,7 +270,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void replicaThatCannotWaitForOthersIsWorthATry() throws Exception {
+	void replicaThatCannotWaitForOthersIsRetryable() throws Exception {
 		acquire("a");
 		demote();
 		try (RedissonLockStore replicated = new RedissonLockStore(this.client, "lock", 1)) {
@@ -307,7 +307,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void tooFewReplicasRefuseAndItIsWorthATry() throws Exception {
+	void rejectionForTooFewReplicasIsRetryable() throws Exception {
 		this.server.send("CONFIG", "SET", "min-replicas-to-write", "1");
 		assertThat(failure(this.store.acquire(command(KEY, "a", false)))).returns(true, LockStoreException::isRetryable)
 			.hasMessageContaining("NOREPLICAS");
@@ -316,7 +316,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void busyServerIsWorthATry() throws Exception {
+	void busyServerIsRetryable() throws Exception {
 		get(this.store.probe());
 		this.server.send("CONFIG", "SET", "lua-time-limit", "10");
 		try (RespClient busy = this.server.client()) {
@@ -451,7 +451,7 @@ class RedissonLockStoreFaultIntegrationTests {
 	}
 
 	@Test
-	void clientThatWasShutDownIsNotWorthATry() throws Exception {
+	void clientThatWasShutDownIsNotRetryable() throws Exception {
 		RedissonClient closed = Clients.connect(this.server);
 		closed.shutdown(0, 2, TimeUnit.SECONDS);
 		RedissonLockStore own = new RedissonLockStore(closed, "lock");

@@ -37,7 +37,7 @@ class RedissonLockStoreIntegrationTests extends RedissonLockStoreContract implem
 	}
 
 	@Test
-	void ownersWithoutAChannelInTheirRecordAreToldOfARevocation() {
+	void ownersWithoutAChannelInTheirRecordAreNotifiedOfARevocation() {
 		List<String> told = new CopyOnWriteArrayList<>();
 		AtomicBoolean subscribed = new AtomicBoolean();
 		try (Subscription subscription = store().subscribe(new StoreListener() {

@@ -22,7 +22,7 @@ class RedissonVersionTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2.15.2", "3.9.1", "3.17.7", "3.43.1-SNAPSHOT" })
-	void olderVersionIsRefused(String version) {
+	void olderVersionIsRejected(String version) {
 		assertThatIllegalStateException().isThrownBy(() -> RedissonVersion.check(version))
 			.withMessageContainingAll("has Redisson " + version, "Use Redisson " + RedissonVersion.OLDEST);
 	}
@@ -52,7 +52,7 @@ class RedissonVersionTests {
 	}
 
 	@Test
-	void otherMissingClassesAreNoMismatch() {
+	void otherMissingClassesAreNotAMismatch() {
 		assertThat(RedissonVersion
 			.mismatch(from("org.redisson.codec.LZ4Codec", new NoClassDefFoundError("net/jpountz/lz4/LZ4Factory"))))
 			.isNull();

@@ -17,8 +17,7 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The contract between an instance whose scripts are those of the first release and one
- * of today, as in a rolling upgrade. Never change the scripts below {@code format-1},
+ * The contract between an instance whose scripts are those of the first release and a current one, as in a rolling upgrade. Never change the scripts below {@code format-1},
  * which run in production, but only the two that adapt their arguments.
  */
 @Tag("proof")
@@ -48,7 +47,7 @@ class RollingUpgradeIntegrationTests extends RedissonLockStoreContract {
 	}
 
 	@Test
-	void lockOfALaterFormatIsRefused() {
+	void lockOfALaterFormatIsRejected() {
 		RedisServer server = RedisServer.shared();
 		LockKey key = LockKey.of("upgrade", 1);
 		String name = new RedisKeys("later").lock(key);

@@ -31,9 +31,7 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The scripts and the store in memory, two programs for one contract, answer the same to
- * the same random commands: owners that hold alone, share and count, that wait, ask
- * again, renew, let go, exchange and leave the queue.
+ * The scripts and the in-memory store, two implementations of one contract, return the same results for the same random commands: exclusive owners, readers and permit holders that wait, retry, renew, release, exchange and leave the queue.
  */
 @ParameterizedClass
 @EnumSource
@@ -69,7 +67,7 @@ class SameAsInMemoryIntegrationTests {
 	}
 
 	@Test
-	void randomCommandsHaveTheSameAnswers() throws Exception {
+	void randomCommandsHaveTheSameResults() throws Exception {
 		subscribe();
 		// Always the same ones, so that a build fails only for what has changed.
 		long first = Long.getLong("same.seed", 1);
@@ -86,7 +84,7 @@ class SameAsInMemoryIntegrationTests {
 		assertThat(denied).isGreaterThan(runs * 5);
 	}
 
-	/** Else nobody listens, and who waits is left out as one that has died. */
+	/** Otherwise nobody listens, and waiters are skipped as if they had died. */
 	private void subscribe() {
 		List<Boolean> resumed = new ArrayList<>();
 		this.redis.subscribe(new StoreListener() {
@@ -140,7 +138,7 @@ class SameAsInMemoryIntegrationTests {
 				}
 				default -> {
 					log.add("release " + owner + " -> " + get(store.release(key, owner, tokens[one])));
-					// One that is not known to be held may be so nevertheless.
+					// A lock that is not known to be held may still be held.
 					get(store.release(key, owner));
 					lives[one]++;
 					tokens[one] = LockStore.ANY_GRANT;

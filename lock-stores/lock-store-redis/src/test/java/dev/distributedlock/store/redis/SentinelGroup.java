@@ -56,7 +56,7 @@ public final class SentinelGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Starts a sentinel that never hears of a failover, because it cannot log in.
+	 * Starts a sentinel that never detects a failover, because it cannot log in.
 	 * @return the sentinel
 	 */
 	public RedisServer startIsolatedSentinel() {

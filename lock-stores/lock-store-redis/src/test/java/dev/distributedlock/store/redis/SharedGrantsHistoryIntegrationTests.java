@@ -27,11 +27,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Random histories of the scripts, checked against what a lock is: nobody holds it
- * together with one that excludes it, tokens rise, nobody waits for a lock that is free.
+ * Random script histories, checked against the lock invariants: conflicting owners never hold a lock together, tokens rise, and nobody waits for an available lock.
  */
 // Times are those of this JVM: a lease certainly lasts until it has passed since the
-// command was sent, and is certainly over when it has passed since the answer came.
+// command was sent, and is certainly over when it has passed since the response arrived.
 @ParameterizedClass
 @EnumSource
 @Tag("merge")
@@ -81,7 +80,7 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	@Test
-	void nobodyHoldsTogetherWithOneThatExcludesItAndNobodyWaitsForAFreeLock() throws Exception {
+	void conflictingOwnersNeverOverlapAndNobodyWaitsForAnAvailableLock() throws Exception {
 		for (int seed = 0; seed < SEEDS; seed++) {
 			Random random = new Random(seed);
 			this.history.clear();
@@ -233,12 +232,11 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	/**
-	 * The messages that were sent with the last answer. One who asks may be told as well,
-	 * if others came first and the lock is enough for all of them.
+	 * The messages that were sent with the last response. The requester may be notified as well, if others came first and the lock has room for all of them.
 	 */
 	private List<Told> hear(@Nullable Owner asking) throws IOException {
 		List<Told> told = new ArrayList<>();
-		// The answer comes behind all messages that were sent before.
+		// The response arrives after all messages that were sent earlier.
 		List<?> message = (List<?>) Objects.requireNonNull(this.channel.send("PING"));
 		while (message.get(0).equals("message")) {
 			String[] lines = ((String) message.get(2)).split("\n", 6);
@@ -297,8 +295,8 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	/**
-	 * Where listeners are not counted, a waiter that asks nothing for three seconds loses
-	 * its place. A history takes much less, unless this process stands still.
+	 * Where listeners are not counted, a waiter that does not retry for three seconds loses
+	 * its place. A history takes much less, unless this process is paused.
 	 */
 	private boolean maybeSilent(String trusted, long received) {
 		return trusted.equals("0") && received - this.begun > TimeUnit.MILLISECONDS.toNanos(2500);

@@ -29,8 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * What happens to locks that several hold when something happens to Redis, and what they
- * cost.
+ * Tests how shared locks behave during Redis faults, and what they cost.
  */
 @ParameterizedClass
 @EnumSource
@@ -83,7 +82,7 @@ class SharedGrantsIntegrationTests {
 	}
 
 	@Test
-	void tokensGoOnRisingWhenAllDataIsLostAndTheHoldersFindOut() throws Exception {
+	void tokensKeepRisingWhenAllDataIsLostAndTheHoldersDetectTheLoss() throws Exception {
 		granted(reader("a", false));
 		long before = granted(reader("b", false)).token();
 		this.server.send("FLUSHALL");
@@ -131,7 +130,7 @@ class SharedGrantsIntegrationTests {
 	}
 
 	@Test
-	void keyOfAnotherApplicationIsRefusedAndNotTouched() {
+	void keyOfAnotherApplicationIsRejectedAndNotTouched() {
 		String name = new RedisKeys("lock").lock(KEY);
 		this.server.send("HSET", name, "field", "mine");
 		for (CompletionStage<?> answer : List.of(this.store.acquire(reader("a", false)),
@@ -178,7 +177,7 @@ class SharedGrantsIntegrationTests {
 	}
 
 	@Test
-	void thousandsThatGiveUpTogetherDoNotHaveTheServerLookAtAllOfThem() throws Exception {
+	void thousandsOfWaitersThatGiveUpTogetherDoNotCauseQueueScans() throws Exception {
 		granted(alone("holder", false));
 		for (int i = 0; i < 2000; i++) {
 			assertThat(get(this.store.acquire(alone("waiter-" + i, true)))).isInstanceOf(Denied.class);
@@ -197,7 +196,7 @@ class SharedGrantsIntegrationTests {
 	}
 
 	@Test
-	void releaseToVeryManyReadersIsDoneInPieces() {
+	void releaseToVeryManyReadersIsDoneInBatches() {
 		RedisKeys keys = new RedisKeys("lock");
 		RespClient somebody = this.server.client();
 		somebody.send("SUBSCRIBE", "somebody");

@@ -22,10 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What becomes of those who wait where it is not known who listens, as with Sentinel and
- * in a cluster: whoever asks keeps its place, and an instance that has died with many of
- * them holds up nobody for long. The times are real ones, so one version of Redis has to
- * do; the scripts themselves are tried on all.
+ * Tests waiters in topologies where listeners cannot be counted, such as Sentinel and clusters: a waiter that retries keeps its place, and a dead instance with many waiters does not delay others for long. The tests run in real time, so they use only one Redis version; the scripts themselves are tested on all versions.
  */
 @Tag("proof")
 @ParameterizedClass
@@ -56,7 +53,7 @@ class SilentWaitersIntegrationTests {
 	}
 
 	@Test
-	void fairWaitersOfADeadInstanceAreLeftOutTogether() {
+	void fairWaitersOfADeadInstanceAreSkippedTogether() {
 		held(1, 1);
 		delaysTheLivingOneForSeconds(1, 1);
 	}
@@ -76,7 +73,7 @@ class SilentWaitersIntegrationTests {
 	}
 
 	@Test
-	void waitersThatWereSilentWhileTheLockWasHeldAreLeftOutByItsRelease() {
+	void waitersThatWereSilentWhileTheLockWasHeldAreSkippedByItsRelease() {
 		held(1, 1);
 		dead(1);
 		asksForFiveSeconds("living", "living", 1);
@@ -181,7 +178,7 @@ class SilentWaitersIntegrationTests {
 		for (int i = 0; i < holders; i++) {
 			assertThat(release("holder-" + i)).isEqualTo(1L);
 		}
-		// Grants to the dead, who asked a moment ago.
+		// Grants to dead waiters that retried a moment ago.
 		delaysTheLivingOne(maxHolders, "living", Duration.ofMillis(2500), Duration.ofSeconds(5));
 		assertThat(this.server.send("EXISTS", this.keys.queue(KEY))).isEqualTo(0L);
 	}
@@ -192,7 +189,7 @@ class SilentWaitersIntegrationTests {
 		}
 	}
 
-	/** Many who wait, asked twice, and then no more. */
+	/** Many waiters that make two attempts and then stop. */
 	private void dead(int maxHolders) {
 		for (int i = 0; i < 2 * DEAD; i++) {
 			this.silentSince = System.nanoTime();
@@ -229,7 +226,7 @@ class SilentWaitersIntegrationTests {
 		assumeNoPauseSince(start);
 	}
 
-	/** Whoever asks nothing for three seconds is taken for dead. */
+	/** A waiter that does not retry for three seconds is considered dead. */
 	private static void assumeNoPauseSince(long start) {
 		Assumptions.assumeTrue(System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(2500),
 				"this process has stood still");

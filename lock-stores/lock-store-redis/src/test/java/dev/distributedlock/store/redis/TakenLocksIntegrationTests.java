@@ -22,7 +22,7 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Free locks, which one short script takes, or one script for many of them.
+ * Uncontended locks, acquired by one short script each, or by one script for many locks.
  */
 class TakenLocksIntegrationTests {
 
@@ -82,7 +82,7 @@ class TakenLocksIntegrationTests {
 	}
 
 	@Test
-	void ownerThatAsksAgainKeepsItsGrantAndAnotherIsDenied() {
+	void ownerThatRetriesKeepsItsGrantAndAnotherIsDenied() {
 		Acquired grant = (Acquired) acquire(3).join();
 		assertThat(((Acquired) acquire(3).join()).token()).isEqualTo(grant.token());
 		AcquireResult other = this.store

@@ -37,7 +37,7 @@ public class TenantMapper {
 		return set(config, (name) -> map(name, required));
 	}
 
-	/** Uses the setting of the servers, which is deprecated in Redisson 4. */
+	/** Uses the server-level setting, which is deprecated in Redisson 4. */
 	public static void setOnServers(Config config) {
 		set(servers(config), (name) -> map(name, false));
 	}

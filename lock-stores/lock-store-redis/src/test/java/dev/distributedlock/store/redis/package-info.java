@@ -1,5 +1,5 @@
 /**
- * Tests of the store on Redis, all against a real server.
+ * Tests for the Redis store, all against a real server.
  */
 @NullMarked
 package dev.distributedlock.store.redis;

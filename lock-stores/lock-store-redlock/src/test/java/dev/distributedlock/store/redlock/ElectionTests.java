@@ -66,7 +66,7 @@ class ElectionTests {
 		assertThat(this.stores.get(2).isHeld()).isFalse();
 	}
 
-	/** The others have a majority, but may answer first. */
+	/** The others have a majority, but may respond first. */
 	@Test
 	void denialWaitsForTheFirstStore() {
 		this.stores.get(1).vote("second");
@@ -125,7 +125,7 @@ class ElectionTests {
 	}
 
 	@Test
-	void releaseThatOvertakesTheAnswersEndsTheAttempt() {
+	void releaseThatOvertakesTheResponsesEndsTheAttempt() {
 		this.stores.forEach((store) -> store.slow = true);
 		CompletableFuture<AcquireResult> attempt = acquire("owner");
 		this.quorum.release(KEY, "owner");
@@ -136,7 +136,7 @@ class ElectionTests {
 
 	/** Otherwise, a minority would keep its votes until the lease has ended. */
 	@Test
-	void voteThatIsGivenAfterTheReleaseIsReleasedEvenIfItsAnswerIsLost() {
+	void voteThatIsGivenAfterTheReleaseIsReleasedEvenIfItsResponseIsLost() {
 		Store late = this.stores.get(2);
 		late.late = true;
 		assertThat(acquire("owner")).isCompletedWithValueMatching(Acquired.class::isInstance);
@@ -146,7 +146,7 @@ class ElectionTests {
 	}
 
 	@Test
-	void attemptThatIsRepeatedWhileItIsUnderWayHasOneGrant() {
+	void attemptThatIsRetriedWhileInFlightHasOneGrant() {
 		this.stores.forEach((store) -> store.slow = true);
 		CompletableFuture<AcquireResult> first = acquire("owner");
 		CompletableFuture<AcquireResult> second = acquire("owner");
@@ -166,8 +166,8 @@ class ElectionTests {
 	}
 
 	/**
-	 * While slow, its answers to attempts wait for {@link #answer}. While late, the
-	 * attempts themselves do, and their answers are lost. While disconnected, it gets
+	 * While slow, its responses to attempts wait for {@link #answer}. While late, the
+	 * attempts themselves do, and their responses are lost. While disconnected, it gets
 	 * none.
 	 */
 	private static final class Store extends DelegatingLockStore {

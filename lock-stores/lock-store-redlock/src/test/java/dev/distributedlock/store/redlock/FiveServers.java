@@ -29,7 +29,7 @@ final class FiveServers implements AutoCloseable {
 		this.servers.forEach(RedisServer::kill);
 	}
 
-	/** Connects an instance of an application, by a client for each server. */
+	/** Connects an application instance, with a client for each server. */
 	List<RedissonClient> connect() {
 		List<RedissonClient> connected = this.servers.stream().map(FiveServers::connect).toList();
 		this.clients.addAll(connected);

@@ -34,7 +34,7 @@ import static org.awaitility.Awaitility.await;
  */
 class RedlockIntegrationTests {
 
-	/** Longer than a busy machine stands still. */
+	/** Longer than any pause of a busy machine. */
 	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
 	private final FiveServers servers = new FiveServers();
@@ -50,7 +50,7 @@ class RedlockIntegrationTests {
 	}
 
 	@Test
-	void excludesWithRisingTokensWhileAMinorityIsAway() throws Exception {
+	void excludesWithRisingTokensWhileAMinorityIsUnavailable() throws Exception {
 		Instance one = instance("one", Duration.ofMillis(500));
 		Instance two = instance("two", Duration.ofMillis(500));
 		LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofSeconds(60));
@@ -139,7 +139,7 @@ class RedlockIntegrationTests {
 	}
 
 	@Test
-	void leaseIsLostWhenTheMajorityGoes() {
+	void leaseIsLostWhenTheMajorityFails() {
 		Instance one = instance("one");
 		LockLease lease = one.registry.acquire(LockRequest.of("orders", 42).leaseTime(Duration.ofSeconds(4)));
 		assertThat(lease.isValid()).isTrue();

@@ -113,7 +113,7 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 
 	/**
 	 * A lease does not end on all servers at the same moment. In between, the two that
-	 * are down would decide the vote, so a command fails and has to be repeated.
+	 * are down would decide the vote, so a command fails and has to be retried.
 	 */
 	@Override
 	public ConditionFactory eventually(String condition) {
@@ -152,7 +152,7 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 		return quorum;
 	}
 
-	/** What no server knows, because it was not acquired, needs no answer. */
+	/** A lock that no server knows, because it was not acquired, needs no response. */
 	@Test
 	@Override
 	public void commandsFailWithoutBlockingTheCallerWhenTheStoreIsGone() {
@@ -177,7 +177,7 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 		return new StoreView() {
 
 			/**
-			 * A lock is held if the three that run have it, and for as long as all do.
+			 * A lock is held if the three running servers have it, and for as long as all do.
 			 */
 			@Override
 			public Optional<Duration> remaining(LockKey key) {

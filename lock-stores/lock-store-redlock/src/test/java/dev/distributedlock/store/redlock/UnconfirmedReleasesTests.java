@@ -39,7 +39,7 @@ class UnconfirmedReleasesTests {
 	}
 
 	@Test
-	void attemptWhoseAnswersWereLostDoesNotKeepItsOwnerOut() {
+	void attemptWhoseResponsesWereLostDoesNotKeepItsOwnerOut() {
 		this.stores.forEach((store) -> store.disconnected = true);
 		assertThat(acquire("owner")).isCompletedExceptionally();
 		this.stores.forEach((store) -> store.disconnected = false);
@@ -65,7 +65,7 @@ class UnconfirmedReleasesTests {
 		assertThat(this.stores).noneMatch(Store::isHeld);
 	}
 
-	/** Otherwise, the lock would be lost when another store is away later. */
+	/** Otherwise, the lock would be lost when another store becomes unavailable later. */
 	@Test
 	void storeThatHasLostItsVoteVotesAgainAtTheNextRenewal() {
 		long token = ((Acquired) acquire("owner").join()).token();
@@ -79,7 +79,7 @@ class UnconfirmedReleasesTests {
 	}
 
 	@Test
-	void errorOfAStoreDoesNotEndTheRepetition() {
+	void storeErrorDoesNotStopTheRetries() {
 		assertThat(acquire("owner").join()).isInstanceOf(Acquired.class);
 		Store missing = this.stores.get(2);
 		missing.disconnected = true;
@@ -92,7 +92,7 @@ class UnconfirmedReleasesTests {
 	}
 
 	@Test
-	void errorOfAStoreCostsItNoRelease() {
+	void storeErrorDoesNotDropARelease() {
 		assertThat(acquire("owner").join()).isInstanceOf(Acquired.class);
 		this.stores.get(0).failing = true;
 		assertThat(this.quorum.release(KEY, "owner").toCompletableFuture().join()).isTrue();
@@ -109,8 +109,8 @@ class UnconfirmedReleasesTests {
 	}
 
 	/**
-	 * While disconnected, it loses the answers to attempts, and gets no releases. While
-	 * failing, it has no memory for a release.
+	 * While disconnected, it loses the responses to attempts, and gets no releases. While
+	 * failing, it runs out of memory on a release.
 	 */
 	private static final class Store extends DelegatingLockStore {
 

@@ -96,7 +96,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void storeOfTheApplicationWins() {
+	void applicationStoreWins() {
 		this.runner.withBean(InMemoryLockStore.class, () -> new InMemoryLockStore()).run((context) -> {
 			assertThat(context).hasSingleBean(LockStore.class).hasSingleBean(InMemoryLockStore.class);
 			assertThat(context).doesNotHaveBean(LockDataSource.class);
@@ -148,7 +148,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void withoutADataSourceTheStartIsRefused() {
+	void missingDataSourceFailsAtStartup() {
 		new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(JdbcLockStoreAutoConfiguration.class, DistributedLockAutoConfiguration.class))
@@ -158,7 +158,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void missingTableIsToldWithTheWaysToGetIt() {
+	void missingTableIsReportedWithTheWaysToGetIt() {
 		this.runner.withPropertyValues("distributed-lock.jdbc.initialize-schema=never").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("jdbc:h2:mem:", "distributed_lock");
@@ -168,7 +168,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void missingRightsAreTold() {
+	void missingPrivilegesAreReported() {
 		String url = newDatabase();
 		JdbcTemplate operator = new JdbcTemplate(h2(url));
 		operator.execute("create user visitor password 'v'");
@@ -186,7 +186,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void tableOfAnotherMakeIsTold() {
+	void incompatibleTableIsReported() {
 		String url = newDatabase();
 		new JdbcTemplate(h2(url)).execute("create table distributed_lock (id int)");
 		this.plain.withPropertyValues("spring.datasource.url=" + url)
@@ -195,7 +195,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void databaseThatIsAwayRefusesTheStartUnlessThatIsAllowed() {
+	void unavailableDatabaseFailsAtStartupUnlessThatIsAllowed() {
 		ApplicationContextRunner away = this.plain.withPropertyValues(
 				"spring.datasource.url=jdbc:postgresql://127.0.0.1:1/shop?password=secret",
 				"spring.datasource.hikari.connection-timeout=300", "distributed-lock.command-timeout=500ms");
@@ -257,7 +257,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void nameThatNoTableCanHaveIsTold() {
+	void invalidTableNameIsReported() {
 		this.plain.withPropertyValues("distributed-lock.jdbc.table=my-locks", "spring.datasource.url=" + newDatabase())
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(InvalidConfigurationPropertyValueException.class)
@@ -265,7 +265,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void databaseThatNobodyHasADialectForIsTold() {
+	void databaseWithoutADialectIsReported() {
 		this.plain.withPropertyValues("distributed-lock.jdbc.dialect=access", "spring.datasource.url=" + newDatabase())
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.hasMessageContaining("'access'")
@@ -273,7 +273,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void databaseThatDoesNotKnowTheStatementsIsTold() {
+	void databaseThatDoesNotKnowTheStatementsIsReported() {
 		this.plain
 			.withPropertyValues("distributed-lock.jdbc.dialect=sqlserver", "spring.datasource.url=" + newDatabase())
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
@@ -282,7 +282,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void poolThatTheApplicationHasEmptiedStopsNeitherRenewalNorRelease() {
+	void exhaustedApplicationPoolBlocksNeitherRenewalNorRelease() {
 		this.runner
 			.withPropertyValues("spring.datasource.hikari.maximum-pool-size=4",
 					"spring.datasource.hikari.connection-timeout=2000")
@@ -348,7 +348,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void dataSourceThatTellsNothingLendsFewOfItsConnections() {
+	void opaqueDataSourceLendsFewOfItsConnections() {
 		try (HikariDataSource pool = new HikariDataSource()) {
 			pool.setJdbcUrl(newDatabase());
 			pool.setMaximumPoolSize(8);

@@ -52,7 +52,7 @@ class LockDataSourceTests {
 	}
 
 	@Test
-	void connectionsLikeThoseOfAHikariPoolHaveTimeLimits() throws SQLException {
+	void connectionsLikeThoseOfAHikariPoolHaveTimeouts() throws SQLException {
 		try (HikariDataSource application = new HikariDataSource()) {
 			application.setDriverClassName(RecordingDriver.class.getName());
 			application.setJdbcUrl("jdbc:postgresql://db/shop");
@@ -62,7 +62,7 @@ class LockDataSourceTests {
 	}
 
 	@Test
-	void connectionsLikeThoseOfAnotherDataSourceHaveTimeLimits() throws SQLException {
+	void connectionsLikeThoseOfAnotherDataSourceHaveTimeouts() throws SQLException {
 		assertOnlyTheFirstConnectionMayTakeLong(
 				new SimpleDriverDataSource(new RecordingDriver(), "jdbc:postgresql://db/shop", "shop", ""));
 	}
@@ -96,7 +96,7 @@ class LockDataSourceTests {
 		}
 	}
 
-	/** Connects to another database than its address says. */
+	/** Connects to a different database than its address says. */
 	public static final class RecordingDriver extends org.postgresql.Driver implements Driver {
 
 		@Override

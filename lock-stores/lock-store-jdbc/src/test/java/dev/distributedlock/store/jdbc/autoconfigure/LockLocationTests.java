@@ -104,7 +104,7 @@ class LockLocationTests {
 	}
 
 	@Test
-	void schemaThatAProxySelectsIsRefusedUntilAPropertySettlesIt() {
+	void schemaThatAProxySelectsIsRejectedUntilAPropertySettlesIt() {
 		assertProxyIsRefused(source(DatabaseServer.POSTGRESQL), "set search_path to %s", "schema 'public'");
 		assertProxyIsRefused(source(DatabaseServer.MARIADB), "use %s", "database 'test'");
 	}
@@ -141,7 +141,7 @@ class LockLocationTests {
 		String schema = newSchema(server);
 		JdbcTemplate operator = new JdbcTemplate(server);
 		operator.execute("create role " + schema);
-		// Hides the function of the server, and the table of locks.
+		// Hides the server function and the lock table.
 		operator.execute(
 				"create function " + schema + ".pg_is_in_recovery() returns boolean language sql as 'select true'");
 		Map.of("set role " + schema, "permission denied", "set search_path to " + schema + ", pg_catalog",

@@ -160,7 +160,7 @@ class LocksInTransactionTests {
 			});
 	}
 
-	/** The first in the line waits for its commit. */
+	/** The first in line waits for its commit. */
 	@Test
 	void transactionThatHasTheLockTakesItAgainWhileOthersWait() {
 		this.runner.withBean(Stock.class).run((context) -> {
@@ -183,7 +183,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void callWithoutATransactionIsRefused() {
+	void callWithoutATransactionIsRejected() {
 		this.runner.withBean(NoTransaction.class)
 			.run((context) -> assertThatExceptionOfType(IllegalTransactionStateException.class)
 				.isThrownBy(() -> context.getBean(NoTransaction.class).sell("grinder"))
@@ -194,7 +194,7 @@ class LocksInTransactionTests {
 	 * Its connection would be returned, with the lock, before that transaction commits.
 	 */
 	@Test
-	void transactionOfAnotherDataSourceIsRefusedAlsoIfThePoolHasAutoCommitOff() {
+	void transactionOfAnotherDataSourceIsRejectedEvenIfThePoolHasAutoCommitOff() {
 		TransactionTemplate elsewhere = new TransactionTemplate(
 				new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:elsewhere")));
 		this.runner.withPropertyValues("spring.datasource.hikari.auto-commit=false")
@@ -210,7 +210,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void transactionOfJpaIsAcceptedAlsoIfThePoolHasAutoCommitOff() {
+	void transactionOfJpaIsAcceptedEvenIfThePoolHasAutoCommitOff() {
 		this.runner.withPropertyValues("spring.datasource.hikari.auto-commit=false")
 			.withUserConfiguration(Jpa.class)
 			.withBean(Stock.class)
@@ -218,7 +218,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void attributesOfLeasesAreRefusedAtTheStart() {
+	void attributesOfLeasesAreRejectedAtStartup() {
 		this.runner.withBean(WithLease.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidLockDeclarationException.class)
@@ -239,7 +239,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void lockWithALeaseIsRefusedAtTheStartIfThereIsNoStore() {
+	void lockWithALeaseIsRejectedAtStartupIfThereIsNoStore() {
 		this.runner.withPropertyValues("distributed-lock.store=none")
 			.withBean(Leased.class)
 			.run((context) -> assertThat(context).getFailure()
@@ -248,7 +248,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void childContextWithoutItsOwnTransactionAdviceIsRefusedAtTheStart() {
+	void childContextWithoutItsOwnTransactionAdviceIsRejectedAtStartup() {
 		withParent((child) -> child.withBean(Stock.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidLockDeclarationException.class)
@@ -275,7 +275,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
-	void applicationWithoutADatabaseIsRefusedAtTheStart() {
+	void applicationWithoutADatabaseIsRejectedAtStartup() {
 		locks().withBean(NoTransaction.class)
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOf(InvalidLockDeclarationException.class)

@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store in a relational database.
+ * Tests for the JDBC store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.jdbc.autoconfigure;

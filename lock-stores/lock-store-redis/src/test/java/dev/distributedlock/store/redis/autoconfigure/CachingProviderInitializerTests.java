@@ -35,7 +35,7 @@ class CachingProviderInitializerTests {
 	}
 
 	@Test
-	void providerOfTheApplicationIsTheOnlyOne() throws IOException {
+	void applicationProviderIsTheOnlyOne() throws IOException {
 		provide(Own.class);
 		assertThat(providers()).containsExactly(Own.class);
 		assertThat(providers("--spring.cache.type=jcache")).containsExactly(Own.class);
@@ -49,7 +49,7 @@ class CachingProviderInitializerTests {
 	}
 
 	@Test
-	void providerThatCannotBeUsedDoesNotPreventTheStart() throws IOException {
+	void unusableProviderDoesNotFailStartup() throws IOException {
 		provide(CachingProviderInitializerTests.class);
 		start(() -> {
 		});

@@ -51,7 +51,7 @@ class ClientOfTheApplicationIntegrationTests {
 		this.server.close();
 	}
 
-	/** As a refresh scope does it. */
+	/** As a refresh scope does. */
 	@Test
 	void clientThatIsReplacedDoesNotEndTheLocks() {
 		this.contexts.run((context) -> {

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LettuceConnectorTests {
 
 	@Test
-	void silentConnectionsAreFoundAsSoonAsByDefault() {
+	void deadConnectionsAreDetectedAsQuicklyAsByDefault() {
 		SocketOptions sockets = LettuceConnector.sockets(SocketOptions.create(), Duration.ofSeconds(1));
 		assertThat(sockets.getConnectTimeout()).isEqualTo(Duration.ofSeconds(1));
 		assertThat(sockets.isKeepAlive()).isTrue();

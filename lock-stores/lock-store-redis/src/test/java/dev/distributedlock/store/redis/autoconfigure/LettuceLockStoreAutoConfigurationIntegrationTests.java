@@ -123,7 +123,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lettuce", "redisson" })
-	void permissionsOfThePageAreEnoughAndAMissingOneStopsTheStart(String client) throws IOException {
+	void documentedPermissionsAreSufficientAndAMissingOneFailsAtStartup(String client) throws IOException {
 		String command = Files.readAllLines(Path.of("../../docs/stores/redis.md"))
 			.stream()
 			.filter((line) -> line.startsWith("ACL SETUSER"))
@@ -142,7 +142,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void replicasThatCannotBeWaitedForStopTheStart() {
+	void replicasThatCannotBeWaitedForFailAtStartup() {
 		ApplicationContextRunner waiting = this.runner.withPropertyValues("distributed-lock.redis.replicas=1");
 		waiting.withPropertyValues("distributed-lock.redis.client=lettuce")
 			.run((context) -> assertThat(context.getStartupFailure())
@@ -170,7 +170,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void severalFactoriesAreRefusedUnlessOneIsPrimary() {
+	void severalFactoriesAreRejectedUnlessOneIsPrimary() {
 		ApplicationContextRunner two = this.lettuce.withBean("sessions", LettuceConnectionFactory.class,
 				() -> new LettuceConnectionFactory("127.0.0.1", RedisServer.freePort()));
 		two.withBean("locks", LettuceConnectionFactory.class, this::factory).run((context) -> {
@@ -187,7 +187,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutAFactoryIsToldWhatToDo() {
+	void missingFactoryIsReportedWithTheNextStep() {
 		this.lettuce.withBean(RedisConnectionFactory.class, () -> mock(RedisConnectionFactory.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("spring.data.redis.client-type", "dev.distributedlock:lock-spring-boot-starter"));
@@ -225,7 +225,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void storeOfTheApplicationWins() {
+	void applicationStoreWins() {
 		this.runner.withBean(InMemoryLockStore.class)
 			.withPropertyValues("distributed-lock.redis.client=lettuce")
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
@@ -234,7 +234,7 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void serverThatIsAwayStopsTheStartUnlessThatIsAllowed() {
+	void unavailableServerFailsAtStartupUnlessThatIsAllowed() {
 		ApplicationContextRunner away = this.lettuce.withPropertyValues("spring.data.redis.port=1");
 		away.run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
@@ -247,14 +247,13 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void passwordThatNobodyWantsIsReportedWithoutIt() {
+	void unneededPasswordIsReportedWithoutShowingIt() {
 		this.runner
 			.withPropertyValues("distributed-lock.redis.client=lettuce", "spring.data.redis.username=nobody",
 					"spring.data.redis.password=s3cret")
 			.run((context) -> {
 				assertThat(context).hasFailed();
-				// If Lettuce closes the connection first, it does not tell the server's
-				// answer (WRONGPASS).
+				// If Lettuce closes the connection first, it does not report the server's response (WRONGPASS).
 				assertThat(context.getStartupFailure()).hasStackTraceContaining("logging in as 'nobody'")
 					.satisfies((failure) -> assertThat(failure.toString()).doesNotContain("s3cret"))
 					.rootCause()

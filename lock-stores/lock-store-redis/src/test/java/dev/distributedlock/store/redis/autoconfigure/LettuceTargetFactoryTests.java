@@ -66,7 +66,7 @@ class LettuceTargetFactoryTests {
 	}
 
 	@Test
-	void factoryForReplicasIsRefused() {
+	void factoryForReplicasIsRejected() {
 		LettuceConnectionFactory replicas = new LettuceConnectionFactory(new RedisStaticMasterReplicaConfiguration("a"),
 				LettuceClientConfiguration.defaultConfiguration());
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> target(replicas))

@@ -99,7 +99,7 @@ class LocationIntegrationTests {
 	}
 
 	@Test
-	void severalFactoriesWithoutAPrimaryOneAreRefusedUnlessLocksHaveAUrl() {
+	void severalFactoriesWithoutAPrimaryOneAreRejectedUnlessLocksHaveAUrl() {
 		ApplicationContextRunner two = this.contexts
 			.withBean("sessions", RedisConnectionFactory.class, () -> factory(1))
 			.withBean("shop", RedisConnectionFactory.class, () -> factory(2));
@@ -221,7 +221,7 @@ class LocationIntegrationTests {
 	}
 
 	@Test
-	void nameMapperThatNeedsATenantIsRefused() {
+	void nameMapperThatNeedsATenantIsRejected() {
 		TenantMapper.as("startup", () -> withRedisson(TenantMapper.set(config(0), true)).run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("TenantMapper", "'redisson'");

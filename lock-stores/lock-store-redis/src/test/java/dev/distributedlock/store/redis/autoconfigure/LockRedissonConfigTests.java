@@ -31,7 +31,7 @@ class LockRedissonConfigTests {
 	}
 
 	@Test
-	void settingsOfTheApplicationStayAsTheyAre() {
+	void applicationSettingsStayAsTheyAre() {
 		SingleServerConfig servers = this.application.useSingleServer()
 			.setAddress("redis://h:1")
 			.setDatabase(3)
@@ -63,7 +63,7 @@ class LockRedissonConfigTests {
 	}
 
 	@Test
-	void threadsOfTheApplicationAreNotUsed() {
+	void applicationThreadsAreNotUsed() {
 		this.application.useSingleServer().setAddress("redis://h:1");
 		this.application.setExecutor(Executors.newSingleThreadExecutor());
 		this.application.setEventLoopGroup(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()));

@@ -19,8 +19,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link RedisLocationProperties} mean what they mean to Spring Boot's module
- * for Redis.
+ * Tests that {@link RedisLocationProperties} have the same meaning as in Spring Boot's Redis module.
  */
 class RedisLocationPropertiesTests {
 
@@ -62,7 +61,7 @@ class RedisLocationPropertiesTests {
 	}
 
 	@Test
-	void invalidValuesAreRefusedWithoutThePassword() {
+	void invalidValuesAreRejectedWithoutThePassword() {
 		assertThat(refusal("url=http://app:s3cret@h:1")).contains("spring.data.redis.url").doesNotContain("s3cret");
 		assertThat(refusal("url=redis://app:s3/cret@h:1")).contains("spring.data.redis.url").doesNotContain("cret");
 		assertThat(refusal("url=redis://app:s3cret@h:1/two")).contains("spring.data.redis.url")

@@ -120,7 +120,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(strings = { "own", "distributedLockRedissonClient" })
-	void clientOfTheApplicationWinsAndStaysOpen(String name) {
+	void applicationClientWinsAndStaysOpen(String name) {
 		RedissonClient client = client(this.server);
 		try {
 			this.contexts.withAllowBeanDefinitionOverriding(true)
@@ -139,7 +139,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientOfTheApplicationIsEnoughWithoutSpringData() {
+	void applicationClientIsEnoughWithoutSpringData() {
 		RedissonClient client = client(this.server);
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(RedisLockStoreAutoConfiguration.class))
 			.withClassLoader(new FilteredClassLoader("org.springframework.boot.data.redis", "org.springframework.data"))
@@ -165,7 +165,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void storeOfTheApplicationWins() {
+	void applicationStoreWins() {
 		this.contexts.withPropertyValues("spring.data.redis.port=1")
 			.withUserConfiguration(OwnStore.class)
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -189,7 +189,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void startUpFailsWithAnAnalysisIfNothingListens() {
+	void startupFailsWithAnAnalysisIfNothingListens() {
 		Set<Thread> before = threads();
 		this.contexts.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=1")
 			.run((context) -> {
@@ -209,7 +209,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void startUpFailsInTimeIfTheServerIsSilent() {
+	void startupFailsInTimeIfTheServerIsSilent() {
 		try (ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			long start = System.nanoTime();
 			this.contexts
@@ -283,7 +283,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationStartsWithoutRedisIfItMayAndLocksWhenRedisComes(CapturedOutput output) {
+	void applicationStartsWithoutRedisIfAllowedAndLocksOnceRedisIsAvailable(CapturedOutput output) {
 		int port = RedisServer.freePort();
 		this.contexts
 			.withPropertyValues("spring.data.redis.host=127.0.0.1", "spring.data.redis.port=" + port,
@@ -316,7 +316,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 			});
 	}
 
-	/** Requests the store, as the registry does at start-up. */
+	/** Requests the store, as the registry does at startup. */
 	static void askForTheStore(ConfigurableApplicationContext context) {
 		context.addBeanFactoryPostProcessor((beans) -> {
 			if (beans.containsBeanDefinition("dev.distributedlock.store")) {

@@ -75,7 +75,7 @@ class RedisStartupFailureTests {
 	}
 
 	@Test
-	void serverThatIsNoRedis() throws IOException {
+	void serverThatIsNotRedis() throws IOException {
 		try (ServerSocket web = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			Thread thread = new Thread(() -> answerLikeAWebServer(web), "web server");
 			thread.setDaemon(true);

@@ -90,13 +90,13 @@ class RedisTargetFactoryTests {
 	// Renewals that wait for replicas, or have a small pool, would use the same
 	// connection again.
 	@Test
-	void silentConnectionsAreFoundWithinALease() {
+	void deadConnectionsAreDetectedWithinALease() {
 		assertThat(target(standalone("h"), null).config().useSingleServer().getPingConnectionInterval())
 			.isLessThanOrEqualTo(5_000);
 	}
 
 	@Test
-	void clientConnectsLazilyIfStartUpMayNotFail() {
+	void clientConnectsLazilyIfStartupMayNotFail() {
 		assertThat(target(standalone("h"), null).config().isLazyInitialization()).isFalse();
 		this.properties = properties(Map.of("fail-fast", "false"));
 		assertThat(target(standalone("h"), null).config().isLazyInitialization()).isTrue();
@@ -226,7 +226,7 @@ class RedisTargetFactoryTests {
 	}
 
 	@Test
-	void addressOfVersionSixIsBracketed() {
+	void ipv6AddressIsBracketed() {
 		Config config = target(standalone("::1"), null).config();
 		assertThat(config.useSingleServer().getAddress()).isEqualTo("redis://[::1]:6379");
 	}

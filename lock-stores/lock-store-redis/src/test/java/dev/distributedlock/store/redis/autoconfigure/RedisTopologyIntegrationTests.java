@@ -135,7 +135,7 @@ class RedisTopologyIntegrationTests {
 	}
 
 	@Test
-	void sentinelMayHaveAPasswordThatTheMasterHasNot() {
+	void sentinelMayHaveAPasswordAlthoughTheMasterHasNone() {
 		RedisServer master = start();
 		RedisServer sentinel = startSentinel(master, "requirepass s3ntinel\n");
 		this.contexts
@@ -171,7 +171,7 @@ class RedisTopologyIntegrationTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void clientShowsTheCertificateOfItsBundle(RedisVersion version) throws Exception {
+	void clientPresentsTheCertificateOfItsBundle(RedisVersion version) throws Exception {
 		version.assumePresent();
 		TlsMaterial tls = TlsMaterial.shared();
 		String port = Integer.toString(RedisServer.freePort());
@@ -223,7 +223,7 @@ class RedisTopologyIntegrationTests {
 				assertThat(get(store.renew(key, "a", LockStore.ANY_GRANT, Duration.ofSeconds(90)))).isTrue();
 				assertThat(get(store.holder(key))).isPresent();
 				// As registries do: in a cluster, waiters that have been silent for three
-				// seconds are passed over.
+				// seconds are skipped.
 				assertThat(get(store.acquire(command(key, "b")))).isInstanceOf(Denied.class);
 				assertThat(get(store.release(key, "a"))).isTrue();
 				// Otherwise the grant ends after three seconds.

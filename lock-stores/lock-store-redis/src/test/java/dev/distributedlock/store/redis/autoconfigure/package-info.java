@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on Redis.
+ * Tests for the Redis store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.redis.autoconfigure;

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @ExtendWith(OutputCaptureExtension.class)
 class RedlockLockStoreAutoConfigurationIntegrationTests {
 
-	/** A start without a majority gives up after ten times this time. */
+	/** Startup without a majority gives up after ten times this time. */
 	private static final String SOON = "distributed-lock.redlock.store-timeout=500ms";
 
 	private final List<RedisServer> servers = new ArrayList<>();
@@ -87,7 +87,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void wrongPasswordIsToldWithItsProperty() {
+	void wrongPasswordIsReportedWithItsProperty() {
 		for (int i = 0; i < 3; i++) {
 			this.servers.add(RedisServer.start("--requirepass", "right"));
 		}
@@ -142,7 +142,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 
 	/** Its server would vote for the next holder while the lock is still valid. */
 	@Test
-	void leaseThatOutlivesTheRestartDelayIsRefused() {
+	void leaseThatOutlivesTheRestartDelayIsRejected() {
 		start(3);
 		this.runner
 			.withPropertyValues(addresses(), "distributed-lock.redlock.restart-delay=1m",
@@ -156,9 +156,9 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 			});
 	}
 
-	/** A host without power answers nothing, not even a refusal. */
+	/** A host without power does not respond at all, not even by refusing the connection. */
 	@Test
-	void hostThatIsSilentFromTheStartStopsNoLocks() throws IOException {
+	void hostThatNeverRespondsDoesNotBlockLocks() throws IOException {
 		start(2);
 		List<SocketChannel> waiting = new ArrayList<>();
 		try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -212,10 +212,10 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	/**
-	 * As if this machine were too busy with the start to process their answers in time.
+	 * As if this machine were too busy during startup to process their responses in time.
 	 */
 	@Test
-	void serversThatAreSilentAtFirstDoNotStopTheStart() {
+	void initiallyUnresponsiveServersDoNotFailStartup() {
 		start(3);
 		this.servers.forEach(RedisServer::pause);
 		CompletableFuture<Void> answers = CompletableFuture.runAsync(() -> this.servers.forEach(RedisServer::resume),
@@ -227,7 +227,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void missingMajorityStopsTheStart() {
+	void missingMajorityFailsAtStartup() {
 		start(3);
 		this.servers.get(0).close();
 		this.servers.get(1).close();
@@ -238,7 +238,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void evenNumberOfServersIsRefused() {
+	void evenNumberOfServersIsRejected() {
 		this.runner.withPropertyValues("distributed-lock.redlock.addresses=redis://a:1,redis://b:1")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -253,7 +253,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void prefixWithAHashTagIsRefusedWithItsProperty() {
+	void prefixWithAHashTagIsRejectedWithItsProperty() {
 		this.runner
 			.withPropertyValues(
 					"distributed-lock.redlock.addresses=redis://127.0.0.1:1,redis://127.0.0.1:2,redis://127.0.0.1:3",
@@ -266,7 +266,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void databaseInAnAddressIsRefusedBecauseItWouldBeIgnored() {
+	void databaseInAnAddressIsRejectedBecauseItWouldBeIgnored() {
 		this.runner.withPropertyValues("distributed-lock.redlock.addresses=redis://a:1/0,redis://b:1/,redis://c:1/2")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -274,7 +274,7 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void passwordInAnAddressIsRefusedAndNotShown() {
+	void passwordInAnAddressIsRejectedAndNotShown() {
 		this.runner
 			.withPropertyValues("distributed-lock.redlock.addresses=redis://u:secret@a:1,redis://b:1,redis://c:1")
 			.run((context) -> {
@@ -284,14 +284,14 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void storeOfTheApplicationWins() {
+	void applicationStoreWins() {
 		this.runner.withBean(InMemoryLockStore.class)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(RedlockLockStore.class));
 	}
 
 	@Test
-	void missingClientIsTold() {
+	void missingClientIsReported() {
 		this.runner.withClassLoader(new FilteredClassLoader(RedlockLockStore.class))
 			.run((context) -> assertThat(context).hasFailed());
 	}

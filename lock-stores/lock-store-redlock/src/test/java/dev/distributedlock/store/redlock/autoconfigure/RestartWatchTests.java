@@ -39,7 +39,7 @@ class RestartWatchTests {
 		}
 	}
 
-	/** Also if it never forgets its grants, and so need not wait after a start. */
+	/** Even if it never loses its grants, and so need not wait after a restart. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 10 })
 	void serverWithTwoAddressesHasOneVote(int delay) {
