@@ -17,7 +17,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 
 /**
- * Converts exceptions of the driver to exceptions of this library.
+ * Translates driver exceptions into this library's exceptions.
  */
 final class CassandraFailure {
 

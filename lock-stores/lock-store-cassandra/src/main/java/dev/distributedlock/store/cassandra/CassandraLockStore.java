@@ -9,14 +9,13 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * The store on Cassandra. The package description says what it writes, what it guarantees
- * and what it does not.
+ * A lock store backed by Cassandra. See the package documentation for the data it writes and for its guarantees and limitations.
  * <p>
- * The session stays open. Thread-safe.
+ * Closing the store does not close the session. Thread-safe.
  */
 public final class CassandraLockStore extends RecordLockStore {
 
-	/** The name of this kind of store. */
+	/** The name of this store type. */
 	public static final String NAME = "cassandra";
 
 	/** The driver also waits until all servers agree on the schema. */
@@ -27,7 +26,7 @@ public final class CassandraLockStore extends RecordLockStore {
 	private final CassandraLockStoreOptions options;
 
 	/**
-	 * Creates a store with default options. Does not send any statement.
+	 * Creates a store with default options. Does not send any statements.
 	 * @param session the session to use
 	 */
 	public CassandraLockStore(CqlSession session) {
@@ -35,7 +34,7 @@ public final class CassandraLockStore extends RecordLockStore {
 	}
 
 	/**
-	 * Creates a store. Does not send any statement.
+	 * Creates a store. Does not send any statements.
 	 * @param session the session to use
 	 * @param options the options
 	 */
@@ -56,8 +55,7 @@ public final class CassandraLockStore extends RecordLockStore {
 	}
 
 	/**
-	 * Creates the table if it does not exist. Blocks. Must not run on two instances at
-	 * the same time, which Cassandra does not support.
+	 * Creates the table if it does not exist. This is a blocking call. It must not run on two instances at the same time, because Cassandra does not support concurrent table creation.
 	 * @throws LockStoreException if the table cannot be created
 	 */
 	public void createTable() {
@@ -70,7 +68,7 @@ public final class CassandraLockStore extends RecordLockStore {
 	}
 
 	/**
-	 * Returns the statement that creates a table of locks.
+	 * Returns the statement that creates a lock table.
 	 * @param table the table, optionally with its keyspace
 	 * @return the statement
 	 */
@@ -79,7 +77,7 @@ public final class CassandraLockStore extends RecordLockStore {
 	}
 
 	/**
-	 * Returns the problem behind a failed command.
+	 * Returns the reason why a command failed.
 	 * @param failure the failure of the command
 	 * @return the problem
 	 */
@@ -104,10 +102,10 @@ public final class CassandraLockStore extends RecordLockStore {
 		/** The table does not exist. */
 		NO_TABLE,
 
-		/** The table has other columns. */
+		/** The table does not have the expected columns. */
 		OTHER_TABLE,
 
-		/** The user may not read or change the table. */
+		/** The user lacks permission to read or modify the table. */
 		NO_PERMISSION,
 
 		/** A server is too old, or the keyspace does not have durable writes. */

@@ -4,15 +4,13 @@ import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
- * Options of a {@link CassandraLockStore}.
+ * Options for a {@link CassandraLockStore}.
  *
  * @param table the table, with its keyspace and {@code '.'} before it if that is not the
  * keyspace of the session
- * @param localDatacenter whether a quorum of the session's data center decides instead of
- * one of all data centers; instances in other data centers are not excluded then. Must be
+ * @param localDatacenter whether to use a quorum in the session's data center instead of a quorum across all data centers. If enabled, there is no mutual exclusion with instances in other data centers. Must be
  * the same for all instances
- * @param commandTimeout how long to wait for an answer; must be longer than the timeouts
- * of the servers
+ * @param commandTimeout how long to wait for a response; must be longer than the server-side timeouts
  */
 public record CassandraLockStoreOptions(String table, boolean localDatacenter, Duration commandTimeout) {
 
@@ -33,8 +31,7 @@ public record CassandraLockStoreOptions(String table, boolean localDatacenter, D
 	}
 
 	/**
-	 * Returns the default options: the table {@value #DEFAULT_TABLE} in the keyspace of
-	 * the session, a quorum of all data centers, 5 s for an answer.
+	 * Returns the default options: the table {@value #DEFAULT_TABLE} in the session's keyspace, a quorum across all data centers, and a command timeout of 5 seconds.
 	 * @return the options
 	 */
 	public static CassandraLockStoreOptions defaults() {
@@ -42,7 +39,7 @@ public record CassandraLockStoreOptions(String table, boolean localDatacenter, D
 	}
 
 	/**
-	 * Returns options with another table.
+	 * Returns a copy with the given table.
 	 * @param table the table, optionally with its keyspace
 	 * @return the options
 	 */
@@ -51,8 +48,8 @@ public record CassandraLockStoreOptions(String table, boolean localDatacenter, D
 	}
 
 	/**
-	 * Returns options with another quorum.
-	 * @param localDatacenter whether a quorum of the session's data center decides
+	 * Returns a copy with the given quorum scope.
+	 * @param localDatacenter whether to use a quorum in the session's data center
 	 * @return the options
 	 */
 	public CassandraLockStoreOptions withLocalDatacenter(boolean localDatacenter) {
@@ -60,8 +57,8 @@ public record CassandraLockStoreOptions(String table, boolean localDatacenter, D
 	}
 
 	/**
-	 * Returns options with another time limit for answers.
-	 * @param commandTimeout how long to wait for an answer
+	 * Returns a copy with the given command timeout.
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options
 	 */
 	public CassandraLockStoreOptions withCommandTimeout(Duration commandTimeout) {

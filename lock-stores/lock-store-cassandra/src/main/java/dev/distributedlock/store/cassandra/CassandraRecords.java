@@ -23,15 +23,14 @@ import dev.distributedlock.store.record.RecordStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row for each lock. A free lock keeps its last version, because Cassandra has no
- * rising number of its own.
+ * One row for each lock. A released lock keeps its last version, because Cassandra provides no increasing revision number.
  */
 final class CassandraRecords implements RecordStore {
 
 	/*-
-	 * Every write is a lightweight transaction. A plain write would be ordered by clocks, and
-	 * could overwrite one or be overwritten by it. Reads take no part in these agreements, so
-	 * they do not disturb them.
+	 * Every write is a lightweight transaction. A plain write would be ordered by clocks,
+	 * and could overwrite one or be overwritten by it. Reads do not take part in the
+	 * consensus rounds, so they cause no contention.
 	 */
 
 	static final String SCHEMA = """
@@ -41,7 +40,7 @@ final class CassandraRecords implements RecordStore {
 			  value text
 			) WITH gc_grace_seconds = 3600""";
 
-	/** Rows live for two days, twice the longest lease. A refusal shows both columns. */
+	/** Rows live for two days, twice the longest lease. A rejected write returns both columns. */
 	private static final String WRITE = "UPDATE %s USING TTL 172800 SET version = ?, value = ? WHERE name = ? "
 			+ "IF version = ? AND value != ''";
 
@@ -61,7 +60,7 @@ final class CassandraRecords implements RecordStore {
 
 	private final ConsistencyLevel serial;
 
-	/** Changes of existing values, so that other requests do not delay renewals. */
+	/** Reserved for updates of existing values, so that other requests do not delay renewals. */
 	private final InFlight changes = new InFlight(IN_FLIGHT);
 
 	private final InFlight others = new InFlight(IN_FLIGHT);
@@ -80,14 +79,14 @@ final class CassandraRecords implements RecordStore {
 		if (swap.seen().exists()) {
 			return write(this.changes, swap, swap.seen().version(), versionAfter(swap.seen().version()));
 		}
-		// The clock is for a row that has expired.
+		// The clock keeps versions increasing if the row has expired.
 		return row(swap.key().value(), this.quorum).thenCompose((row) -> (row.value() != null)
 				? CompletableFuture.completedStage(Outcome.refused(row.stored())) : write(this.others, swap,
 						row.version(), Math.max(row.version() + 1, InstantSource.system().millis())));
 	}
 
 	/**
-	 * Follows the clock, so that tokens rise after a row was restored from a backup. It
+	 * Follows the clock, so that tokens keep increasing after a row was restored from a backup. It
 	 * does so in steps: competing writes then mostly have the same version, which lets
 	 * {@link #settle} tell which of them was applied.
 	 */
@@ -177,13 +176,13 @@ final class CassandraRecords implements RecordStore {
 			.exceptionallyCompose(this::failed);
 	}
 
-	/** Counts the time limit from now, so that nothing is sent after it has failed. */
+	/** Starts the timeout now, so that a queued request is not sent after it has timed out. */
 	private CompletionStage<AsyncResultSet> send(InFlight lane, String cql, ConsistencyLevel consistency,
 			@Nullable Object... values) {
 		Duration timeout = this.options.commandTimeout();
 		long deadline = Ticker.system().nanos() + timeout.toNanos();
 		return lane.send(() -> this.session
-			// The driver keeps what it has prepared.
+			// The driver caches prepared statements.
 			.prepareAsync(SimpleStatement.newInstance(cql.formatted(this.options.table())).setTimeout(timeout))
 			.thenCompose((prepared) -> {
 				long left = deadline - Ticker.system().nanos();
@@ -193,7 +192,7 @@ final class CassandraRecords implements RecordStore {
 				return this.session.executeAsync(prepared.bind(values)
 					.setConsistencyLevel(consistency)
 					.setSerialConsistencyLevel(this.serial)
-					// A write that the driver repeats would be refused.
+					// A write that the driver retries would be rejected.
 					.setIdempotent(!cql.equals(WRITE))
 					.setTimeout(Duration.ofNanos(left)));
 			})).exceptionallyCompose(this::failed);
@@ -206,12 +205,12 @@ final class CassandraRecords implements RecordStore {
 	/**
 	 * The row of a lock.
 	 *
-	 * @param version that of its last write, 0 if there is no row
+	 * @param version the version of its last write, 0 if there is no row
 	 * @param value its value, {@code null} if the lock is free
 	 */
 	private record Columns(long version, @Nullable String value) {
 
-		/** The refusal for a missing row has no columns. */
+		/** If the row is missing, the result of a rejected write has no columns. */
 		static Columns of(@Nullable Row row) {
 			return (row != null && row.getColumnDefinitions().contains("version"))
 					? new Columns(row.getLong("version"), row.getString("value")) : new Columns(0, null);

@@ -8,8 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Limits the number of requests that are under way at the same time, and keeps their
- * order. The driver rejects requests that exceed the capacity of its connections, which
+ * Limits the number of requests in flight, and preserves their order. The driver rejects requests that exceed the capacity of its connections, which
  * the application needs, too.
  */
 final class InFlight {
@@ -39,7 +38,7 @@ final class InFlight {
 			request.get().whenComplete((result, failure) -> {
 				this.running.decrementAndGet();
 				try {
-					// Waiting requests are sent before the answer is processed.
+					// Waiting requests are sent before the response is processed.
 					drain();
 				}
 				finally {
@@ -80,7 +79,7 @@ final class InFlight {
 		}
 		finally {
 			if (!through) {
-				// After an Error, the next call continues. Otherwise, none would.
+				// Lets the next call resume draining after an Error. Otherwise, no call ever would.
 				this.calls.set(0);
 			}
 		}

@@ -22,14 +22,14 @@ import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to an agent, and limits their time and their number.
+ * Sends requests to an agent, with a timeout and a concurrency limit.
  */
 final class ConsulCalls {
 
 	/*-
-	 * An agent accepts 200 connections from an address, and closes others without an answer.
-	 * Each request under way takes one, also that of a watch, which waits for a change. With
-	 * these limits, three instances can share an agent.
+	 * An agent accepts 200 connections per client address and closes further ones without
+	 * a response. Each request in flight uses one connection, including a watch that is
+	 * waiting for a change. With these limits, three instances can share an agent.
 	 */
 
 	private static final int COMMANDS = 14;
@@ -52,14 +52,14 @@ final class ConsulCalls {
 
 	private final HttpClient client;
 
-	/** Watches are cancelled, which can break other requests of the same client. */
+	/** A separate client, because canceling a watch can break the client's other requests. */
 	private final HttpClient watcher;
 
 	private final Semaphore watches = new Semaphore(WATCHES);
 
 	private final AtomicInteger count = new AtomicInteger();
 
-	/** The last answer in each lane, in which one command follows another. */
+	/** The last response in each lane. The commands of a lane run sequentially. */
 	private final AtomicReferenceArray<@Nullable CompletionStage<?>> lanes = new AtomicReferenceArray<>(
 			COMMANDS + RENEWALS);
 
@@ -80,7 +80,7 @@ final class ConsulCalls {
 	}
 
 	/**
-	 * Sends a request when there are few others, within the same time limit.
+	 * Sends a request once the concurrency limit allows it. The wait counts toward the timeout.
 	 * @param path the path with its query
 	 * @param body the body of a PUT, {@code null} for a GET
 	 */
@@ -103,10 +103,10 @@ final class ConsulCalls {
 
 	/**
 	 * Watches for a change after an index. Also calls back after 20 seconds without a
-	 * change. If there are too many watches, that is all.
+	 * change. If there are too many watches, only this timed callback occurs.
 	 * @param path the path with the beginning of its query
-	 * @param callback receives the answer, {@code null} if there is none
-	 * @return an action that ends the watch
+	 * @param callback receives the response, {@code null} if there is none
+	 * @return an action that cancels the watch
 	 */
 	Runnable watch(String path, long index, Consumer<@Nullable ConsulResponse> callback) {
 		if (!this.watches.tryAcquire()) {
@@ -123,12 +123,12 @@ final class ConsulCalls {
 		return () -> answer.cancel(false);
 	}
 
-	/** Ends the thread when the requests that are under way have ended. */
+	/** Stops the thread once all in-flight requests have completed. */
 	void close() {
 		this.timer.retire();
 	}
 
-	/** Returns an answer that fails when the time is over. */
+	/** Returns a future that fails when the timeout elapses. */
 	private CompletableFuture<ConsulResponse> limited(Duration limit) {
 		CompletableFuture<ConsulResponse> answer = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),

@@ -8,10 +8,9 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * The store on Consul. The package description says what it writes, what it guarantees
- * and what it does not.
+ * A lock store backed by Consul. See the package documentation for the data it writes and for its guarantees and limitations.
  * <p>
- * {@linkplain #close() Closing} ends the session and with it all locks of this instance.
+ * {@linkplain #close() Closing} the store ends its session, and with it all locks of this instance.
  * Thread-safe.
  */
 public final class ConsulLockStore extends RecordLockStore {
@@ -19,8 +18,8 @@ public final class ConsulLockStore extends RecordLockStore {
 	/**
 	 * Creates a store. Does not connect.
 	 * @param agent the address of an agent, such as {@code http://localhost:8500}
-	 * @param aclToken the ACL token with which to log in, empty for none
-	 * @param http creates the clients, for example with an SSL context
+	 * @param aclToken the ACL token to authenticate with, or an empty string for none
+	 * @param http the builder for the HTTP clients, for example with an SSL context
 	 * @param options the options
 	 */
 	public ConsulLockStore(URI agent, String aclToken, HttpClient.Builder http, ConsulLockStoreOptions options) {

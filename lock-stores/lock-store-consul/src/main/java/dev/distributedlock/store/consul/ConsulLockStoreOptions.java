@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import dev.distributedlock.store.record.StoredNames;
 
 /**
- * Options of a {@link ConsulLockStore}.
+ * Options for a {@link ConsulLockStore}.
  *
- * @param prefix the prefix of all keys, without {@code '/'} at its ends
- * @param commandTimeout how long to wait for an answer
- * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
+ * @param prefix the prefix for all keys, without a leading or trailing {@code '/'}
+ * @param commandTimeout how long to wait for a response
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
  * after a migration from another store or a restore from a snapshot
  */
 public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
 
-	/** Needs no escaping in addresses and in JSON. */
+	/** Needs no escaping in URLs or JSON. */
 	private static final Pattern PREFIX = Pattern.compile("[\\w,=-][\\w.,=-]*(/[\\w,=-][\\w.,=-]*)*");
 
 	public ConsulLockStoreOptions {
@@ -27,18 +27,17 @@ public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, lon
 	}
 
 	/**
-	 * Escapes a text for a key. Some versions of Consul read only keys without {@code :}
+	 * Escapes a string for use in a key. Some versions of Consul read only keys without {@code :}
 	 * and {@code %}.
-	 * @param text the text
-	 * @return a part of a key, which is unique for the text
+	 * @param text the string to escape
+	 * @return a key segment that is unique to the string
 	 */
 	public static String escaped(String text) {
 		return StoredNames.escape(text).replace(':', ',').replace('%', '=');
 	}
 
 	/**
-	 * Returns the default options: the prefix {@code distributed-lock} and 2 s for an
-	 * answer.
+	 * Returns the default options: the prefix {@code distributed-lock} and a command timeout of 2 seconds.
 	 * @return the options
 	 */
 	public static ConsulLockStoreOptions defaults() {

@@ -38,7 +38,7 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		this.prefix = prefix + "/locks/";
 	}
 
-	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
+	/** {@inheritDoc} A rejected transaction does not return the value, so a read follows. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
 		return swap(swap, Change.NONE);
@@ -132,10 +132,10 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 				.collect(Collectors.toMap((pair) -> key(pair.getKey()), Map.Entry::getValue, (one, other) -> one)));
 	}
 
-	/** {@inheritDoc} Needs a majority and the permission to write. */
+	/** {@inheritDoc} Requires a majority and write permission. */
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
-		// No key of a lock has a period.
+		// Cannot collide with a lock, because lock keys never contain a period.
 		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(this.prefix + ".probe"))))
 			.thenApply((answer) -> Map.of());
 	}
@@ -157,7 +157,7 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		return pairs.getOrDefault(name(key.value()), Stored.NONE);
 	}
 
-	/** A series of blocking queries, each of which a change answers. */
+	/** A series of blocking queries, each of which returns when the value changes. */
 	private final class Watch implements Subscription {
 
 		private final String name;

@@ -17,16 +17,16 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordStore.Stored;
 
 /**
- * An answer of Consul.
+ * A response from Consul.
  *
  * @param status the HTTP status: 404 if nothing was found, 409 if a transaction had no
  * effect
  * @param body usually JSON
- * @param index the index of the data that was read, 0 if the answer does not have one
+ * @param index the index of the data that was read, 0 if the response does not have one
  */
 record ConsulResponse(int status, String body, long index) {
 
-	/** Reads an answer, and throws an exception for a failure. */
+	/** Reads a response, and throws an exception if it reports a failure. */
 	static ConsulResponse of(HttpResponse<String> response) {
 		ConsulResponse answer = new ConsulResponse(response.statusCode(), response.body(),
 				response.headers().firstValueAsLong("X-Consul-Index").orElse(0));
@@ -46,12 +46,12 @@ record ConsulResponse(int status, String body, long index) {
 		return this.status < 300;
 	}
 
-	/** Returns why a transaction had no effect, empty if it had. */
+	/** Returns why a transaction had no effect, or an empty string if it succeeded. */
 	String problem() {
 		return (this.status == 409) ? objects().stream().findFirst().map((error) -> error.get("What")).orElse("") : "";
 	}
 
-	/** Returns the keys in the answer, with their values if it has them. */
+	/** Returns the keys in the response, with their values if it has them. */
 	Map<String, Stored> pairs() {
 		Map<String, Stored> pairs = new TreeMap<>();
 		for (Map<String, String> object : objects()) {
@@ -65,7 +65,7 @@ record ConsulResponse(int status, String body, long index) {
 		return pairs;
 	}
 
-	/** Returns the indexes at which the keys in the answer were created. */
+	/** Returns the indexes at which the keys in the response were created. */
 	Map<String, Long> creations() {
 		Map<String, Long> creations = new HashMap<>();
 		objects().forEach((object) -> creations.put(object.getOrDefault("Key", ""),
@@ -74,8 +74,7 @@ record ConsulResponse(int status, String body, long index) {
 	}
 
 	/**
-	 * Returns the texts and numbers of each object that does not contain others. Keys of
-	 * others may contain quotes and brackets.
+	 * Returns the strings and numbers of each innermost object. Keys written by other clients may contain quotes and brackets.
 	 */
 	private List<Map<String, String>> objects() {
 		List<Map<String, String>> objects = new ArrayList<>();

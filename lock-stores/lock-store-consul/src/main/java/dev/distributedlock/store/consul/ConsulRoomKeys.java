@@ -15,17 +15,17 @@ import dev.distributedlock.store.record.WaitingRoom.View;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
 
 /**
- * The keys of the waiting room of one lock, and the operations on them.
+ * The keys of one lock's waiting room, and the operations on them.
  */
 final class ConsulRoomKeys {
 
 	/*-
 	 *   <prefix>/waiters/<key>/open             exists while the room is open
-	 *   <prefix>/waiters/<key>/ticket/<owner>   a ticket; their order is that of creation
+	 *   <prefix>/waiters/<key>/ticket/<owner>   a ticket; tickets are ordered by creation
 	 *   <prefix>/waiters/<key>/for/<address>    a copy of the value, which one instance watches
 	 *
-	 * Each write of a ticket also writes 'open', whose index then shows whether a ticket was
-	 * added after a view. A transaction fails if it reads a key that does not exist.
+	 * Each write of a ticket also writes 'open', whose index then shows whether a ticket
+	 * was added after a view. A transaction fails if it reads a key that does not exist.
 	 */
 
 	private final String room;
@@ -52,7 +52,7 @@ final class ConsulRoomKeys {
 		return ConsulLockStoreOptions.escaped(StoredNames.unescape(name));
 	}
 
-	/** Returns the operations of a visit, which fail if the room is closed. */
+	/** Returns the operations for a visit, which fail if the room is closed. */
 	List<String> operations(Visit visit) {
 		List<String> operations = new ArrayList<>(List.of(Operations.get(this.open)));
 		operations.addAll(write(visit.written()));
@@ -101,7 +101,7 @@ final class ConsulRoomKeys {
 		return Operations.deleteTree(this.room);
 	}
 
-	/** Returns the operations of a change that accompanies the write of a value. */
+	/** Returns the operations for a room change that is written together with a value. */
 	List<String> operations(Change change, String value) {
 		List<String> operations = new ArrayList<>();
 		if (change.transition() == Transition.NONE) {

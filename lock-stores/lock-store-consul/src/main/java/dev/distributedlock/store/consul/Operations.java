@@ -33,7 +33,7 @@ final class Operations {
 				: operation("check-not-exists", name, "");
 	}
 
-	/** Has random flags, because a write that changes nothing keeps the modify index. */
+	/** Uses random flags, because a write that changes nothing does not advance the modify index. */
 	static String set(String name, String value) {
 		return operation("set", name,
 				",\"Flags\":" + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + value(value));

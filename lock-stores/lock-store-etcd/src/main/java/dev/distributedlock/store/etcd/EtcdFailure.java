@@ -14,7 +14,7 @@ import io.grpc.StatusRuntimeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts jetcd exceptions to exceptions of this library.
+ * Translates jetcd exceptions into this library's exceptions.
  */
 final class EtcdFailure {
 
@@ -43,8 +43,7 @@ final class EtcdFailure {
 	}
 
 	/**
-	 * Finds the error of the server or of the connection. The client may pass on the
-	 * exceptions of gRPC.
+	 * Finds the server or connection error. The client may propagate raw gRPC exceptions.
 	 */
 	private static @Nullable EtcdException find(Throwable failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
@@ -68,8 +67,7 @@ final class EtcdFailure {
 	}
 
 	/**
-	 * Returns whether the client could not log in because of the connection. It reports
-	 * each failure as wrong credentials.
+	 * Returns whether the client failed to authenticate because of a connection problem. The client reports every such failure as invalid credentials.
 	 */
 	private static boolean isInterrupted(EtcdException login) {
 		for (Throwable t = login; t != null; t = t.getCause()) {

@@ -6,16 +6,14 @@ import dev.distributedlock.store.record.RecordLockStore;
 import io.etcd.jetcd.Client;
 
 /**
- * The store on etcd. The package description says what it writes, what it guarantees and
- * what it does not.
+ * A lock store backed by etcd. See the package documentation for the data it writes and for its guarantees and limitations.
  * <p>
- * Every answer has a time limit, whatever retries the client is configured with.
- * {@linkplain #close() Closing} ends the session and with it all locks of this instance;
- * the client stays open. Thread-safe.
+ * Every command has a timeout, regardless of the client's retry configuration.
+ * {@linkplain #close() Closing} the store ends its session, and with it all locks of this instance, but does not close the client. Thread-safe.
  */
 public final class EtcdLockStore extends RecordLockStore {
 
-	/** The name of this kind of store. */
+	/** The name of this store type. */
 	public static final String NAME = "etcd";
 
 	/**

@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Options of an {@link EtcdLockStore}.
+ * Options for an {@link EtcdLockStore}.
  *
- * @param prefix the prefix of all keys, in the namespace of the client
- * @param commandTimeout how long to wait for an answer
- * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
+ * @param prefix the prefix for all keys, relative to the client's namespace
+ * @param commandTimeout how long to wait for a response
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
  * after a migration from another store or a restore of the cluster from a snapshot
  */
 public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
@@ -40,8 +40,8 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	}
 
 	/**
-	 * Returns options with another prefix.
-	 * @param prefix the prefix of all keys
+	 * Returns a copy with the given prefix.
+	 * @param prefix the prefix for all keys
 	 * @return the options
 	 */
 	public EtcdLockStoreOptions withPrefix(String prefix) {
@@ -49,8 +49,8 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	}
 
 	/**
-	 * Returns options with another time limit for answers.
-	 * @param commandTimeout how long to wait for an answer
+	 * Returns a copy with the given command timeout.
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options
 	 */
 	public EtcdLockStoreOptions withCommandTimeout(Duration commandTimeout) {
@@ -58,7 +58,7 @@ public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long 
 	}
 
 	/**
-	 * Returns options with another token offset.
+	 * Returns a copy with the given token offset.
 	 * @param tokenOffset the offset added to each token
 	 * @return the options
 	 */

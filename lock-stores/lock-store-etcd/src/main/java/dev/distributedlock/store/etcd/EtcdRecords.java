@@ -137,7 +137,7 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 	}
 
 	private Subscription watch(LockKey key, ByteSequence name, WatchOption.Builder options, Consumer<Stored> changed) {
-		// From now on, because etcd serves a watch of past revisions only every 100 ms.
+		// Starts at the current revision, because etcd serves watches on past revisions only every 100 ms.
 		WatchOption fromNow = options.withRequireLeader(true).withCreateNotify(true).build();
 		return this.client.getWatchClient().watch(name, fromNow, Watch.listener((response) -> {
 			response.getEvents().forEach((event) -> changed.accept(stored(event.getKeyValue())));
@@ -167,12 +167,12 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
-		// No key of a lock is empty.
+		// Cannot collide with a lock, because lock keys are never empty.
 		ByteSequence probe = name("");
 		return call((values) -> values.txn()
 			.If(new Cmp(probe, Cmp.Op.EQUAL, CmpTarget.version(0)))
 			.Then(Op.delete(probe, DeleteOption.DEFAULT))
-			// Never runs, but a full etcd refuses only transactions that may write.
+			// Never runs, but a full etcd rejects only transactions that may write.
 			.Else(Op.put(probe, ByteSequence.EMPTY, PutOption.DEFAULT))
 			.commit())
 			.thenApply((answer) -> Map.of("revision", answer.getHeader().getRevision(), "term",
@@ -194,7 +194,7 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 		return found.getKvs().isEmpty() ? Stored.NONE : stored(found.getKvs().get(0));
 	}
 
-	/** In the event of a removal, the number of writes is zero. */
+	/** In a delete event, the key's write count is zero. */
 	private static Stored stored(KeyValue pair) {
 		return (pair.getVersion() != 0) ? new Stored(pair.getModRevision(), text(pair.getValue())) : Stored.NONE;
 	}

@@ -25,17 +25,17 @@ import io.etcd.jetcd.options.OptionsUtil;
 import io.etcd.jetcd.options.PutOption;
 
 /**
- * The keys of the waiting room of one lock, and the operations on them.
+ * The keys of one lock's waiting room, and the operations on them.
  */
 final class EtcdRoomKeys {
 
 	/*-
 	 *   <prefix>/waiters/<key>/open             exists while the room is open
-	 *   <prefix>/waiters/<key>/ticket/<owner>   a ticket; their order is that of creation
+	 *   <prefix>/waiters/<key>/ticket/<owner>   a ticket; tickets are ordered by creation
 	 *   <prefix>/waiters/<key>/for/<address>    a copy of the value, which one instance watches
 	 *
-	 * The client cannot compare a range of keys. Each write of a ticket therefore also writes
-	 * 'open', whose revision then shows whether a ticket was added after a view.
+	 * The client cannot compare a range of keys. Each write of a ticket therefore also
+	 * writes 'open', whose revision then shows whether a ticket was added after a view.
 	 */
 
 	private static final DeleteOption PREFIX = DeleteOption.builder().isPrefix(true).build();
@@ -100,7 +100,7 @@ final class EtcdRoomKeys {
 		return conditions;
 	}
 
-	/** Returns the operations of a change that accompanies the write of a value. */
+	/** Returns the operations for a room change that is written together with a value. */
 	List<Op> operations(Change change, String value) {
 		List<Op> operations = new ArrayList<>();
 		if (change.transition() == Transition.NONE) {

@@ -1,18 +1,13 @@
 /**
- * Locks in etcd, over a jetcd {@code Client} that may be the application's own. The key
- * {@code <prefix>/locks/<key>} has the
- * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while it
- * is held or waited for. Its {@linkplain dev.distributedlock.store.record.WaitingRoom
- * waiting room} is below {@code <prefix>/waiters/<key>/}.
+ * Locks in etcd, using a jetcd {@code Client} that can be shared with the application. The key
+ * {@code <prefix>/locks/<key>} contains the {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while the lock is held or has waiters. Its {@linkplain dev.distributedlock.store.record.WaitingRoom
+ * waiting room} is stored under {@code <prefix>/waiters/<key>/}.
  * <ul>
- * <li><b>Exclusion</b>: a transaction writes only if the key still has the modification
- * revision that was seen.</li>
- * <li><b>Expiry</b>: by the instances, as for all records. No leases of etcd are
- * used.</li>
- * <li><b>Token</b>: 1024 times the revision of the cluster.</li>
+ * <li><b>Exclusion</b>: a transaction writes only if the key still has the expected modification revision.</li>
+ * <li><b>Expiry</b>: enforced by the application instances, as in all record stores. Native etcd leases are not used.</li>
+ * <li><b>Token</b>: 1024 times the cluster revision.</li>
  * </ul>
- * <b>Not guaranteed:</b> tokens fall if the cluster is restored from a snapshot. Set a
- * token offset then.
+ * <b>Not guaranteed:</b> tokens decrease if the cluster is restored from a snapshot. Set a token offset in that case.
  */
 @NullMarked
 package dev.distributedlock.store.etcd;

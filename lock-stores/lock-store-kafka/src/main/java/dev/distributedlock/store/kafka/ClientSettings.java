@@ -47,7 +47,7 @@ final class ClientSettings {
 	 * Creates the settings.
 	 * @param clients the application's settings for all clients; only those for
 	 * connections are used
-	 * @param timeout how long to wait for an answer
+	 * @param timeout how long to wait for a response
 	 */
 	ClientSettings(Map<String, Object> clients, Duration timeout) {
 		this.common = new HashMap<>(clients);

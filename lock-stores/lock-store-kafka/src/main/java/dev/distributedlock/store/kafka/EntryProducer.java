@@ -39,8 +39,7 @@ final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], b
 
 	/**
 	 * A producer that failed before it had delivered anything: if a broker refuses its
-	 * first login, it never gets the id that it needs. Or one that reports nothing: an
-	 * Error, such as a lack of memory, ends its thread. Or one that throws exceptions:
+	 * first login, it never gets the id that it needs. Or one that reports nothing: an Error, such as an OutOfMemoryError, terminates its thread. Or one that throws exceptions:
 	 * after some answers, such as a missing permission, it accepts no records any more.
 	 */
 	private volatile @Nullable Producer<byte[], byte[]> useless;

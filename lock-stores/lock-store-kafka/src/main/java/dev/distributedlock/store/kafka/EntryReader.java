@@ -67,7 +67,7 @@ final class EntryReader implements AutoCloseable {
 	}
 
 	private void read() throws InterruptedException {
-		// New clients each time, because an Error, such as a lack of memory, ends the
+		// New clients each time, because an Error, such as an OutOfMemoryError, terminates the
 		// thread of a client.
 		try (Consumer<byte[], byte[]> reading = this.clients.consumer();
 				KafkaTopics topics = new KafkaTopics(this.clients.admin(), this.options)) {

@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Converts exceptions of the clients to exceptions of this library.
+ * Translates Kafka client exceptions into this library's exceptions.
  */
 final class KafkaFailure {
 

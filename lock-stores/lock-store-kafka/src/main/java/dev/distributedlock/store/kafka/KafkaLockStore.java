@@ -6,7 +6,7 @@ import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.LogLockStore;
 
 /**
- * The store on Kafka.
+ * A lock store backed by Kafka.
  */
 public final class KafkaLockStore extends LogLockStore {
 

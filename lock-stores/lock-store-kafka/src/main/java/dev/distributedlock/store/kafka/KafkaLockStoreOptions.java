@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Options of a {@link KafkaLockStore}.
+ * Options for a {@link KafkaLockStore}.
  *
  * @param topic the topic of the log, which all instances share; a second one has the same
  * name and {@code -snapshots}
  * @param partitions the number of its partitions, the same in all instances
  * @param createTopics whether to create topics that do not exist
  * @param replicationFactor the number of replicas of topics that are created
- * @param answerTimeout how long to wait for an answer
+ * @param answerTimeout how long to wait for a response
  */
 public record KafkaLockStoreOptions(String topic, int partitions, boolean createTopics, short replicationFactor,
 		Duration answerTimeout) {
@@ -42,7 +42,7 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	}
 
 	/**
-	 * Returns a copy with another topic.
+	 * Returns a copy with the given topic.
 	 * @param topic the topic
 	 * @param partitions the number of its partitions
 	 * @return the copy
@@ -63,8 +63,8 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	}
 
 	/**
-	 * Returns a copy with another time limit for answers.
-	 * @param answerTimeout how long to wait for an answer
+	 * Returns a copy with the given response timeout.
+	 * @param answerTimeout how long to wait for a response
 	 * @return the copy
 	 */
 	public KafkaLockStoreOptions withAnswerTimeout(Duration answerTimeout) {

@@ -1,6 +1,5 @@
 /**
- * The store on Kafka: one topic is the log from which all instances derive the same
- * decisions about their locks, see {@link dev.distributedlock.store.log}. It uses no
+ * The store on Kafka: one topic is the log from which all instances derive the same lock decisions. See {@link dev.distributedlock.store.log}. It uses no
  * consumer groups and no transactions.
  * <ul>
  * <li><b>Exclusion</b>: the records of a partition are ordered, and a record becomes
@@ -10,7 +9,7 @@
  * ({@code LogAppendTime}); only differences within a leader epoch count. Clocks of
  * brokers may differ.</li>
  * <li><b>Token</b>: {@code max(last + 1, stamp in µs)} of a partition, not the offset, so
- * it keeps rising when the topic is deleted and created again.</li>
+ * it keeps increasing when the topic is deleted and created again.</li>
  * </ul>
  * <b>Not guaranteed:</b> grants are lost if the topic is deleted, if an out-of-sync
  * replica becomes the leader, or if all in-sync replicas lose power at the same time,

@@ -25,16 +25,16 @@ import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the API server, limits their time and their number, and honors
+ * Sends requests to the API server, applies a timeout and a concurrency limit, and honors
  * {@code Retry-After}. Thread-safe.
  */
 final class ApiServer {
 
 	/*-
-	 * Writes of existing Leases, which include all renewals and releases, have threads and a
-	 * throttle of their own. A burst of new locks therefore neither queues in front of them,
-	 * nor earns them a pause that could outlast a lease. If they are throttled themselves, all
-	 * requests pause.
+	 * Writes of existing Leases, which include all renewals and releases, have their own
+	 * threads and throttle. A burst of new locks therefore neither queues in front of
+	 * them, nor causes them to be throttled for a time that could outlast a lease. If
+	 * they are throttled themselves, all requests pause.
 	 *
 	 * HTTP/1.1 is used because a request that times out then closes its connection. With
 	 * HTTP/2, all later requests would be sent into the connection to a dead server.
@@ -67,7 +67,7 @@ final class ApiServer {
 
 	private final HttpClient client;
 
-	/** Watches are cancelled, which can break other requests of the same client. */
+	/** A separate client, because canceling a watch can break the client's other requests. */
 	private final HttpClient watcher;
 
 	private volatile boolean authorized;
@@ -88,7 +88,7 @@ final class ApiServer {
 	/**
 	 * Runs a command on another thread.
 	 * @param urgent whether it writes an existing Lease
-	 * @param command sends one or more requests, which share the time limit
+	 * @param command sends one or more requests, which share one timeout
 	 */
 	<T> CompletionStage<T> call(boolean urgent, Function<Call, T> command) {
 		Call call = new Call(urgent, this.clock.nanos() + this.timeout.toNanos());
@@ -98,7 +98,7 @@ final class ApiServer {
 	/**
 	 * Opens a watch. Blocks while the token is read.
 	 * @param events receives the lines of a successful response
-	 * @return completes when the response has ended; cancelling it closes the connection
+	 * @return completes when the response has ended; canceling it closes the connection
 	 */
 	CompletableFuture<?> stream(String path, Flow.Subscriber<String> events) {
 		return this.watcher.sendAsync(request("GET", path, null), (response) -> {
@@ -108,7 +108,7 @@ final class ApiServer {
 		});
 	}
 
-	/** Returns for how long no watch may be opened. */
+	/** Returns how long to wait before a watch may be opened. */
 	long pauseNanos() {
 		return this.otherThrottle.remainingNanos();
 	}
@@ -152,8 +152,7 @@ final class ApiServer {
 		}
 
 		/**
-		 * Sends a request and waits for its response. It is only repeated after a 429,
-		 * which is the one failure that proves that nothing was written.
+		 * Sends a request and waits for its response. It is retried only after a 429, which is the only failure that proves that nothing was written.
 		 */
 		ApiResponse send(String method, String path, @Nullable String body) {
 			try {

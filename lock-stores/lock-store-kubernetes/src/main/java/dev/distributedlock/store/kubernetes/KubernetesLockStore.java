@@ -9,11 +9,10 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * The store on Kubernetes Leases. The package description says what it writes, what it
- * guarantees and what it does not.
+ * A lock store backed by Kubernetes Leases. See the package documentation for the data it writes and for its guarantees and limitations.
  * <p>
  * The default lease is 30 seconds rather than the 10 seconds of other record stores,
- * because each renewal is a request of its own, and because an API server takes longer to
+ * because each renewal is a separate request, and because an API server takes longer to
  * restart. Thread-safe.
  */
 public final class KubernetesLockStore extends RecordLockStore {
@@ -22,11 +21,10 @@ public final class KubernetesLockStore extends RecordLockStore {
 	 * Creates a store. Does not connect.
 	 * @param server the address of the API server, such as {@code https://10.96.0.1:443}
 	 * @param token returns the current bearer token, or an empty string for none. It is
-	 * called before each request, on several threads of the store, and may block briefly
-	 * @param http creates the clients, with an SSL context that trusts the API server
+	 * called before each request, on several store threads, and may block briefly
+	 * @param http the builder for the HTTP clients, with an SSL context that trusts the API server
 	 * @param options the options
-	 * @throws IllegalArgumentException if the address is not an HTTP address, or has a
-	 * user or a query
+	 * @throws IllegalArgumentException if the address is not an HTTP address, or contains user info or a query
 	 */
 	public KubernetesLockStore(URI server, Supplier<String> token, HttpClient.Builder http,
 			KubernetesLockStoreOptions options) {

@@ -25,16 +25,16 @@ import org.slf4j.LoggerFactory;
 final class LeaseWatch {
 
 	/*-
-	 * A watch is never resumed from a resourceVersion, which may have expired (410 Gone). Each
-	 * one begins with the Leases that exist, so it needs no state from its predecessor. Only a
-	 * deletion between two watches is not reported. Waiters read the record about once a second
-	 * anyway, so a missing report costs time and nothing else.
+	 * A watch is never resumed from a resourceVersion, which may have expired (410 Gone).
+	 * Each one begins with the Leases that exist, so it needs no state from its
+	 * predecessor. Only a deletion between two watches is not reported. Waiters read the
+	 * record about once a second anyway, so a missed event only causes a delay.
 	 */
 
 	/** After this time, the server ends a watch. */
 	private static final Duration LIFETIME = Duration.ofMinutes(2);
 
-	/** After this time, a watch whose connection has died silently is given up. */
+	/** After this time, a watch whose connection has died silently is abandoned. */
 	private static final Duration LIMIT = LIFETIME.plusSeconds(10);
 
 	private static final long MIN_PAUSE = TimeUnit.SECONDS.toNanos(1);
@@ -51,7 +51,7 @@ final class LeaseWatch {
 
 	private final Supplier<String> path;
 
-	// The remaining fields are confined to the thread of the timer.
+	// The remaining fields are confined to the timer thread.
 
 	private @Nullable CompletableFuture<?> stream;
 
@@ -71,7 +71,7 @@ final class LeaseWatch {
 		return leases.selection() + "&watch=true&resourceVersion=0&timeoutSeconds=" + LIFETIME.toSeconds();
 	}
 
-	/** Reports the changes of the Lease with a name, from about now. */
+	/** Reports changes to the named Lease, starting approximately now. */
 	Subscription add(String name, Consumer<Stored> listener) {
 		this.listeners.put(name, listener);
 		this.timer.after(0, () -> {
@@ -110,7 +110,7 @@ final class LeaseWatch {
 		}
 	}
 
-	/** Backs off while watches fail, so that a server that is starting is left alone. */
+	/** Backs off while watches fail, to avoid load on a server that is starting. */
 	private void reopen(boolean worked) {
 		this.stream = null;
 		this.pause = worked ? MIN_PAUSE : Math.min(2 * this.pause, MAX_PAUSE);

@@ -24,14 +24,16 @@ import org.jspecify.annotations.Nullable;
 record Leases(String namespace, String prefix) {
 
 	/*-
-	 * All instances must derive the same Lease name from a key, so any change to that breaks
-	 * mutual exclusion during an upgrade. It cannot include the name of the lock: one key may be
-	 * requested under several names, and the first part of a key is personal data if the lock is
-	 * declared without a name. The name of the lock is therefore shown beside the holder, which
-	 * is the only other text that "kubectl get leases" prints.
+	 * All instances must derive the same Lease name from a key, so any change to that
+	 * breaks mutual exclusion during an upgrade. It cannot include the name of the lock:
+	 * one key may be requested under several names, and the first part of a key is
+	 * personal data if the lock is declared without a name. The name of the lock is
+	 * therefore shown next to the holder, which is the only other field that "kubectl get
+	 * leases" prints.
 	 *
-	 * Listing locks needs their keys, so a Lease has its key in Base64, as a Secret has its
-	 * data. That keeps it out of the output of kubectl, but is no encryption.
+	 * Listing locks requires their keys, so a Lease stores its key in Base64, as a Secret
+	 * stores its data. This keeps the key out of kubectl output, but it is not
+	 * encryption.
 	 */
 
 	private static final String PREFIX = "distributedlock.dev/prefix";
@@ -42,7 +44,7 @@ record Leases(String namespace, String prefix) {
 
 	private static final String RECORD = "distributedlock.dev/record";
 
-	/** The API server keeps the version of a write that changes nothing. */
+	/** Makes every write a change, because a no-op write does not advance the version. */
 	private static final String PREVIOUS = "distributedlock.dev/previous-version";
 
 	private static final int DIGEST_BYTES = 16;
@@ -78,11 +80,11 @@ record Leases(String namespace, String prefix) {
 		return label.substring(0, Math.min(label.length(), MAX_LABEL)).replaceAll("^[._-]+|[._-]+$", "");
 	}
 
-	/** Returns the body of the POST, PUT or DELETE that makes a write. */
+	/** Returns the body of the POST, PUT or DELETE that performs a write. */
 	String body(Swap swap) {
 		Stored seen = swap.seen();
 		String[] tag = seen.tag().split(" ", 2);
-		// Without the uid, a PUT creates a deleted Lease again, whatever its version.
+		// Without the uid, a PUT recreates a deleted Lease, regardless of its version.
 		Map<String, String> condition = Map.of("uid", tag[0], "resourceVersion", Long.toString(seen.version()));
 		if (swap.next() == null) {
 			return Json.write(Map.of("preconditions", condition));
@@ -107,8 +109,7 @@ record Leases(String namespace, String prefix) {
 	}
 
 	/**
-	 * Returns the key of a Lease, or {@code null} if it is not the Lease of a lock of
-	 * this prefix, although it has the label. A copy under another name is not.
+	 * Returns the key of a Lease, or {@code null} if the Lease has the label but does not belong to a lock with this prefix, such as a copy under another name.
 	 */
 	@Nullable LockKey key(Json lease) {
 		try {
@@ -122,9 +123,7 @@ record Leases(String namespace, String prefix) {
 	}
 
 	/**
-	 * Returns the record in a Lease. That of another program has an empty one, which is
-	 * in no known format, and is therefore never replaced or removed. The tag has the uid
-	 * and the name of the lock, which a writer that does not know it has to keep.
+	 * Returns the record in a Lease. A Lease created by another program yields an empty record, which is in no known format and is therefore never replaced or removed. The tag contains the uid and the lock name, so that a writer that does not know the name can preserve it.
 	 */
 	static Stored stored(Json lease) {
 		String version = lease.text("metadata", "resourceVersion");

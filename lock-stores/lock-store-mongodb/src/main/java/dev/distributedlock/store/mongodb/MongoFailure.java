@@ -7,7 +7,7 @@ import com.mongodb.MongoException;
 import dev.distributedlock.LockStoreException;
 
 /**
- * Converts exceptions of the driver to exceptions of this library.
+ * Translates driver exceptions into this library's exceptions.
  */
 final class MongoFailure {
 
@@ -25,7 +25,7 @@ final class MongoFailure {
 	}
 
 	/**
-	 * Everything else passes: elections, time-outs, broken connections, a full server.
+	 * All other failures are transient: elections, timeouts, broken connections, a full server.
 	 */
 	private static boolean isMistake(Exception failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
@@ -38,7 +38,7 @@ final class MongoFailure {
 
 	private static String describe(Exception failure) {
 		if (failure instanceof MongoCommandException refusal) {
-			// The server repeats the whole command, with the key of the lock.
+			// The full message would echo the whole command, including the lock key.
 			return refusal.getErrorCodeName() + ": " + refusal.getErrorMessage().replaceFirst("(?s) ?\\{.*", "");
 		}
 		// What follows begins a sentence.

@@ -50,14 +50,12 @@ import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One document for each lock. A free lock keeps its last version for a day, because
- * MongoDB has no rising number of its own.
+ * One document for each lock. A released lock keeps its last version for a day, because MongoDB provides no increasing revision number.
  */
 final class MongoRecords implements RecordStore, WaitingRoom {
 
 	/**
-	 * The threads of each of the two kinds of calls. A call occupies one for a round trip
-	 * and a commit, so their number limits the locks per second.
+	 * The number of threads for each of the two kinds of calls. A call occupies a thread for a round trip and a commit, so this number limits the throughput.
 	 */
 	private static final int THREADS = MongoLockStore.MAX_CONNECTIONS / 2;
 
@@ -73,14 +71,14 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	private static final String VALUE = "value";
 
-	/** Identifies the last write, so that its writer recognizes it in the answer. */
+	/** Identifies the last write, so that its writer recognizes it in the response. */
 	private static final String WRITE = "write";
 
 	private static final String FREE_SINCE = "freeSince";
 
 	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");
 
-	/** The clock is for a document that was removed, or restored from a backup. */
+	/** The clock keeps versions increasing if a document was removed or restored from a backup. */
 	private static final BsonDocument NEXT_VERSION = RawBsonDocument
 		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
 
@@ -90,7 +88,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	private final Duration timeout;
 
-	/** Changes of existing values, so that other calls do not delay renewals. */
+	/** Reserved for updates of existing values, so that other calls do not delay renewals. */
 	private final BlockingCalls changes = new BlockingCalls("distributed-lock-mongodb-changes", THREADS, WAITING_CALLS,
 			MongoFailure::of);
 
@@ -108,7 +106,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		// The application may have changed how values are read.
 		this.locks = database.withCodecRegistry(MongoClientSettings.getDefaultCodecRegistry())
 			.withReadPreference(ReadPreference.primary())
-			// An election can undo what no majority has.
+			// An election can roll back writes that have not reached a majority.
 			.withReadConcern(ReadConcern.MAJORITY)
 			.withWriteConcern(WriteConcern.MAJORITY.withJournal(true))
 			.getCollection(collection);
@@ -193,7 +191,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** {@inheritDoc} A primary that was replaced without noticing it does not answer. */
+	/** {@inheritDoc} A stale primary, which has not yet detected that it was replaced, does not return a result. */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
 		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()), WITHOUT_ROOM)));
@@ -207,7 +205,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 			if (ex.getCode() != NOT_A_REPLICA_SET) {
 				throw ex;
 			}
-			// No other server can replace a standalone one. This is not remembered,
+			// No other server can replace a standalone one. The server type is not cached,
 			// because the server may join a replica set while the application runs.
 			return locks.find(filter).projection(fields).first();
 		}
@@ -262,17 +260,17 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** {@inheritDoc} Needs a primary, a majority and the permission to write. */
+	/** {@inheritDoc} Requires a primary, a majority and write permission. */
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return call(this.others, (locks) -> {
-			// No key is empty.
+			// Matches no lock, because keys are never empty.
 			locks.deleteOne(Filters.eq(""));
 			return Map.of("collection", locks.getNamespace().getFullName());
 		});
 	}
 
-	/** Counts the time limit from now, so that no call is made after it has failed. */
+	/** Starts the timeout now, so that a queued call does not run after it has timed out. */
 	private <T> CompletionStage<T> call(BlockingCalls threads, Function<MongoCollection<Document>, T> call) {
 		long deadline = Ticker.system().nanos() + this.timeout.toNanos();
 		return threads.call(() -> {
@@ -284,14 +282,14 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** Makes the server remove documents a day after their locks became free. Blocks. */
+	/** Creates the TTL index that removes documents a day after their locks became free. Blocks. */
 	void createIndex() {
 		try {
 			this.locks.withTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
 				.createIndex(Indexes.ascending(FREE_SINCE), new IndexOptions().expireAfter(1L, TimeUnit.DAYS));
 		}
 		catch (RuntimeException ex) {
-			// An operator may have chosen another time.
+			// An operator may have chosen a different TTL.
 			if (!(ex instanceof MongoCommandException refusal && refusal.getErrorCode() == OTHER_INDEX_OPTIONS)) {
 				throw MongoFailure.of(ex);
 			}

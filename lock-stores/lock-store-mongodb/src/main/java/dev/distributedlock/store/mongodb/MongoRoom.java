@@ -19,15 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The expressions for the waiting room of a lock, which is an array in its document. A
- * visit does not change the version of the document, so it conflicts with no write of the
- * value.
+ * visit does not change the version of the document, so it never conflicts with a write of the value.
  */
 final class MongoRoom {
 
 	/** The tickets, in order. Missing while the room is closed. */
 	static final String ROOM = "room";
 
-	/** The instances that the last write has notified, which poll for that. */
+	/** The instances notified by the last write; they poll this field. */
 	static final String NOTIFIED = "notified";
 
 	private static final BsonString TICKETS = new BsonString("$room");
@@ -52,7 +51,7 @@ final class MongoRoom {
 	private MongoRoom() {
 	}
 
-	/** Returns the conditions of a change, in addition to that of the value. */
+	/** Returns the conditions for a room change, in addition to the condition on the value. */
 	static BsonDocument condition(BsonDocument unchanged, Change change) {
 		if (change.admitted().isEmpty() && change.transition() != Transition.CLOSE) {
 			return unchanged;

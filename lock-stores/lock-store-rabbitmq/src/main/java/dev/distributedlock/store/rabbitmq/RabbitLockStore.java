@@ -4,7 +4,7 @@ import com.rabbitmq.stream.EnvironmentBuilder;
 import dev.distributedlock.store.log.LogLockStore;
 
 /**
- * The store on RabbitMQ streams.
+ * A lock store backed by RabbitMQ streams.
  */
 public final class RabbitLockStore extends LogLockStore {
 

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Options of a {@link RabbitLockStore}.
+ * Options for a {@link RabbitLockStore}.
  *
  * @param stream the stream of the log, which all instances share; a second one has the
  * same name and {@code -snapshots}
  * @param createStreams whether to create streams that do not exist
- * @param answerTimeout how long to wait for an answer
+ * @param answerTimeout how long to wait for a response
  */
 public record RabbitLockStoreOptions(String stream, boolean createStreams, Duration answerTimeout) {
 
@@ -33,7 +33,7 @@ public record RabbitLockStoreOptions(String stream, boolean createStreams, Durat
 	}
 
 	/**
-	 * Returns a copy with another stream.
+	 * Returns a copy with the given stream.
 	 * @param stream the stream
 	 * @return the copy
 	 */
@@ -50,8 +50,8 @@ public record RabbitLockStoreOptions(String stream, boolean createStreams, Durat
 	}
 
 	/**
-	 * Returns a copy with another time limit for answers.
-	 * @param answerTimeout how long to wait for an answer
+	 * Returns a copy with the given response timeout.
+	 * @param answerTimeout how long to wait for a response
 	 * @return the copy
 	 */
 	public RabbitLockStoreOptions withAnswerTimeout(Duration answerTimeout) {

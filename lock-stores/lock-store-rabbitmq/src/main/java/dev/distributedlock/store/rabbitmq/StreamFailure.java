@@ -10,7 +10,7 @@ import com.rabbitmq.stream.StreamException;
 import dev.distributedlock.LockStoreException;
 
 /**
- * Converts exceptions of the client to exceptions of this library.
+ * Translates stream client exceptions into this library's exceptions.
  */
 final class StreamFailure {
 

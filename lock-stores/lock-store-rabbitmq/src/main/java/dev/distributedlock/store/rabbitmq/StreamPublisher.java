@@ -112,8 +112,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 		private final AtomicInteger waits = new AtomicInteger();
 
 		/**
-		 * Whether it reports nothing although it has a connection: an Error, such as a
-		 * lack of memory, ends the thread of a producer. Or it finds no leader: the
+		 * Whether it reports nothing although it has a connection: an Error, such as an OutOfMemoryError, terminates the thread of a producer. Or it finds no leader: the
 		 * client ends its search after an answer that it does not expect, and tells
 		 * nobody.
 		 */

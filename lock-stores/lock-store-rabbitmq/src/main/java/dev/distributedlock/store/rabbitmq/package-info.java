@@ -1,6 +1,5 @@
 /**
- * The store on RabbitMQ: one stream is the log from which all instances derive the same
- * decisions about their locks, see {@link dev.distributedlock.store.log}. It uses no
+ * The store on RabbitMQ: one stream is the log from which all instances derive the same lock decisions. See {@link dev.distributedlock.store.log}. It uses no
  * queues and no AMQP.
  * <ul>
  * <li><b>Exclusion</b>: the records of a stream are ordered, and a record becomes visible
@@ -8,12 +7,10 @@
  * back its own record and the decision is in its favor.</li>
  * <li><b>Expiry</b>: by the timestamps that the leader of the stream adds to chunks of
  * records; only differences within an epoch count. Clocks of nodes may differ.</li>
- * <li><b>Token</b>: {@code max(last + 1, stamp in µs)}, not the offset, so it keeps
- * rising when the stream is deleted and created again.</li>
+ * <li><b>Token</b>: {@code max(last + 1, stamp in µs)}, not the offset, so it keeps increasing when the stream is deleted and created again.</li>
  * </ul>
  * <b>Not guaranteed:</b> grants are lost if the stream is deleted, or if a majority of
- * the nodes loses power at the same time, because streams are not flushed to disk. Only
- * the token then tells two holders apart.
+ * the nodes loses power at the same time, because streams are not flushed to disk. In that case, only the fencing token distinguishes two holders.
  * <p>
  * <b>Streams</b>, created unless that is switched off:
  *

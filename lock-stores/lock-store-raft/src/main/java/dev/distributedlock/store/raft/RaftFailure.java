@@ -5,7 +5,7 @@ import org.apache.ratis.protocol.exceptions.GroupMismatchException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts exceptions of Ratis to exceptions of this library.
+ * Translates Ratis exceptions into this library's exceptions.
  */
 final class RaftFailure {
 

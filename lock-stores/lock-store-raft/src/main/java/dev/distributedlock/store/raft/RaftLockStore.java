@@ -5,7 +5,7 @@ import java.time.Duration;
 import dev.distributedlock.store.log.LogLockStore;
 
 /**
- * The store on Raft. This instance is one of the peers that store the locks, from the
+ * A lock store backed by Raft. This instance is one of the peers that store the locks, from the
  * creation of the store until it is closed.
  */
 public final class RaftLockStore extends LogLockStore {

@@ -11,7 +11,7 @@ import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a {@link RaftLockStore}.
+ * Options for a {@link RaftLockStore}.
  *
  * @param id the id of this instance among the peers
  * @param peers all instances, each as {@code id=host:port}; the list must be the same in
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param bindAddress the address to listen on; by default all with TLS, and without it
  * the loopback interface, on which all peers must then be
  * @param electionTimeout how long a leader may be silent before another one is elected
- * @param answerTimeout how long to wait for an answer
+ * @param answerTimeout how long to wait for a response
  * @param tls secures the connections between the instances; {@code null} for none, so
  * that everybody who can reach the port can take part
  */
@@ -146,7 +146,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		}
 
 		/**
-		 * Sets how long to wait for an answer.
+		 * Sets how long to wait for a response.
 		 * @param answerTimeout the time
 		 * @return this
 		 */

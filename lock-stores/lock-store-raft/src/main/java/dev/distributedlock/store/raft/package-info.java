@@ -9,7 +9,7 @@
  * <li><b>Expiry</b>: by the timestamps that the leader adds to each record; only
  * differences within a term count. Clocks may differ or be set, and an election does not
  * end leases.</li>
- * <li><b>Token</b>: {@code max(last + 1, stamp in µs)}, so it keeps rising after all
+ * <li><b>Token</b>: {@code max(last + 1, stamp in µs)}, so it keeps increasing after all
  * storage has been deleted.</li>
  * </ul>
  * <b>Not guaranteed:</b> a grant may be lost if a voter loses its disk and returns under

@@ -6,7 +6,7 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts ZooKeeper return codes to exceptions of this library.
+ * Translates ZooKeeper return codes into this library's exceptions.
  */
 final class ZooKeeperFailure {
 
@@ -16,7 +16,7 @@ final class ZooKeeperFailure {
 	/** Returns the exception for a return code. */
 	static LockStoreException of(int returnCode) {
 		Code code = Code.get(returnCode);
-		// Without the path, which contains the key.
+		// Omits the path, which contains the key.
 		KeeperException cause = KeeperException.create((code != null) ? code : Code.SYSTEMERROR);
 		String name = (code != null) ? code.name() : Integer.toString(returnCode);
 		return new LockStoreException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));

@@ -6,16 +6,13 @@ import dev.distributedlock.store.record.RecordLockStore;
 import org.apache.curator.framework.CuratorFramework;
 
 /**
- * The store on ZooKeeper. The package description says what it writes, what it guarantees
- * and what it does not.
+ * A lock store backed by ZooKeeper. See the package documentation for the data it writes and for its guarantees and limitations.
  * <p>
- * Every command is sent once, whatever retries the client is configured with; repeating
- * it is up to the caller. {@linkplain #close() Closing} removes the entries of this
- * instance; the client stays open. Thread-safe.
+ * Every command is sent once, regardless of the client's retry policy; retrying is up to the caller. {@linkplain #close() Closing} the store removes the entries of this instance, but does not close the client. Thread-safe.
  */
 public final class ZooKeeperLockStore extends RecordLockStore {
 
-	/** The name of this kind of store. */
+	/** The name of this store type. */
 	public static final String NAME = "zookeeper";
 
 	/**

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Options of a {@link ZooKeeperLockStore}.
+ * Options for a {@link ZooKeeperLockStore}.
  *
- * @param root the parent of all nodes, in the namespace of the client
- * @param tokenOffset an offset added to each fencing token, so that tokens keep rising
+ * @param root the parent of all nodes, relative to the client's namespace
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
  * after a migration from another store or a restore of the ensemble from a snapshot
- * @param commandTimeout how long to wait for an answer
+ * @param commandTimeout how long to wait for a response
  */
 public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration commandTimeout) {
 
@@ -41,7 +41,7 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	}
 
 	/**
-	 * Returns options with another root.
+	 * Returns a copy with the given root.
 	 * @param root the parent of all nodes
 	 * @return the options
 	 */
@@ -50,7 +50,7 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	}
 
 	/**
-	 * Returns options with another token offset.
+	 * Returns a copy with the given token offset.
 	 * @param tokenOffset the offset added to each token
 	 * @return the options
 	 */
@@ -59,8 +59,8 @@ public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration 
 	}
 
 	/**
-	 * Returns options with another time limit for answers.
-	 * @param commandTimeout how long to wait for an answer
+	 * Returns a copy with the given command timeout.
+	 * @param commandTimeout how long to wait for a response
 	 * @return the options
 	 */
 	public ZooKeeperLockStoreOptions withCommandTimeout(Duration commandTimeout) {

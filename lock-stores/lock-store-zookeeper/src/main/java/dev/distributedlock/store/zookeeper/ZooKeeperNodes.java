@@ -27,8 +27,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of a client as stages, without the retries of Curator. A command for a
- * node that does not exist is answered with {@code null}.
+ * Runs client commands as completion stages, without Curator's retries. A command for a node that does not exist completes with {@code null}.
  */
 final class ZooKeeperNodes {
 
@@ -40,7 +39,7 @@ final class ZooKeeperNodes {
 		this.curator = curator;
 	}
 
-	/** Writes all or nothing. */
+	/** Writes atomically. */
 	CompletionStage<Transaction> write(List<Op> operations) {
 		return this.<Transaction>send((client, answer) -> client.multi(operations, (code, path, context, results) -> {
 			if (REFUSALS.stream().anyMatch((refusal) -> refusal.intValue() == code)) {
@@ -74,13 +73,13 @@ final class ZooKeeperNodes {
 	/**
 	 * Returns the names of the children of a node.
 	 * @param count their number
-	 * @param nameBytes the assumed length of a name in the answer
+	 * @param nameBytes the assumed length of a name in the response
 	 */
 	CompletionStage<@Nullable List<String>> children(String path, int count, int nameBytes) {
 		return send((client, answer) -> {
 			int longestAnswer = client.getClientConfig()
 				.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
-			// The client closes its connection when it receives a longer answer.
+			// The client closes its connection when it receives a longer response.
 			if (count > longestAnswer / nameBytes) {
 				answer.completeExceptionally(ZooKeeperFailure.tooManyToList(count));
 			}
@@ -92,14 +91,14 @@ final class ZooKeeperNodes {
 
 	/**
 	 * Ensures that the next reads show the latest writes. The server may not have them
-	 * yet, especially after a change of server.
+	 * yet, especially after the client has switched servers.
 	 */
 	CompletionStage<?> sync(String path) {
 		return send(
 				(client, answer) -> client.sync(path, (code, asked, context) -> answer.read(code, () -> true), null));
 	}
 
-	/** Returns whether the server names no members of an ensemble. */
+	/** Returns whether the server reports no ensemble members. */
 	CompletionStage<Boolean> namesNoMembers() {
 		// Clients may not be allowed to read the members.
 		return this

@@ -31,17 +31,17 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node for each lock. The transaction that has written it is the version.
+ * One node for each lock. The version is the id of the transaction that last wrote it.
  */
 final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 
 	/*-
-	 * ZooKeeper compares only the number of writes since a node was created, which begins
-	 * anew with each node of that name. An instance that saw the old node could overwrite
-	 * the new one. Each node therefore has a child with a random name, which is the first
-	 * line of its data, and whose existence is a condition of each write.
+	 * ZooKeeper compares only the number of writes since a node was created, which
+	 * restarts whenever the node is recreated. An instance that saw the old node could
+	 * overwrite the new one. Each node therefore has a child with a random name, which is
+	 * the first line of its data, and whose existence is a condition of each write.
 	 *
-	 * The tag of a value is the name of that child, a blank and the number of writes.
+	 * The tag of a value is the name of that child, a space and the number of writes.
 	 */
 
 	private static final byte[] NOTHING = new byte[0];
@@ -55,7 +55,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 		this.home = new ZooKeeperRoot(client, this.nodes, root);
 	}
 
-	/** {@inheritDoc} A refused transaction does not show the value, so a read follows. */
+	/** {@inheritDoc} A rejected transaction does not return the value, so a read follows. */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
 		return swap(swap, Change.NONE);
@@ -72,7 +72,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 			if (result.code() == Code.NONODE && !swap.seen().exists()) {
 				this.home.forget();
 			}
-			// The refusal came from the leader, so this server is up to date.
+			// The rejection came from the leader, so this server is up to date.
 			return get(swap.key().value()).thenApply(Outcome::refused);
 		});
 	}
@@ -103,7 +103,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 	public CompletionStage<View> visit(Visit visit) {
 		ZooKeeperRoom room = room(visit.key());
 		return this.home.acl().thenCompose((acl) -> room.names().thenCompose((names) -> {
-			// A client's commands are answered in order.
+			// A client's commands are processed in order.
 			CompletionStage<?> written = room.write(visit, names, acl);
 			return get(visit.key().value())
 				.thenCombine(room.read(visit, names), (stored, first) -> new View(stored, first, ""))
@@ -124,7 +124,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
-		// A client's commands are answered in order.
+		// A client's commands are processed in order.
 		return this.nodes.sync(this.home.node(key.value())).thenCombine(get(key.value()), (synced, stored) -> stored);
 	}
 
@@ -204,7 +204,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 			if (this.swap.next() == null) {
 				return List.of(Op.delete(child, -1), Op.delete(this.node, writes));
 			}
-			// Also for a new node, because only this result has the transaction.
+			// Also needed for a new node, because only this result contains the transaction id.
 			Op set = Op.setData(this.node, (this.tag.get(0) + '\n' + this.swap.next()).getBytes(StandardCharsets.UTF_8),
 					writes);
 			return this.swap.seen().exists() ? List.of(Op.check(child, -1), set)

@@ -19,7 +19,7 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.ACL;
 
 /**
- * The nodes of the waiting room of one lock, and the operations on them.
+ * The nodes of one lock's waiting room, and the operations on them.
  */
 final class ZooKeeperRoom {
 
@@ -52,7 +52,7 @@ final class ZooKeeperRoom {
 
 	/** Returns the names of the tickets, in order. */
 	CompletionStage<List<String>> names() {
-		// A client's commands are answered in order.
+		// A client's commands are processed in order.
 		return this.nodes.sync(this.room)
 			.thenCombine(this.nodes.children(this.room, 0, 1),
 					(synced, names) -> Objects.requireNonNullElse(names, List.<String>of())

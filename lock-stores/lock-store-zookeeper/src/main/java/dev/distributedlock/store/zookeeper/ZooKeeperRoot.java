@@ -18,7 +18,7 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parent of the nodes of all locks. It is created through the client, with the ACL
+ * The parent of all lock nodes. It is created through the client, with the ACL
  * that the client provides; all nodes below have the same ACL.
  */
 final class ZooKeeperRoot {
@@ -27,13 +27,13 @@ final class ZooKeeperRoot {
 
 	private final ZooKeeperNodes nodes;
 
-	/** In the namespace of the client. */
+	/** Relative to the client's namespace. */
 	private final String parent;
 
 	/** The same node, as the servers know it. */
 	private final String path;
 
-	/** The assumed length of a name in an answer: that of the longest one so far. */
+	/** The assumed length of a name in a response: the longest length seen so far. */
 	private final AtomicInteger nameBytes = new AtomicInteger(50);
 
 	private volatile @Nullable List<ACL> acl;
@@ -45,14 +45,14 @@ final class ZooKeeperRoot {
 		this.path = ZKPaths.fixForNamespace(client.getNamespace(), this.parent);
 	}
 
-	/** Returns the path of the node of a lock. */
+	/** Returns the path of a lock's node. */
 	String node(String key) {
 		String name = StoredNames.escape(key);
 		this.nameBytes.accumulateAndGet(Integer.BYTES + name.length(), Math::max);
 		return this.path + '/' + name;
 	}
 
-	/** Returns the names of the nodes of all locks. */
+	/** Returns the names of all lock nodes. */
 	CompletionStage<List<String>> names() {
 		return this.nodes.sync(this.path)
 			.thenCompose((synced) -> this.nodes.read(this.path))
@@ -61,7 +61,7 @@ final class ZooKeeperRoot {
 			.thenApply((names) -> Objects.requireNonNullElse(names, List.of()));
 	}
 
-	/** Writes the parent, which needs a majority and the permission to write. */
+	/** Writes the parent, which requires a majority and write permission. */
 	CompletionStage<Stat> touch() {
 		return acl().thenCompose((exists) -> write());
 	}
@@ -83,7 +83,7 @@ final class ZooKeeperRoot {
 				: create().thenCompose((created) -> requireEnsemble()).thenCompose((ensemble) -> readAcl());
 	}
 
-	/** Forgets the ACL, because the parent no longer exists. */
+	/** Clears the cached ACL, because the parent no longer exists. */
 	void forget() {
 		this.acl = null;
 	}
@@ -108,7 +108,7 @@ final class ZooKeeperRoot {
 	}
 
 	/**
-	 * Refuses a server that runs alone although the client knows several, because each of
+	 * Rejects a standalone server if the client is configured with several servers, because each of
 	 * them would grant the same lock.
 	 */
 	private CompletionStage<?> requireEnsemble() {
@@ -117,8 +117,7 @@ final class ZooKeeperRoot {
 			return CompletableFuture.completedStage(servers);
 		}
 		return this.nodes.namesNoMembers().thenAcceptBoth(write(), (noMembers, state) -> {
-			// A leader whose data is from a time when it ran alone names no members
-			// either. But each leader begins a new epoch, the upper half of a version.
+			// A leader whose data dates from when it ran standalone reports no members either. However, each leader starts a new epoch, which is the upper half of a version.
 			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
 				String reason = "A server of " + servers + " runs alone, and would grant locks that another one has "
 						+ "granted. Configure all of them as an ensemble, or connect to one only";
@@ -143,7 +142,7 @@ final class ZooKeeperRoot {
 	}
 
 	/**
-	 * Servers hide the digest from clients without the permission to administer the node.
+	 * Servers hide the digest from clients without ADMIN permission on the node.
 	 */
 	private static boolean isMasked(ACL acl) {
 		return acl.getId().getScheme().equals("digest") && acl.getId().getId().endsWith(":x");

@@ -1,20 +1,14 @@
 /**
- * Locks in ZooKeeper, over a {@code CuratorFramework} that may be the application's own.
- * It uses only the connection of Curator, without recipes and retries. The node
- * {@code <root>/locks/<key>} has the
- * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while it
- * is held or waited for. Its child {@code room} is the
+ * Locks in ZooKeeper, using a {@code CuratorFramework} that can be shared with the application. Only Curator's connection is used, not its recipes or retries. The node
+ * {@code <root>/locks/<key>} contains the {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while the lock is held or has waiters. Its child {@code room} is the
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}.
  * <ul>
- * <li><b>Exclusion</b>: a transaction writes only if it is still the same node, with the
- * data version that was seen.</li>
- * <li><b>Expiry</b>: by the instances, as for all records. No node is ephemeral, so the
- * end of a session loses no lock.</li>
- * <li><b>Token</b>: 1024 times the {@code zxid}, which rises over all nodes and
- * restarts.</li>
+ * <li><b>Exclusion</b>: a transaction writes only if the node has not been recreated and still has the expected data version.</li>
+ * <li><b>Expiry</b>: enforced by the application instances, as in all record stores. No node is ephemeral, so locks survive session expiration.</li>
+ * <li><b>Token</b>: 1024 times the {@code zxid}, which increases across all nodes and across restarts.</li>
  * </ul>
- * <b>Not guaranteed:</b> tokens fall if the ensemble is restored from an old snapshot.
- * Set a token offset then.
+ * <b>Not guaranteed:</b> tokens decrease if the ensemble is restored from an old snapshot.
+ * Set a token offset in that case.
  */
 @NullMarked
 package dev.distributedlock.store.zookeeper;

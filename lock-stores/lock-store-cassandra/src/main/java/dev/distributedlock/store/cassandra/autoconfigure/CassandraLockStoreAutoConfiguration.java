@@ -25,11 +25,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration of the store on Cassandra, for
- * {@code distributed-lock.store=cassandra}. Uses the application's {@link CqlSession},
+ * Auto-configuration for the Cassandra lock store, enabled by {@code distributed-lock.store=cassandra}. Uses the application's {@link CqlSession},
  * which Spring Boot creates from {@code spring.cassandra.*}.
  * <p>
- * The store is created when the registry requests it at start-up.
+ * The store is created when the registry requests it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.cassandra.autoconfigure.CassandraAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")

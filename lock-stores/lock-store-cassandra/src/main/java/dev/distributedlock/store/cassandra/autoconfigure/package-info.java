@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Cassandra.
+ * Auto-configuration for the Cassandra lock store.
  */
 @Internal
 @NullMarked

@@ -9,25 +9,24 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on Consul.
+ * Configuration properties for the Consul lock store.
  *
- * @param url address of an agent, with 'https' for TLS
- * @param prefix prefix of all keys
- * @param aclToken ACL token with which the application logs in
+ * @param url address of a Consul agent. Use 'https' for TLS.
+ * @param prefix prefix for all keys
+ * @param aclToken token for ACL authentication
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the agent
  * requires one, the client certificate
- * @param connectTimeout how long the start of the application waits for an answer
- * @param tokenOffset offset that is added to each fencing token, so that tokens keep
- * rising after a migration from another store or a restore from a snapshot
+ * @param connectTimeout how long to wait for a response at startup
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or a restore from a snapshot
  * @param failFast whether the application fails to start if Consul cannot be used. When
- * disabled, locks work as soon as Consul does.
+ * disabled, locks work as soon as Consul is available.
  */
 @ConfigurationProperties("distributed-lock.consul")
 record ConsulLockStoreProperties(@DefaultValue("http://localhost:8500") URI url,
 		@DefaultValue("distributed-lock") String prefix, @DefaultValue("") String aclToken, @Nullable String sslBundle,
 		@DefaultValue("5s") Duration connectTimeout, long tokenOffset, @DefaultValue("true") boolean failFast) {
 
-	/** Leaves out the values, as one of them is a secret. */
+	/** Omits the values because one of them is a secret. */
 	@Override
 	public String toString() {
 		return "distributed-lock.consul";

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Consul.
+ * Auto-configuration for the Consul lock store.
  */
 @Internal
 @NullMarked

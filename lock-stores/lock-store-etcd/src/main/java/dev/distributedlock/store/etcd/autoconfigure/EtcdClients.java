@@ -50,12 +50,11 @@ final class EtcdClients {
 			builder = Client.builder()
 				.endpoints(endpoints.toArray(String[]::new))
 				.connectTimeout(properties.connectTimeout())
-				// A silent connection costs locks. Without these settings, it is
+				// A dead connection causes locks to be lost. Without these settings, it is
 				// detected only after 40 seconds.
 				.keepaliveTime(KEEP_ALIVE)
 				.keepaliveTimeout(properties.connectTimeout())
-				// A member that has lost the others refuses commands, and others are
-				// asked.
+				// Makes a partitioned member reject commands, so that the client tries another one.
 				.header("hasleader", "true")
 				.loadBalancerPolicy(ReconnectingBalancer.policy())
 				.interceptor(new Deadlines());
@@ -96,7 +95,7 @@ final class EtcdClients {
 	}
 
 	/**
-	 * Ends calls that nobody waits for any more. Otherwise, the client would keep them
+	 * Cancels calls that have already timed out. Otherwise, the client would queue them
 	 * during an outage, and send all of them afterwards.
 	 */
 	private static final class Deadlines implements ClientInterceptor {

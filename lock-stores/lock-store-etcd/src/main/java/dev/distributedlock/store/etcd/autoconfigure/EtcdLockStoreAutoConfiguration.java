@@ -23,11 +23,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration of the store on etcd, for {@code distributed-lock.store=etcd}. Uses
- * the application's own jetcd {@link Client} if there is one. Otherwise, a client only
- * for locks is created from {@code distributed-lock.etcd.*}.
+ * Auto-configuration for the etcd lock store, enabled by {@code distributed-lock.store=etcd}. Uses
+ * the application's own jetcd {@link Client} if there is one. Otherwise, a dedicated client is created from {@code distributed-lock.etcd.*}.
  * <p>
- * Client and store are created when the registry requests them at start-up.
+ * The client and the store are created when the registry requests them at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
@@ -58,7 +57,7 @@ public final class EtcdLockStoreAutoConfiguration {
 		EtcdLockStoreOptions options = options(properties, etcdProperties);
 		EtcdLockStore store = new EtcdLockStore(client.client(), options);
 		Duration budget = etcdProperties.connectTimeout();
-		// Loading the client can take longer than the time limit of a command.
+		// Loading the client can take longer than the command timeout.
 		long attempts = 1 + budget.dividedBy(options.commandTimeout());
 		StoreProbe.check(store, client.target(), etcdProperties.failFast(), budget, attempts,
 				EtcdDiagnosis::unavailable);

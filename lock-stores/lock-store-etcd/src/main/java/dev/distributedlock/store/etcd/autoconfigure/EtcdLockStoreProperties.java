@@ -9,22 +9,19 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on etcd. If the application has its own jetcd
+ * Configuration properties for the etcd lock store. If the application has its own jetcd
  * {@code Client} bean, the addresses, credentials and TLS settings of that bean are used
  * instead.
  *
- * @param endpoints addresses of the members of the cluster, with 'https' for TLS
- * @param prefix prefix of all keys
- * @param connectTimeout how long the start of the application waits for an answer
+ * @param endpoints addresses of the cluster members. Use 'https' for TLS.
+ * @param prefix prefix for all keys
+ * @param connectTimeout how long to wait for a response at startup
  * @param username user name
  * @param password password
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the
  * servers require one, the client certificate
- * @param tokenOffset offset that is added to each fencing token, so that tokens keep
- * rising after locks have moved from another store or the cluster was restored from a
- * snapshot
- * @param failFast whether the application fails to start if etcd cannot be used. When
- * disabled, it starts and reports the store as down, and locks work as soon as etcd does.
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or after the cluster is restored from a snapshot
+ * @param failFast whether the application fails to start if etcd cannot be used. When disabled, the application starts and reports the store as down, and locks work as soon as etcd is available.
  */
 @ConfigurationProperties("distributed-lock.etcd")
 record EtcdLockStoreProperties(@DefaultValue("http://localhost:2379") List<String> endpoints,
@@ -32,7 +29,7 @@ record EtcdLockStoreProperties(@DefaultValue("http://localhost:2379") List<Strin
 		@Nullable String username, @Nullable String password, @Nullable String sslBundle, long tokenOffset,
 		@DefaultValue("true") boolean failFast) {
 
-	/** Leaves out the values, as one of them is a password. */
+	/** Omits the values because one of them is a password. */
 	@Override
 	public String toString() {
 		return "distributed-lock.etcd";

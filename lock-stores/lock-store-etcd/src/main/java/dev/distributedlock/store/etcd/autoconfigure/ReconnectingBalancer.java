@@ -14,15 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Distributes calls like {@code round_robin}, and opens new connections while none works.
- * The servers of etcd may be away for long, and gRPC tries a broken connection at growing
- * intervals, at last every two minutes.
+ * The etcd servers may be unavailable for a long time, and gRPC retries a broken connection with a backoff of up to two minutes.
  */
 final class ReconnectingBalancer extends LoadBalancer {
 
 	/*-
-	 * gRPC calls all methods in the synchronization context of the channel, one at a time.
-	 * A pause must be long enough for a slow connection, because its end gives up attempts
-	 * that are still under way.
+	 * gRPC calls all methods in the synchronization context of the channel, one at a
+	 * time. A pause must be long enough for a slow connection, because attempts that are
+	 * still in progress are abandoned when it ends.
 	 */
 
 	private static final String POLICY = "distributed_lock_reconnecting";
@@ -46,7 +45,7 @@ final class ReconnectingBalancer extends LoadBalancer {
 		this.connections = connect();
 	}
 
-	/** Makes the policy known to gRPC, and returns its name. */
+	/** Registers the policy with gRPC, and returns its name. */
 	static String policy() {
 		LoadBalancerRegistry known = LoadBalancerRegistry.getDefaultRegistry();
 		if (known.getProvider(POLICY) == null) {

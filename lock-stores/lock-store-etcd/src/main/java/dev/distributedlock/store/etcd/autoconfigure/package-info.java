@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on etcd.
+ * Auto-configuration for the etcd lock store.
  */
 @Internal
 @NullMarked

@@ -7,8 +7,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on Kafka. The location of Kafka and the
- * credentials are taken from {@code spring.kafka.*}, unless bootstrap servers are set
+ * Configuration properties for the Kafka lock store. The broker addresses and credentials are taken from {@code spring.kafka.*}, unless bootstrap servers are set
  * here.
  *
  * @param bootstrapServers initial brokers, if locks are in another Kafka cluster than the
@@ -22,9 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param createTopics whether to create topics that do not exist
  * @param replicationFactor number of replicas for created topics. With more than one, two
  * of them must be in sync.
- * @param failFast whether the application fails to start if Kafka cannot be used. When
- * disabled, it starts and reports the store as down, and locks work as soon as Kafka
- * does.
+ * @param failFast whether the application fails to start if Kafka cannot be used. When disabled, the application starts and reports the store as down, and locks work as soon as Kafka is available.
  */
 @ConfigurationProperties("distributed-lock.kafka")
 record KafkaLockStoreProperties(@DefaultValue List<String> bootstrapServers,
@@ -32,7 +29,7 @@ record KafkaLockStoreProperties(@DefaultValue List<String> bootstrapServers,
 		@DefaultValue("3") int partitions, boolean createTopics, @DefaultValue("3") short replicationFactor,
 		@DefaultValue("true") boolean failFast) {
 
-	/** Leaves out the values, as one of them may contain a password. */
+	/** Omits the values because one of them may contain a password. */
 	@Override
 	public String toString() {
 		return "distributed-lock.kafka";

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Kafka.
+ * Auto-configuration for the Kafka lock store.
  */
 @Internal
 @NullMarked

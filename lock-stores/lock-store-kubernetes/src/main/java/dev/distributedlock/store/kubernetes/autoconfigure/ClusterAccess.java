@@ -25,11 +25,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * How the application reaches its API server: as the properties say, and otherwise as
- * Kubernetes has set it up for the pod.
+ * How the application reaches its API server: through the configured properties, falling back to the pod's in-cluster configuration.
  *
  * @param properties the properties
- * @param environment has the variables of the pod
+ * @param environment provides the pod's environment variables
  */
 record ClusterAccess(KubernetesLockStoreProperties properties, Environment environment) {
 
@@ -38,7 +37,7 @@ record ClusterAccess(KubernetesLockStoreProperties properties, Environment envir
 			return new URI(StringUtils.hasText(this.properties.url()) ? this.properties.url().strip() : urlInPod());
 		}
 		catch (URISyntaxException ex) {
-			// Without the cause, because the address may contain a password.
+			// Omits the cause, because the address may contain a password.
 			throw new StoreStartupException("The address of the Kubernetes API server is not a valid URL.",
 					"Set 'distributed-lock.kubernetes.url' to an address like https://host:6443.", null);
 		}
@@ -88,7 +87,7 @@ record ClusterAccess(KubernetesLockStoreProperties properties, Environment envir
 			return () -> token;
 		}
 		if (StringUtils.hasText(file)) {
-			// Without the path, in case that the token itself was put there.
+			// Omits the path, in case the property was set to the token itself.
 			return () -> readToken(Path.of(file), "in 'distributed-lock.kubernetes.token-file'");
 		}
 		Path mounted = this.properties.mounted("token");
@@ -120,8 +119,7 @@ record ClusterAccess(KubernetesLockStoreProperties properties, Environment envir
 	}
 
 	/**
-	 * A configured address may belong to another cluster. It only gets the token of the
-	 * pod if the CA of the pod's own cluster has to vouch for it.
+	 * A configured address may belong to another cluster. It receives the pod's token only if its certificate is verified against the CA of the pod's own cluster.
 	 */
 	private boolean usesServiceAccount() {
 		if (!StringUtils.hasText(this.properties.url())) {

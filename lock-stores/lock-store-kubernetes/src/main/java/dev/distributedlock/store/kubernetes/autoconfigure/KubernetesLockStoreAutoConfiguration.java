@@ -26,8 +26,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration of the store on Kubernetes Leases, for
- * {@code distributed-lock.store=kubernetes}. The store is created when the registry
+ * Auto-configuration for the Kubernetes lock store, enabled by {@code distributed-lock.store=kubernetes}. The store is created when the registry
  * requests it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",

@@ -9,22 +9,21 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on Kubernetes. None is needed inside a pod.
+ * Configuration properties for the Kubernetes lock store. None of them is required inside a pod.
  *
  * @param url address of the API server. Defaults to the one that Kubernetes passes to a
  * pod in KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT.
  * @param namespace namespace of the Leases. Defaults to the namespace of the pod.
  * @param token bearer token. Defaults to the token of the pod's service account.
- * @param tokenFile file with the bearer token, which is read again for each request
+ * @param tokenFile file that contains the bearer token. It is reread for each request.
  * @param sslBundle name of the SSL bundle with the trusted certificates and, optionally,
  * a client certificate. Defaults to the CA bundle of the pod's service account.
  * @param serviceAccountDirectory directory in which Kubernetes mounts the files 'token',
  * 'ca.crt' and 'namespace'
- * @param connectTimeout how long startup waits for a response
- * @param tokenOffset offset that is added to each fencing token, so that tokens keep
- * rising after a migration from another store or cluster, or a restore from a snapshot
+ * @param connectTimeout how long to wait for a response at startup
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or cluster, or a restore from a snapshot
  * @param failFast whether the application fails to start if the API server cannot be
- * used. When disabled, locks work as soon as the API server does.
+ * used. When disabled, locks work as soon as the API server is available.
  */
 @ConfigurationProperties("distributed-lock.kubernetes")
 record KubernetesLockStoreProperties(@Nullable String url, @Nullable String namespace, @Nullable String token,
@@ -37,7 +36,7 @@ record KubernetesLockStoreProperties(@Nullable String url, @Nullable String name
 		return Path.of(this.serviceAccountDirectory, name);
 	}
 
-	/** Leaves out the values, as one of them is a secret. */
+	/** Omits the values because one of them is a secret. */
 	@Override
 	public String toString() {
 		return "distributed-lock.kubernetes";

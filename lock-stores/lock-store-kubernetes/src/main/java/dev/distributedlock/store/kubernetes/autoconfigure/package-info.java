@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Kubernetes.
+ * Auto-configuration for the Kubernetes lock store.
  */
 @Internal
 @NullMarked

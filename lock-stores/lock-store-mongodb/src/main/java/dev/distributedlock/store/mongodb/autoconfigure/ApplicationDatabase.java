@@ -25,11 +25,10 @@ import org.springframework.util.ClassUtils;
  */
 record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 
-	/*-
-	 * This module brings the blocking driver, so Spring Boot also creates a blocking client
-	 * and template in an application that has configured only reactive ones, and the other
-	 * way round if both starters are present. Those unused beans point to localhost or to
-	 * the database 'test'. They count only if there is nothing else.
+	/*- This module depends on the blocking driver, so Spring Boot also creates a blocking client
+	 * and template in an application that has configured only reactive ones, and the
+	 * other way round if both starters are present. Those unused beans point to localhost
+	 * or to the database 'test'. They are used only if there is no other candidate.
 	 */
 
 	private static final String DEFAULT_DATABASE = "test";
@@ -37,7 +36,7 @@ record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 	/**
 	 * Finds the database in the application's beans.
 	 * @param beans the beans
-	 * @param configured the database for locks, which replaces that of the beans
+	 * @param configured the database for locks, which overrides the one that the beans use
 	 */
 	static ApplicationDatabase find(ConfigurableBeanFactory beans, @Nullable String configured) {
 		ClassLoader classes = beans.getBeanClassLoader();
@@ -78,7 +77,7 @@ record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 			return new ApplicationDatabase(client, properties.getDatabase());
 		}
 		MongoConnectionDetails details = beans.getBeanProvider(MongoConnectionDetails.class).getIfUnique();
-		// Without a URI, Spring Boot makes one up that ends with 'test'.
+		// Without a URI, Spring Boot generates one that ends with 'test'.
 		if (details == null || (details instanceof PropertiesMongoConnectionDetails && properties.getUri() == null)) {
 			return new ApplicationDatabase(client, null);
 		}

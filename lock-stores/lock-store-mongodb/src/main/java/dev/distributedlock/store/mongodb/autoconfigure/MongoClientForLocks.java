@@ -11,7 +11,7 @@ import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.store.mongodb.MongoLockStore;
 
 /**
- * Creates a client with the settings of the application's one, so that renewals do not
+ * Creates a client with the same settings as the application's client, so that renewals do not
  * wait for a connection while slow queries occupy the application's pool.
  */
 final class MongoClientForLocks {
@@ -19,7 +19,7 @@ final class MongoClientForLocks {
 	static final String TARGET = "the application's MongoDB";
 
 	/**
-	 * Longer than the pauses of the store's housekeeping, so one connection stays open.
+	 * Longer than the store's housekeeping interval, so one connection stays open.
 	 */
 	private static final long IDLE_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
@@ -29,14 +29,14 @@ final class MongoClientForLocks {
 	static LockClient<MongoClient> like(MongoClientSettings application) {
 		MongoClient client = MongoClients.create(MongoClientSettings.builder(application)
 			.applyToConnectionPoolSettings((pool) -> pool.applySettings(pool(application.getConnectionPoolSettings())))
-			// Meters, traces and encryption are for the data of the application.
+			// Metrics, tracing and encryption are meant for application data.
 			.commandListenerList(List.of())
 			.autoEncryptionSettings(null)
 			.build());
 		return new LockClient<>(client, TARGET, client::close);
 	}
 
-	/** Has a connection for each thread of the store, and closes them after a burst. */
+	/** Provides one connection per store thread, and closes them after a burst. */
 	static ConnectionPoolSettings pool(ConnectionPoolSettings application) {
 		long idle = application.getMaxConnectionIdleTime(TimeUnit.MILLISECONDS);
 		return ConnectionPoolSettings.builder(application)

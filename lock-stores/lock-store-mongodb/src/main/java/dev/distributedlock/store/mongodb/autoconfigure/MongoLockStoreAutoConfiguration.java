@@ -23,11 +23,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration of the store on MongoDB, for {@code distributed-lock.store=mongodb}.
- * Uses a client of its own, with the settings of the application's client, and the
- * database of the application's data.
+ * Auto-configuration for the MongoDB lock store, enabled by {@code distributed-lock.store=mongodb}.
+ * Uses a dedicated client with the same settings as the application's client, and the application's database.
  * <p>
- * Client and store are created when the registry requests them at start-up.
+ * The client and the store are created when the registry requests them at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")

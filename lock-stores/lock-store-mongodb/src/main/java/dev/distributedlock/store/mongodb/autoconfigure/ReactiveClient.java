@@ -72,7 +72,7 @@ record ReactiveClient(MongoClient client) implements ApplicationClient {
 	/** Loaded only if Spring Data is present. */
 	private static final class SpringData {
 
-		/** A template comes first: it may have another factory than the bean. */
+		/** A template takes precedence: it may use a factory other than the factory bean. */
 		static List<ApplicationDatabase> databases(BeanFactory beans) {
 			List<ApplicationDatabase> found = new ArrayList<>();
 			for (ReactiveMongoTemplate template : SpringDataBeans.candidates(beans, ReactiveMongoTemplate.class)) {

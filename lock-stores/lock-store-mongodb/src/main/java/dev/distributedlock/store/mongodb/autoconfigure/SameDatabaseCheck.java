@@ -44,7 +44,7 @@ final class SameDatabaseCheck {
 			.withWriteConcern(WriteConcern.MAJORITY)
 			.withTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
 			.getCollection(collection);
-		// Not a string, so that it is no lock.
+		// The id is not a string, so the probe cannot be mistaken for a lock.
 		Document id = new Document("_id", new ObjectId());
 		try {
 			// The TTL index removes the probe if this instance cannot.

@@ -31,14 +31,14 @@ final class SpringDataBeans {
 	}
 
 	/**
-	 * Returns whether a bean chooses its database with code of the application. It may
+	 * Returns whether a bean chooses its database in application code. It may
 	 * then depend on the tenant of the calling thread, and so differ between instances.
 	 */
 	static boolean choosesDatabase(Object bean) {
 		return overrides(bean, DATABASE_METHODS);
 	}
 
-	/** Returns whether a bean chooses its client with code of the application. */
+	/** Returns whether a bean chooses its client in application code. */
 	static boolean choosesClient(Object bean) {
 		return overrides(bean, CLIENT_METHODS);
 	}
@@ -47,7 +47,7 @@ final class SpringDataBeans {
 		return Stream.of(ReflectionUtils.getAllDeclaredMethods(bean.getClass()))
 			.filter((method) -> methods.contains(method.getName()))
 			.map(Method::getDeclaringClass)
-			// The second test is for the proxy of a scoped bean.
+			// The second check covers the proxy of a scoped bean.
 			.anyMatch((type) -> !type.getName().startsWith("org.springframework.data.")
 					|| type != ClassUtils.getUserClass(type));
 	}

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on MongoDB.
+ * Auto-configuration for the MongoDB lock store.
  */
 @Internal
 @NullMarked

@@ -30,12 +30,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Auto-configuration of the store on RabbitMQ streams, for
- * {@code distributed-lock.store=rabbitmq}. The store has its own connections. They are
+ * Auto-configuration for the RabbitMQ lock store, enabled by {@code distributed-lock.store=rabbitmq}. The store has its own connections. They are
  * created by the application's {@link EnvironmentBuilder} if there is one, or else from
  * {@code spring.rabbitmq.stream.*} and the application's AMQP connection factory.
  * <p>
- * The store is created when the registry requests it at start-up.
+ * The store is created when the registry requests it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")

@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on RabbitMQ.
+ * Auto-configuration for the RabbitMQ lock store.
  */
 @Internal
 @NullMarked

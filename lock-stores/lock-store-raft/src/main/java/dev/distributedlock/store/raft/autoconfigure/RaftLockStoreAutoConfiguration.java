@@ -28,11 +28,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration of the store on Raft, for {@code distributed-lock.store=raft}. Uses
+ * Auto-configuration for the Raft lock store, enabled by {@code distributed-lock.store=raft}. Uses
  * the application's own {@link RaftLockStoreOptions}, or else options created from
  * {@code distributed-lock.raft.*}.
  * <p>
- * The store is created when the registry requests it at start-up.
+ * The store is created when the registry requests it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on Raft, which consists of the instances of the
+ * Configuration properties for the Raft lock store, which consists of the instances of the
  * application itself.
  *
  * @param id id of this instance among the peers. Must not change while its storage
@@ -32,7 +32,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * a volume. For tests only: if instances forget what they have confirmed, a lock can be
  * granted twice.
  * @param failFast whether the application fails to start if no majority of the instances
- * can be reached. When disabled, it starts and reports the store as down, and locks work
+ * can be reached. When disabled, the application starts and reports the store as down, and locks work
  * as soon as enough other instances have started. Configuration errors always prevent the
  * start.
  */

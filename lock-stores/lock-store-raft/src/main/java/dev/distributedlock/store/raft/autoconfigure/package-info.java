@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on Raft.
+ * Auto-configuration for the Raft lock store.
  */
 @Internal
 @NullMarked

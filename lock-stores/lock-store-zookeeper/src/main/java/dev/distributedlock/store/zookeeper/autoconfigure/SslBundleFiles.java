@@ -122,7 +122,7 @@ final class SslBundleFiles {
 	}
 
 	/**
-	 * Writes a file again if it is gone. Many systems delete temporary files that were
+	 * Recreates a file if it has been deleted. Many systems delete temporary files that were
 	 * not used for days.
 	 */
 	private static final class Configuration extends ZKClientConfig {

@@ -26,12 +26,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration of the store on ZooKeeper, for
- * {@code distributed-lock.store=zookeeper}. Uses the application's own
- * {@link CuratorFramework} if there is one. Otherwise, a client only for locks is created
+ * Auto-configuration for the ZooKeeper lock store, enabled by {@code distributed-lock.store=zookeeper}. Uses the application's own
+ * {@link CuratorFramework} if there is one. Otherwise, a dedicated client is created
  * from {@code distributed-lock.zookeeper.*}.
  * <p>
- * Client and store are created when the registry requests them at start-up.
+ * The client and the store are created when the registry requests them at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
@@ -69,7 +68,7 @@ public final class ZooKeeperLockStoreAutoConfiguration {
 		ZooKeeperLockStoreOptions options = options(properties, zookeeperProperties);
 		ZooKeeperLockStore store = new ZooKeeperLockStore(client.client(), options);
 		Duration budget = zookeeperProperties.connectTimeout();
-		// Loading the client can take longer than the time limit of a command.
+		// Loading the client can take longer than the command timeout.
 		long attempts = 1 + budget.dividedBy(options.commandTimeout());
 		StoreProbe.check(store, client.target(), zookeeperProperties.failFast(), budget, attempts,
 				ZooKeeperDiagnosis::unavailable);

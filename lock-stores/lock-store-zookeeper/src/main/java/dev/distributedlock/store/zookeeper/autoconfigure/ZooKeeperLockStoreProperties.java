@@ -8,26 +8,24 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the store on ZooKeeper. If the application has its own
- * {@code CuratorFramework} bean, the address, credentials and time-outs of that bean are
+ * Configuration properties for the ZooKeeper lock store. If the application has its own
+ * {@code CuratorFramework} bean, the address, credentials and timeouts of that bean are
  * used instead.
  *
- * @param connectString servers of the ensemble, separated by commas, optionally followed
- * by a path (chroot) below which the root is created
- * @param root node below which all data is written
- * @param connectTimeout how long the start of the application waits for an answer
+ * @param connectString comma-separated list of the servers in the ensemble, optionally followed by a chroot path under which the root is created
+ * @param root node under which all data is written
+ * @param connectTimeout how long to wait for a response at startup
  * @param username user name for the 'digest' scheme. Nodes can then be accessed only with
  * the same credentials.
  * @param password password for the 'digest' scheme
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the
  * servers require one, the client certificate. The connect string must then name the
  * secure ports.
- * @param tokenOffset offset that is added to each fencing token, so that tokens keep
- * rising after locks have moved from another store or the ensemble was restored from an
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or after the ensemble is restored from an
  * old snapshot
  * @param failFast whether the application fails to start if ZooKeeper cannot be used.
- * When disabled, it starts and reports the store as down, and locks work as soon as
- * ZooKeeper does.
+ * When disabled, the application starts and reports the store as down, and locks work as soon as
+ * ZooKeeper is available.
  */
 @ConfigurationProperties("distributed-lock.zookeeper")
 record ZooKeeperLockStoreProperties(@DefaultValue("localhost:2181") String connectString,
@@ -35,7 +33,7 @@ record ZooKeeperLockStoreProperties(@DefaultValue("localhost:2181") String conne
 		@Nullable String username, @Nullable String password, @Nullable String sslBundle, long tokenOffset,
 		@DefaultValue("true") boolean failFast) {
 
-	/** Leaves out the values, as one of them is a password. */
+	/** Omits the values because one of them is a password. */
 	@Override
 	public String toString() {
 		return "distributed-lock.zookeeper";

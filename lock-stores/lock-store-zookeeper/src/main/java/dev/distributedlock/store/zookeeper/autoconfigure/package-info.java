@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the store on ZooKeeper.
+ * Auto-configuration for the ZooKeeper lock store.
  */
 @Internal
 @NullMarked
