@@ -6,8 +6,7 @@ import java.util.regex.Pattern;
 /**
  * Options for a {@link CassandraLockStore}.
  *
- * @param table the table, with its keyspace and {@code '.'} before it if that is not the
- * keyspace of the session
+ * @param table the table name, qualified as {@code keyspace.table} if the table is not in the session's keyspace
  * @param localDatacenter whether to use a quorum in the session's data center instead of a quorum across all data centers. If enabled, there is no mutual exclusion with instances in other data centers. Must be
  * the same for all instances
  * @param commandTimeout how long to wait for a response; must be longer than the server-side timeouts

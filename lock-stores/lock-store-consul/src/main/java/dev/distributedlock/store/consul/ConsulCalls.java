@@ -67,7 +67,7 @@ final class ConsulCalls {
 		// Neither is shown, because an address may contain a password.
 		if (!agent.toString().matches("https?://[^/?#@]+/?")) {
 			throw new IllegalArgumentException(
-					"The address of the agent must be like http://localhost:8500, without a user and a path");
+					"The agent address must look like http://localhost:8500, without user info or a path");
 		}
 		if (!aclToken.matches("[!-~]*")) {
 			throw new IllegalArgumentException("The ACL token must not contain spaces or line breaks");
@@ -132,7 +132,7 @@ final class ConsulCalls {
 	private CompletableFuture<ConsulResponse> limited(Duration limit) {
 		CompletableFuture<ConsulResponse> answer = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),
-				() -> answer.completeExceptionally(new LockStoreException("Consul did not answer in time", null,
+				() -> answer.completeExceptionally(new LockStoreException("Consul did not respond in time", null,
 						/* retryable= */ true)));
 		CompletionStage<?> ignored = answer.whenComplete((done, failure) -> cancel.run());
 		return answer;

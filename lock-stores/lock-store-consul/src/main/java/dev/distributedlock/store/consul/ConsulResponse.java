@@ -37,7 +37,7 @@ record ConsulResponse(int status, String body, long index) {
 		String text = answer.problem().isEmpty() ? answer.body : answer.problem();
 		String reason = text.substring(0, Math.min(text.length(), 200)).strip();
 		throw new LockStoreException(
-				"Consul answered " + answer.status + " (" + reason + ')'
+				"Consul responded with " + answer.status + " (" + reason + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
 				null, /* retryable= */ !denied && answer.status >= 429);
 	}

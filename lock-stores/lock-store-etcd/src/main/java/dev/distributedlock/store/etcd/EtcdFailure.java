@@ -38,7 +38,7 @@ final class EtcdFailure {
 			return new LockStoreException("etcd cannot be reached" + root(cause), cause,
 					/* retryable= */ true);
 		}
-		return new LockStoreException("etcd answered " + answered.getErrorCode() + hint(answered), cause,
+		return new LockStoreException("etcd responded with " + answered.getErrorCode() + hint(answered), cause,
 				isRetryable(answered));
 	}
 
@@ -85,7 +85,7 @@ final class EtcdFailure {
 	private static String hint(EtcdException answered) {
 		return switch (answered.getErrorCode()) {
 			case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> isRetryable(answered) ? ""
-					: ": check the credentials of the client, and its role for the prefix of the locks";
+					: ": check the client's credentials and its role's permissions for the lock prefix";
 			case RESOURCE_EXHAUSTED ->
 				isFull(answered) ? ": its database is full; compact and defragment it, then disarm the alarm" : "";
 			case UNAVAILABLE -> root(answered);

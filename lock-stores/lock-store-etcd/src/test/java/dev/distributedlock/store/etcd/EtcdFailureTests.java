@@ -32,7 +32,7 @@ class EtcdFailureTests {
 	void lostConnectionIsExplained() {
 		Exception refused = new ConnectException("Connection refused: localhost/127.0.0.1:2379");
 		assertThat(EtcdFailure.of(Status.UNAVAILABLE.withDescription("io exception").withCause(refused).asException()))
-			.hasMessage("etcd answered UNAVAILABLE (Connection refused: localhost/127.0.0.1:2379)");
+			.hasMessage("etcd responded with UNAVAILABLE (Connection refused: localhost/127.0.0.1:2379)");
 		assertThat(EtcdFailure.of(refused))
 			.hasMessage("etcd cannot be reached (Connection refused: localhost/127.0.0.1:2379)");
 	}

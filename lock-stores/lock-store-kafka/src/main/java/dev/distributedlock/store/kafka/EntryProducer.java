@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The producer, created with the first record. Sending may block the caller while the
+ * The producer, created lazily when the first record is sent. Sending may block the caller while the
  * producer loads the metadata of a topic.
  */
 final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], byte[]>> {
@@ -38,9 +38,7 @@ final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], b
 	private volatile @Nullable Producer<byte[], byte[]> proven;
 
 	/**
-	 * A producer that failed before it had delivered anything: if a broker refuses its
-	 * first login, it never gets the id that it needs. Or one that reports nothing: an Error, such as an OutOfMemoryError, terminates its thread. Or one that throws exceptions:
-	 * after some answers, such as a missing permission, it accepts no records any more.
+	 * A producer that must be replaced, for one of three reasons. It failed before it delivered anything: if a broker rejects its first login, it never gets a producer id. It no longer reports results: an Error, such as an OutOfMemoryError, terminates its thread. Or it throws exceptions: after some responses, such as an authorization failure, it accepts no more records.
 	 */
 	private volatile @Nullable Producer<byte[], byte[]> useless;
 
@@ -49,7 +47,7 @@ final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], b
 	/**
 	 * Creates a client.
 	 * @param producers creates producers
-	 * @param timeout the time after which they report that a record was not delivered
+	 * @param timeout the delivery timeout of the producers
 	 */
 	EntryProducer(Supplier<Producer<byte[], byte[]>> producers, Duration timeout) {
 		this.producers = producers;
@@ -106,7 +104,7 @@ final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], b
 			}
 		}
 		catch (KafkaException ex) {
-			logger.debug("The producer of the log of locks was not closed in time", ex);
+			logger.debug("The producer for the lock log was not closed in time", ex);
 		}
 	}
 

@@ -22,9 +22,8 @@ import org.apache.kafka.common.record.TimestampType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the records of all partitions to their followers, on one thread. It checks the
- * topics, restores the newest snapshots, and reads on from there. After any failure it
- * starts again.
+ * Passes the entries of all partitions to their followers, on one thread. It checks the
+ * topics, restores the latest snapshots, and continues reading from there. After any failure, it starts over.
  */
 final class EntryReader implements AutoCloseable {
 
@@ -48,7 +47,7 @@ final class EntryReader implements AutoCloseable {
 
 	private volatile @Nullable Consumer<byte[], byte[]> consumer;
 
-	/** Used only by the thread of the reader. */
+	/** Used only by the reader thread. */
 	private @Nullable Uuid known;
 
 	EntryReader(KafkaLog log, ClientSettings clients, KafkaLockStoreOptions options, EntrySender<?> sender,
@@ -67,8 +66,7 @@ final class EntryReader implements AutoCloseable {
 	}
 
 	private void read() throws InterruptedException {
-		// New clients each time, because an Error, such as an OutOfMemoryError, terminates the
-		// thread of a client.
+		// Creates new clients each time, because an Error, such as an OutOfMemoryError, terminates a client's thread.
 		try (Consumer<byte[], byte[]> reading = this.clients.consumer();
 				KafkaTopics topics = new KafkaTopics(this.clients.admin(), this.options)) {
 			this.consumer = reading;
@@ -104,16 +102,16 @@ final class EntryReader implements AutoCloseable {
 			long next = (snapshot != null) ? snapshot.position() + 1 : 0;
 			long beginning = beginnings.getOrDefault(partition, 0L);
 			if (beginning > next) {
-				throw new LockStoreException("The log of locks begins at offset " + beginning + " of " + partition
+				throw new LockStoreException("The lock log begins at offset " + beginning + " of " + partition
 						+ ", but the newest snapshot ends before " + next + ": records in between were deleted. Stop "
-						+ "all instances, delete the topics of the log and of its snapshots, and check that "
+						+ "all instances, delete the log topic and the snapshot topic, and check that "
 						+ "retention.ms=-1", null, /* retryable= */ false);
 			}
 			long end = ends.getOrDefault(partition, next);
 			if (end < next) {
-				throw new LockStoreException("The log of locks ends at offset " + end + " of " + partition
+				throw new LockStoreException("The lock log ends at offset " + end + " of " + partition
 						+ ", but its newest snapshot is later: Kafka has lost records. Stop all instances, and delete "
-						+ "the topics of the log and of its snapshots", null,
+						+ "the log topic and the snapshot topic", null,
 						/* retryable= */ false);
 			}
 			follower(partition.partition()).restore((snapshot != null) ? snapshot.state() : null);
@@ -141,7 +139,7 @@ final class EntryReader implements AutoCloseable {
 	private void show(ConsumerRecord<byte[], byte[]> message) {
 		if (message.timestampType() != TimestampType.LOG_APPEND_TIME) {
 			throw new LockStoreException(
-					"A record of '" + message.topic() + "' has the timestamp of its sender: set "
+					"A record of '" + message.topic() + "' has a producer timestamp: set "
 							+ "message.timestamp.type=LogAppendTime again, stop all instances, and delete the topic",
 					null, /* retryable= */ false);
 		}
@@ -153,7 +151,7 @@ final class EntryReader implements AutoCloseable {
 	private static void checkSame(Uuid topic, CompletableFuture<Uuid> current) {
 		// A failed check is no evidence of a change.
 		if (!current.isCompletedExceptionally() && !topic.equals(current.join())) {
-			throw new LockStoreException("The topic of the log of locks was deleted and created again", null,
+			throw new LockStoreException("The topic of the lock log was deleted and recreated", null,
 					/* retryable= */ true);
 		}
 	}

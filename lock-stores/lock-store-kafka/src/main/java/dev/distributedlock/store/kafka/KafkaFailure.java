@@ -27,7 +27,7 @@ final class KafkaFailure {
 	}
 
 	/**
-	 * The client wraps mistakes in its settings, such as a wrong password of a keystore.
+	 * The client wraps configuration errors, such as a wrong keystore password.
 	 */
 	private static String reason(Throwable cause) {
 		Throwable root = cause;
@@ -37,7 +37,7 @@ final class KafkaFailure {
 		return (root != cause) ? text(cause) + " (" + text(root) + ')' : text(cause);
 	}
 
-	/** A wait that has timed out, for example, fails without a message. */
+	/** Some exceptions, such as that of a timed-out wait, have no message. */
 	private static String text(Throwable thrown) {
 		String message = thrown.getMessage();
 		return (message != null) ? message : thrown.getClass().getSimpleName();

@@ -6,11 +6,10 @@ import java.util.Objects;
 /**
  * Options for a {@link KafkaLockStore}.
  *
- * @param topic the topic of the log, which all instances share; a second one has the same
- * name and {@code -snapshots}
- * @param partitions the number of its partitions, the same in all instances
+ * @param topic the log topic, which all instances share; snapshots are stored under the same name with the suffix {@code -snapshots}
+ * @param partitions the number of partitions, which must be the same in all instances
  * @param createTopics whether to create topics that do not exist
- * @param replicationFactor the number of replicas of topics that are created
+ * @param replicationFactor the replication factor for created topics
  * @param answerTimeout how long to wait for a response
  */
 public record KafkaLockStoreOptions(String topic, int partitions, boolean createTopics, short replicationFactor,
@@ -33,8 +32,7 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	}
 
 	/**
-	 * Returns the default options: the topic {@code distributed-locks} with three
-	 * partitions, which must exist.
+	 * Returns the default options: the topic {@code distributed-locks} with three partitions. The topics must already exist.
 	 * @return the options
 	 */
 	public static KafkaLockStoreOptions defaults() {
@@ -44,7 +42,7 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	/**
 	 * Returns a copy with the given topic.
 	 * @param topic the topic
-	 * @param partitions the number of its partitions
+	 * @param partitions the number of partitions
 	 * @return the copy
 	 */
 	public KafkaLockStoreOptions withTopic(String topic, int partitions) {

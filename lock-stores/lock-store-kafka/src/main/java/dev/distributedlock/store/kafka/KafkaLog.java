@@ -21,7 +21,7 @@ final class KafkaLog implements ReplicatedLog {
 	private static final CompletionStage<?> NOTHING = CompletableFuture.completedStage(null);
 
 	/**
-	 * The number of records kept before a snapshot, for instances that start from the
+	 * The number of entries kept before a snapshot, for instances that start from the
 	 * previous one.
 	 */
 	private static final long SPARE_RECORDS = 20_000;

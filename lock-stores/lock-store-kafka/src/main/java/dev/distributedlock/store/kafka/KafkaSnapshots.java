@@ -31,10 +31,10 @@ final class KafkaSnapshots {
 
 	/*-
 	 * A snapshot is split into parts that a broker accepts with its default limits. Each
-	 * part has a key of its own, so that an instance that dies half-way destroys nothing:
-	 * the previous parts are removed only when all new ones are confirmed. A value begins
-	 * with the id of the log's topic, so that a snapshot of a deleted topic is not
-	 * mistaken for one of its successor.
+	 * part has its own key, so that an instance that crashes halfway through loses no
+	 * data: the previous parts are removed only when all new ones are confirmed. A value
+	 * begins with the id of the log topic, so that a snapshot of a deleted topic is not
+	 * mistaken for a snapshot of the recreated topic.
 	 */
 
 	private static final int PART_BYTES = 512 * 1024;
@@ -55,7 +55,7 @@ final class KafkaSnapshots {
 		this.sender = sender;
 	}
 
-	/** Reads the newest snapshot of each partition; blocks. */
+	/** Reads the latest snapshot of each partition; blocks. */
 	Map<Integer, Snapshot> load(Uuid log, Consumer<byte[], byte[]> consumer) {
 		Map<PartKey, byte[]> parts = new HashMap<>();
 		consumer.assign(List.of(this.topic));
@@ -125,7 +125,7 @@ final class KafkaSnapshots {
 			keys.add(key);
 			sent.add(send(key, value).toCompletableFuture());
 		}
-		// Not those that are found while this one is written, because they may be newer.
+		// Excludes parts that are found while this snapshot is being written, because they may be newer.
 		List<PartKey> before = known(partition).stream().filter((key) -> key.position() != position).toList();
 		return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
 			.thenRun(() -> replace(before, known(partition), keys));
@@ -147,7 +147,7 @@ final class KafkaSnapshots {
 		return this.sender.send(new ProducerRecord<>(this.topic.topic(), this.topic.partition(), key.toBytes(), value));
 	}
 
-	/** The state after a record. */
+	/** The state after an entry. */
 	@SuppressWarnings("ArrayRecordComponent")
 	record Snapshot(long position, byte[] state) {
 	}

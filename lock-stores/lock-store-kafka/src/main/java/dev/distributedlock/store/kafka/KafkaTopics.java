@@ -56,8 +56,8 @@ final class KafkaTopics implements AutoCloseable {
 
 	/**
 	 * Checks whether the topics are suitable for locks; blocks.
-	 * @return the id of the log's topic
-	 * @throws LockStoreException if they are not, with the necessary changes
+	 * @return the id of the log topic
+	 * @throws LockStoreException if they are not; the message lists the required changes
 	 */
 	Uuid check() throws InterruptedException {
 		String log = this.options.topic();
@@ -67,7 +67,7 @@ final class KafkaTopics implements AutoCloseable {
 		List<String> mistakes = new ArrayList<>();
 		partitions(logTopic, this.options.partitions(), mistakes);
 		partitions(snapshotTopic, 1, mistakes);
-		Map<ConfigResource, Config> configs = get("The settings of the topics could not be read",
+		Map<ConfigResource, Config> configs = get("The topic configuration could not be read",
 				this.admin.describeConfigs(Set.of(resource(log), resource(snapshots))).all());
 		settings(logTopic, configs.get(resource(log)), logConfig(), mistakes);
 		settings(snapshotTopic, configs.get(resource(snapshots)), snapshotConfig(), mistakes);
@@ -174,13 +174,13 @@ final class KafkaTopics implements AutoCloseable {
 	private void warnOnce(TopicDescription topic) {
 		if (!this.warned && replicas(topic) < 2) {
 			this.warned = true;
-			logger.warn("The topic '{}' of locks has one replica: no lock can be acquired while its broker is down, "
-					+ "and all are lost with its disk. Next step: give the topic three replicas", topic.name());
+			logger.warn("The lock topic '{}' has only one replica: no lock can be acquired while its broker is down, "
+					+ "and all locks are lost if its disk fails. Next step: give the topic three replicas", topic.name());
 		}
 	}
 
 	/**
-	 * Reads the id of the log's topic, which differs from that of another topic with the
+	 * Reads the id of the log topic, which differs from that of another topic with the
 	 * same name.
 	 */
 	CompletionStage<Uuid> currentId() {
@@ -190,7 +190,7 @@ final class KafkaTopics implements AutoCloseable {
 			.thenApply((topics) -> Objects.requireNonNull(topics.get(this.options.topic())).topicId());
 	}
 
-	/** Deletes records of the log that are no longer needed. */
+	/** Deletes log entries that are no longer needed. */
 	CompletionStage<Void> deleteBefore(int partition, long position) {
 		return this.admin
 			.deleteRecords(

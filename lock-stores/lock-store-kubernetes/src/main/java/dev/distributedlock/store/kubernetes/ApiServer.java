@@ -76,7 +76,7 @@ final class ApiServer {
 		// The address is not shown, because it may contain a password.
 		if (!address.toString().matches("https?://[^?#@]+") || address.getHost() == null) {
 			throw new IllegalArgumentException(
-					"The address of the API server must be like https://host:6443, without a user and a query");
+					"The API server address must look like https://host:6443, without user info or a query");
 		}
 		this.address = address.toString().replaceFirst("/+$", "");
 		this.token = token;

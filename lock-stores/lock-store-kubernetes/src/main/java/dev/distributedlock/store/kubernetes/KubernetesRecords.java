@@ -64,7 +64,7 @@ final class KubernetesRecords implements RecordStore {
 	 */
 	private static Stored written(Json lease) {
 		if (!lease.text("metadata", "deletionTimestamp").isEmpty()) {
-			throw new LockStoreException("The Lease of the lock was being deleted", null,
+			throw new LockStoreException("The lock's Lease was being deleted", null,
 					/* retryable= */ true);
 		}
 		return Leases.stored(lease);

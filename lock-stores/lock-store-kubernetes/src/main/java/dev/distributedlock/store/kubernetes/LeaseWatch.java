@@ -95,7 +95,7 @@ final class LeaseWatch {
 			Runnable endOfLimit = this.timer.after(LIMIT.toNanos(), () -> opened.cancel(true));
 			CompletionStage<?> ignored = opened.whenComplete((response, failure) -> {
 				endOfLimit.run();
-				logger.debug("The watch of Leases has ended", failure);
+				logger.debug("The Lease watch has ended", failure);
 				this.timer.after(0, () -> reopen(events.delivered));
 			});
 		}

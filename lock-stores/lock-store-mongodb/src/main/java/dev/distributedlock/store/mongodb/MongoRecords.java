@@ -276,7 +276,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		return threads.call(() -> {
 			long left = TimeUnit.NANOSECONDS.toMillis(deadline - Ticker.system().nanos());
 			if (left <= 0) {
-				throw new MongoOperationTimeoutException("Earlier calls took all of the time");
+				throw new MongoOperationTimeoutException("Timed out waiting for earlier calls");
 			}
 			return call.apply(this.locks.withTimeout(left, TimeUnit.MILLISECONDS));
 		});

@@ -7,20 +7,19 @@ import com.rabbitmq.stream.ChunkChecksumValidationException;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Verifies the checksums of chunks, as the client does by default, and reads from their
- * headers which leader has stamped them.
+ * Verifies the checksums of chunks, as the client does by default, and reads the epoch of the leader that stamped them from their headers.
  */
 final class LeaderEpochs implements ChunkChecksum {
 
 	/*-
-	 * The client passes on the time of a chunk, but not the epoch of the leader whose
-	 * clock it was. Without the epoch, a new leader with a fast clock would end leases
-	 * early. The checksum method receives the data of a chunk in the frame from the
-	 * server, which has the header before it:
+	 * The client exposes the timestamp of a chunk, but not the epoch of the leader that
+	 * assigned it. Without the epoch, a new leader with a fast clock would end leases
+	 * early. The checksum method receives the data of a chunk within the server's frame,
+	 * where the header precedes it:
 	 *
 	 *   ... timestamp:8 epoch:8 first offset:8 checksum:4 length:4 trailer:4 reserved:4 | data
 	 *
-	 * The client then handles the records of the chunk on the same thread.
+	 * The client then handles the messages of the chunk on the same thread.
 	 */
 
 	private static final int EPOCH = -32;
@@ -41,12 +40,12 @@ final class LeaderEpochs implements ChunkChecksum {
 		}
 		if (data + EPOCH < 0 || frame.getUnsignedInt(data + CHECKSUM) != expected
 				|| frame.getUnsignedInt(data + LENGTH) != dataLength) {
-			throw new IllegalStateException("The header of a chunk is not at the expected position");
+			throw new IllegalStateException("The chunk header is not at the expected position");
 		}
 		this.epoch.set(frame.getLong(data + EPOCH));
 	}
 
-	/** Returns the epoch of the chunk whose records are handled on this thread. */
+	/** Returns the epoch of the chunk whose messages are being handled on this thread. */
 	long current() {
 		Long current = this.epoch.get();
 		if (current == null) {

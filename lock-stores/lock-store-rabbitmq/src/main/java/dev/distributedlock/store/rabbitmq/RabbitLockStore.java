@@ -12,7 +12,7 @@ public final class RabbitLockStore extends LogLockStore {
 	public static final String NAME = "rabbitmq";
 
 	/**
-	 * Creates a store with connections of its own. Returns immediately; the nodes need
+	 * Creates a store with its own connections. Returns immediately; the nodes need
 	 * not be available yet.
 	 * @param client the addresses and credentials of RabbitMQ; settings that locks depend
 	 * on are overridden

@@ -6,8 +6,7 @@ import java.util.Objects;
 /**
  * Options for a {@link RabbitLockStore}.
  *
- * @param stream the stream of the log, which all instances share; a second one has the
- * same name and {@code -snapshots}
+ * @param stream the log stream, which all instances share; snapshots are stored under the same name with the suffix {@code -snapshots}
  * @param createStreams whether to create streams that do not exist
  * @param answerTimeout how long to wait for a response
  */

@@ -26,9 +26,9 @@ final class StreamFailure {
 				: new LockStoreException(what + ": " + reason(thrown), thrown, !needsAHuman(thrown));
 	}
 
-	/** Returns the exception for the server's answer to a record. */
+	/** Returns the exception for the server's response to a published entry. */
 	static LockStoreException of(short code) {
-		return new LockStoreException("RabbitMQ did not accept a record: code " + code, null,
+		return new LockStoreException("RabbitMQ did not accept an entry: code " + code, null,
 				!NEED_A_HUMAN.contains(code));
 	}
 

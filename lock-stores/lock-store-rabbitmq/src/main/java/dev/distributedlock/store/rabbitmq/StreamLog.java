@@ -31,7 +31,7 @@ final class StreamLog implements ReplicatedLog {
 
 	/*-
 	 * A stream is truncated at its beginning by size, never by age. If nothing has been
-	 * written to a log for a week, its newest snapshot is a week old, and the records
+	 * written to a log for a week, its newest snapshot is a week old, and the entries
 	 * after it are still needed.
 	 */
 
@@ -71,7 +71,7 @@ final class StreamLog implements ReplicatedLog {
 	/** Marks of snapshots that belong to a log which this one has replaced. */
 	private final Set<Mark> strangers = new HashSet<>();
 
-	/** A record of this log that was found in the place of such a mark. */
+	/** An entry of this log that was found in the place of such a mark. */
 	private @Nullable Mark present;
 
 	private volatile @Nullable Follower follower;
@@ -79,11 +79,11 @@ final class StreamLog implements ReplicatedLog {
 	private volatile @Nullable StreamTail tail;
 
 	/**
-	 * The record after a gap. The client may have dropped records once, but not twice.
+	 * The entry after a gap. The client may have dropped entries once, but not twice.
 	 */
 	private @Nullable Mark gap;
 
-	/** The last record that was shown; only used by the thread of the reader. */
+	/** The last entry that was delivered. Used only by the reader thread. */
 	private @Nullable Mark last;
 
 	StreamLog(EnvironmentBuilder client, RabbitLockStoreOptions options) {
@@ -135,7 +135,7 @@ final class StreamLog implements ReplicatedLog {
 		catch (InterruptedException ex) {
 			throw ex;
 		}
-		// Also an undeclared checked one, as from an AddressResolver in Kotlin.
+		// Also catches undeclared checked exceptions, for example from an AddressResolver written in Kotlin.
 		catch (Exception ex) {
 			throw StreamFailure.of("RabbitMQ streams cannot be used", ex);
 		}
@@ -163,12 +163,12 @@ final class StreamLog implements ReplicatedLog {
 			throw new LockStoreException(
 					"The stream '" + stream + "' exists with settings other than " + SETTINGS
 							+ ". Delete it while no instance is running, or set "
-							+ "distributed-lock.rabbitmq.create-streams=false if it never deletes records by age",
+							+ "distributed-lock.rabbitmq.create-streams=false if it never deletes entries by age",
 					ex, /* retryable= */ false);
 		}
 	}
 
-	/** Restores the newest snapshot, and returns the record after which to start. */
+	/** Restores the latest snapshot, and returns the entry after which to start. */
 	private @Nullable Mark restore() throws InterruptedException {
 		Snapshot newest = this.snapshots.load(this::isStranger);
 		follower().restore((newest != null) ? newest.state() : null);
@@ -177,7 +177,7 @@ final class StreamLog implements ReplicatedLog {
 
 	/**
 	 * Returns whether a snapshot belongs to another log. Most are recognized together,
-	 * because there may be thousands, and it takes a while to look for one in the log.
+	 * because there may be thousands, and looking one up in the log is slow.
 	 */
 	private boolean isStranger(Mark mark) {
 		return this.strangers.contains(mark) || (this.present != null && mark.contradicts(this.present));
@@ -206,7 +206,7 @@ final class StreamLog implements ReplicatedLog {
 			if (unexpected != null && !resumed) {
 				if (!begun && start != null && unexpected.position() <= start.position()) {
 					this.strangers.add(start);
-					// Otherwise, a replica may only lack the latest records of this log.
+					// Otherwise, a replica may only lack the latest entries of this log.
 					if (start.contradicts(unexpected)) {
 						this.present = unexpected;
 					}
@@ -221,7 +221,7 @@ final class StreamLog implements ReplicatedLog {
 
 	private void awaitBegin(StreamTail current) throws InterruptedException {
 		for (int nudge = 0; nudge < MAX_NUDGES; nudge++) {
-			// A log that ends before the mark shows nothing until a record is written.
+			// A log that ends before the mark delivers nothing until an entry is written.
 			this.publisher.send(new Outgoing(this.options.stream(), new byte[0]));
 			if (current.awaitBegin(NUDGE_MILLIS)) {
 				return;
@@ -229,12 +229,12 @@ final class StreamLog implements ReplicatedLog {
 		}
 		throw new LockStoreException(
 				"The stream '" + this.options.stream()
-						+ "' returns no records, not even those just written. The log of the client may show why",
+						+ "' returns no entries, not even those just written. The stream client's log may show why",
 				null, /* retryable= */ true);
 	}
 
 	private LockStoreException missing(Mark next) {
-		return new LockStoreException("Records before offset " + next.position() + " of the stream '"
+		return new LockStoreException("Entries before offset " + next.position() + " of the stream '"
 				+ this.options.stream() + "' were deleted, and no snapshot covers them. Stop all instances, delete the "
 				+ "streams '" + this.options.stream() + "' and '" + this.options.snapshotStream()
 				+ "', and let the store create them", null, /* retryable= */ false);
@@ -244,7 +244,7 @@ final class StreamLog implements ReplicatedLog {
 		return Objects.requireNonNull(this.follower);
 	}
 
-	/** {@inheritDoc} Called while the record at that position is shown. */
+	/** {@inheritDoc} Called while the entry at that position is delivered. */
 	@Override
 	public CompletionStage<?> keep(int partition, long position, byte[] snapshot) {
 		StreamTail current = this.tail;
@@ -260,8 +260,7 @@ final class StreamLog implements ReplicatedLog {
 	}
 
 	/**
-	 * {@inheritDoc} Waits for a limited time only, because the client says goodbye to
-	 * each node, one after the other, and waits for its answer.
+	 * {@inheritDoc} Waits for a limited time only, because the client closes its connections one node at a time and waits for each response.
 	 */
 	@Override
 	public void close() {

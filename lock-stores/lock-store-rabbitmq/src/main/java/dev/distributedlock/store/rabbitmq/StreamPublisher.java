@@ -18,7 +18,7 @@ import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.rabbitmq.StreamPublisher.Outgoing;
 
 /**
- * The producers, one for each stream, created with the first record.
+ * The producers, one for each stream, created lazily when the first entry is sent.
  */
 final class StreamPublisher implements EntrySender.Client<Outgoing> {
 
@@ -27,7 +27,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 	private static final int MAX_UNCONFIRMED = 20_000;
 
 	/**
-	 * How many records may wait in vain for a leader before the producer is replaced.
+	 * How many entries may time out waiting for a leader before the producer is replaced.
 	 */
 	static final int MAX_WAITS = 6;
 
@@ -67,7 +67,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 					sent.completeExceptionally(StreamFailure.of(status.getCode()));
 				}
 			});
-			// The client reports a missing confirmation after twice its time limit at the
+			// The client reports a missing confirmation after twice its timeout at the
 			// latest.
 			return sent.orTimeout(3 * this.confirm.toMillis(), TimeUnit.MILLISECONDS).whenComplete((taken, failure) -> {
 				if (failure instanceof TimeoutException && used.isConnected()) {
@@ -80,9 +80,9 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 			sent.completeExceptionally(
 					new LockStoreException("The store was closed", ex, /* retryable= */ true));
 		}
-		// Also an undeclared checked one, as from an AddressResolver in Kotlin.
+		// Also catches undeclared checked exceptions, for example from an AddressResolver written in Kotlin.
 		catch (Exception ex) {
-			sent.completeExceptionally(StreamFailure.of("A record could not be sent to RabbitMQ", ex));
+			sent.completeExceptionally(StreamFailure.of("An entry could not be sent to RabbitMQ", ex));
 		}
 		return sent;
 	}
@@ -93,7 +93,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 	}
 
 	/**
-	 * A record to be sent.
+	 * An entry to be sent.
 	 */
 	@SuppressWarnings("ArrayRecordComponent")
 	record Outgoing(String stream, byte[] body) {
@@ -108,13 +108,11 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 
 		private volatile boolean closed;
 
-		/** How many records have waited in vain since the connection was lost. */
+		/** How many entries have timed out waiting for a leader since the connection was lost. */
 		private final AtomicInteger waits = new AtomicInteger();
 
 		/**
-		 * Whether it reports nothing although it has a connection: an Error, such as an OutOfMemoryError, terminates the thread of a producer. Or it finds no leader: the
-		 * client ends its search after an answer that it does not expect, and tells
-		 * nobody.
+		 * Whether the producer must be replaced, for one of two reasons. It is connected but no longer reports results: an Error, such as an OutOfMemoryError, terminates its thread. Or it finds no leader: the client silently abandons its search after an unexpected response.
 		 */
 		private volatile boolean useless;
 
@@ -144,7 +142,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 		}
 
 		/**
-		 * Waits while the client looks for another leader, because records that it
+		 * Waits while the client looks for another leader, because entries that it
 		 * receives meanwhile would fail.
 		 */
 		private void awaitConnection() throws InterruptedException {
@@ -152,7 +150,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 				if (this.waits.incrementAndGet() >= MAX_WAITS) {
 					this.useless = true;
 				}
-				throw new LockStoreException("No leader of the stream was found", null,
+				throw new LockStoreException("No leader was found for the stream", null,
 						/* retryable= */ true);
 			}
 		}

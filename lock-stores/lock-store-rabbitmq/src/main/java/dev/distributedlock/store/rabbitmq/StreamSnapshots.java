@@ -31,7 +31,7 @@ final class StreamSnapshots {
 	/*-
 	 * A snapshot is split into parts that fit into a frame, and snapshots of several
 	 * instances may be interleaved. A reader must know where the stream ends. It
-	 * therefore writes a record of its own and reads up to it, starting shortly before
+	 * therefore writes its own marker message and reads up to it, starting shortly before
 	 * it, or from the beginning if no complete snapshot was found.
 	 */
 
@@ -56,7 +56,7 @@ final class StreamSnapshots {
 	}
 
 	/**
-	 * Reads the newest snapshot; blocks.
+	 * Reads the latest snapshot; blocks.
 	 * @param strangers recognizes the marks of snapshots that belong to another log
 	 */
 	@Nullable Snapshot load(Predicate<Mark> strangers) throws InterruptedException {
@@ -81,7 +81,7 @@ final class StreamSnapshots {
 				() -> this.publisher.send(new Outgoing(this.stream, end)));
 	}
 
-	/** Reads until a record is recognized as the last one, and returns its offset. */
+	/** Reads until a message is recognized as the last one, and returns its offset. */
 	private long read(OffsetSpecification start, Reading reading, Runnable whenOpen) throws InterruptedException {
 		CountDownLatch done = new CountDownLatch(1);
 		long[] last = new long[1];
@@ -98,11 +98,9 @@ final class StreamSnapshots {
 			})
 			.build()) {
 			whenOpen.run();
-			// The stream may have many records, so only silence counts.
+			// The stream may be long, so the read times out only if it makes no progress.
 			for (long before = -1; !done.await(READ_SECONDS, TimeUnit.SECONDS); before = read.get()) {
-				// At the end, only the record of this instance counts, and may not have
-				// been
-				// written.
+				// When reading from the end, only this instance's marker counts, and it may not have been written.
 				if (read.get() == before || start.equals(OffsetSpecification.next())) {
 					throw new LockStoreException("The end of the stream '" + this.stream + "' was not reached", null,
 							/* retryable= */ true);
@@ -144,7 +142,7 @@ final class StreamSnapshots {
 
 	}
 
-	/** The state after a record. */
+	/** The state after an entry. */
 	@SuppressWarnings("ArrayRecordComponent")
 	record Snapshot(Mark mark, byte[] state) {
 	}

@@ -14,14 +14,13 @@ import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the records after a mark to the follower, as long as none is missing. It ends
- * with the first problem; the next tail must find the mark again.
+ * Passes the entries after a mark to the follower, as long as none is missing. It stops at the first problem; the next tail must find the mark again.
  */
 final class StreamTail implements AutoCloseable {
 
 	/*-
-	 * After a lost connection, the client would continue by itself, from the same offset
-	 * of whatever stream then has this name.
+	 * After a lost connection, the client would resume automatically, from the same
+	 * offset of whatever stream then has this name.
 	 */
 
 	private final Follower follower;
@@ -34,7 +33,7 @@ final class StreamTail implements AutoCloseable {
 
 	private final Object guard = new Object();
 
-	/** The last record that was shown, or the one after which to start. */
+	/** The last entry that was delivered, or the one after which to start. */
 	@GuardedBy("guard")
 	private @Nullable Mark last;
 
@@ -45,9 +44,9 @@ final class StreamTail implements AutoCloseable {
 
 	/**
 	 * Creates a tail.
-	 * @param follower receives the records
-	 * @param epochs knows which leader has stamped them
-	 * @param start the record after which to start, {@code null} for the whole log
+	 * @param follower receives the entries
+	 * @param epochs provides the epoch of the leader that stamped them
+	 * @param start the entry after which to start, {@code null} for the whole log
 	 */
 	StreamTail(Follower follower, LeaderEpochs epochs, @Nullable Mark start) {
 		this.follower = follower;
@@ -70,8 +69,8 @@ final class StreamTail implements AutoCloseable {
 
 	private void show(MessageHandler.Context context, Message message) {
 		Mark shown = new Mark(context.offset(), context.timestamp());
-		// Both must come before the record counts as shown: if one of them fails, the
-		// record must be shown again.
+		// Both must come before the entry counts as delivered: if one of them fails, the
+		// entry must be delivered again.
 		long epoch = this.epochs.current();
 		byte[] body = body(message);
 		synchronized (this.guard) {
@@ -94,8 +93,7 @@ final class StreamTail implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the bytes of a message, none if it has another form and is therefore
-	 * foreign. Without this, no instance could read past it.
+	 * Returns the body of a message, or an empty array if it has another format and was therefore written by another client. Without this, no instance could read past it.
 	 */
 	static byte[] body(Message message) {
 		try {
@@ -119,7 +117,7 @@ final class StreamTail implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the last record that was shown, {@code null} before the first one of a log.
+	 * Returns the last entry that was delivered, {@code null} before the first one of a log.
 	 */
 	@Nullable Mark last() {
 		synchronized (this.guard) {
@@ -127,7 +125,7 @@ final class StreamTail implements AutoCloseable {
 		}
 	}
 
-	/** Returns the record that ended this tail, if it was not the expected one. */
+	/** Returns the entry that ended this tail, if it was not the expected one. */
 	@Nullable Mark unexpected() {
 		synchronized (this.guard) {
 			return this.unexpected;
@@ -135,7 +133,7 @@ final class StreamTail implements AutoCloseable {
 	}
 
 	/**
-	 * Waits until the first expected record is shown, or an unexpected one arrives.
+	 * Waits until the first expected entry is delivered, or an unexpected one arrives.
 	 * @return {@code false} if neither happened in time
 	 */
 	boolean awaitBegin(long millis) throws InterruptedException {
@@ -150,7 +148,7 @@ final class StreamTail implements AutoCloseable {
 		return this.ended.getCount() == 0;
 	}
 
-	/** Stops showing records. */
+	/** Stops delivering entries. */
 	@Override
 	public void close() {
 		end();

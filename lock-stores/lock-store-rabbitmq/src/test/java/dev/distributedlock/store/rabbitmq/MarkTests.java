@@ -15,7 +15,7 @@ class MarkTests {
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(100, 9_000))).isTrue();
 	}
 
-	/** As when a replica does not have the latest records yet. */
+	/** As when a replica does not have the latest entries yet. */
 	@Test
 	void recordsOfOneLogDoNotContradictEachOther() {
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(97, 4_000))).isFalse();

@@ -168,7 +168,7 @@ class StreamLogIntegrationTests {
 		}
 		environment().deleteStream(this.stream);
 		// If the client does not find the new stream, its producer is replaced after some
-		// records have waited for it.
+		// entries have waited for it.
 		Awaitility.await("the loss").atMost(PATIENCE.multipliedBy(3)).until(() -> lost.contains("one"));
 		Awaitility.await("a new grant")
 			.atMost(PATIENCE)
@@ -183,7 +183,7 @@ class StreamLogIntegrationTests {
 		LockKey key = LockKey.of("a");
 		acquired(first, key, "one");
 		first.close();
-		// The first record of a log is followed by a snapshot.
+		// The first entry of a log is followed by a snapshot.
 		environment().deleteStream(this.stream);
 		// It reads the log twice before it answers.
 		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
@@ -224,7 +224,7 @@ class StreamLogIntegrationTests {
 		environment().streamCreator().stream(this.options.snapshotStream()).create();
 		RabbitLockStore first = open(this.options.withExistingStreams());
 		await(first.probe());
-		// Records may be deleted before a slow reader comes to them.
+		// Entries may be deleted before a slow reader comes to them.
 		first.close();
 		StreamPublisher publisher = new StreamPublisher(environment(), PATIENCE);
 		for (int i = 0; i < 100; i++) {

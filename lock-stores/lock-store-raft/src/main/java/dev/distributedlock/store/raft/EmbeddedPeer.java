@@ -53,8 +53,8 @@ final class EmbeddedPeer implements AutoCloseable {
 	/**
 	 * Prepares the peer.
 	 * @param options the options
-	 * @param snapshotRecords the number of records after which a snapshot is taken
-	 * @param replica applies the records
+	 * @param snapshotRecords the number of entries after which a snapshot is taken
+	 * @param replica applies the entries
 	 */
 	EmbeddedPeer(RaftLockStoreOptions options, long snapshotRecords, LockReplica replica) throws IOException {
 		this.replica = replica;
@@ -76,7 +76,7 @@ final class EmbeddedPeer implements AutoCloseable {
 			.build();
 	}
 
-	/** Warns of connections without TLS, which are only for this machine by default. */
+	/** Warns about connections without TLS, which by default are accepted only from this machine. */
 	private static void checkAccess(RaftLockStoreOptions options) {
 		if (options.tls() != null) {
 			return;
@@ -84,7 +84,7 @@ final class EmbeddedPeer implements AutoCloseable {
 		if (options.bindAddress() == null) {
 			options.group().requireLoopback();
 		}
-		logger.warn("The connections between the instances have no TLS, so port {} at {} is open to everybody who can "
+		logger.warn("The connections between the instances have no TLS, so port {} at {} is open to anyone who can "
 				+ "reach it. Next step: set 'distributed-lock.raft.ssl-bundle', or let only the instances reach the port",
 				options.group().get(options.id()).port(), options.listenAddress());
 	}
@@ -95,8 +95,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Prevents Ratis from ending the JVM. It would do so if its port is taken, and for
-	 * each uncaught exception of any thread of the application.
+	 * Prevents Ratis from exiting the JVM. It would do so if its port is in use, and on an uncaught exception in any application thread.
 	 */
 	private static void leaveTheJvmAlone() {
 		Thread.UncaughtExceptionHandler ofTheApplication = Thread.getDefaultUncaughtExceptionHandler();
@@ -115,15 +114,14 @@ final class EmbeddedPeer implements AutoCloseable {
 				.ifPresent((leader) -> details.put("leader", leader.toString()));
 		}
 		catch (IOException ex) {
-			logger.trace("The peer has ended", ex);
+			logger.trace("The peer has stopped", ex);
 		}
 		return details;
 	}
 
 	/**
-	 * Opens new connections to the other peers if nobody leads; may block for seconds.
-	 * After a long outage, gRPC would try an old one again only every two minutes, and a
-	 * peer needs them to be elected.
+	 * Opens new connections to the other peers if there is no leader; may block for seconds.
+	 * After a long outage, gRPC would retry an old connection only every two minutes, and a peer cannot be elected without connections.
 	 */
 	void reconnect() throws IOException {
 		Division division = division();
@@ -139,7 +137,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Ends the peer if it no longer writes its log although the disk works. Blocks as
+	 * Stops the peer if it no longer writes its log although the disk works. Blocks as
 	 * long as the disk hangs.
 	 */
 	void endIfStuck() throws IOException {
@@ -148,7 +146,7 @@ final class EmbeddedPeer implements AutoCloseable {
 			Storage.write(this.probe, new byte[0]);
 		}
 		if (this.watch.isStuck(log.getFlushIndex(), () -> last(log))) {
-			this.replica.stop("its log is no longer written, perhaps after a lack of memory");
+			this.replica.stop("its log is no longer written, possibly after an OutOfMemoryError");
 			this.server.close();
 		}
 	}
@@ -185,8 +183,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the most up-to-date voter among those that have answered recently. One that
-	 * is gone may be as up to date, and nobody would lead while the leader waits for it.
+	 * Returns the most up-to-date voter among those that have responded recently. An unavailable voter may be equally up to date, but the group would have no leader while the transfer waits for it.
 	 */
 	static Optional<RaftPeerId> successor(Division leader, Duration recently) {
 		Set<RaftPeerId> answering = leader.getInfo()
@@ -202,7 +199,7 @@ final class EmbeddedPeer implements AutoCloseable {
 			.sorted(Comparator.comparingLong(CommitInfoProto::getCommitIndex).reversed())
 			.map((info) -> RaftPeerId.valueOf(info.getServer().getId()))
 			.filter((id) -> !id.equals(leader.getId()) && isVoter(leader, id))
-			// After a pause of this process, none of them has answered recently.
+			// After a pause of this process, none of them has responded recently.
 			.max(Comparator.comparing(answering::contains));
 	}
 
@@ -211,8 +208,8 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Transfers the leadership and ends the peer; may block for a long time if the other
-	 * peers do not answer.
+	 * Transfers the leadership and stops the peer; may block for a long time if the other
+	 * peers do not respond.
 	 */
 	@Override
 	public void close() throws IOException {

@@ -18,21 +18,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends records to the current leader, in order. Thread-safe.
+ * Sends entries to the current leader, in order. Thread-safe.
  */
 final class LeaderClient implements AutoCloseable {
 
 	/*-
-	 * A client keeps the order with a window, and closes the window permanently when it
-	 * gives up a record. So each failure requires a new client, and the records that the
-	 * old one still had under way fail with it. A client reports failures while it holds
-	 * a lock that it needs for sending, so nothing is sent under the guard that the
-	 * replacement takes.
+	 * A Ratis client preserves order with a sliding window, and closes the window
+	 * permanently when it gives up on an entry. Each failure therefore requires a new
+	 * client, and the entries that the old client still had in flight fail with it. A
+	 * client reports failures while it holds a lock that it also needs for sending, so
+	 * nothing is sent while holding the guard that protects the replacement.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderClient.class);
 
-	/** The maximum number of records under way; a client with more blocks its caller. */
+	/** The maximum number of entries in flight; beyond that, a client blocks its caller. */
 	private static final int MOST = 4_000;
 
 	private final RaftLockStoreOptions options;
@@ -72,7 +72,7 @@ final class LeaderClient implements AutoCloseable {
 		CompletableFuture<Object> taken = new CompletableFuture<>();
 		if (this.outstanding.incrementAndGet() > MOST) {
 			this.outstanding.decrementAndGet();
-			taken.completeExceptionally(new LockStoreException(MOST + " records are waiting for the other instances",
+			taken.completeExceptionally(new LockStoreException(MOST + " entries are waiting for the other instances",
 					null, /* retryable= */ true));
 			return taken;
 		}
@@ -95,8 +95,7 @@ final class LeaderClient implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a record even if the caller was interrupted, because a client refuses records
-	 * of interrupted threads.
+	 * Sends an entry even if the caller was interrupted, because a client rejects entries from interrupted threads.
 	 */
 	private CompletionStage<RaftClientReply> send(RaftClient client, byte[] record) {
 		boolean interrupted = Thread.interrupted();
@@ -104,7 +103,7 @@ final class LeaderClient implements AutoCloseable {
 			return client.async().send(Message.valueOf(ByteString.copyFrom(record)));
 		}
 		catch (RuntimeException | Error ex) {
-			// Otherwise, the record would count as under way permanently.
+			// Otherwise, the entry would count as in flight permanently.
 			return CompletableFuture.failedStage(ex);
 		}
 		finally {
@@ -115,7 +114,7 @@ final class LeaderClient implements AutoCloseable {
 	}
 
 	private void replaceAfter(Throwable failure, RaftClient failed) {
-		// The window is still open if the leader has refused the record, or if it was not
+		// The window is still open if the leader has rejected the entry, or if it was not
 		// sent because its caller was interrupted just now.
 		if (RaftFailure.find(failure, StateMachineException.class) != null
 				|| RaftFailure.find(failure, InterruptedIOException.class) != null) {
@@ -140,7 +139,7 @@ final class LeaderClient implements AutoCloseable {
 		thread.start();
 	}
 
-	/** Closes the client; records under way and later ones fail. */
+	/** Closes the client; entries in flight and later ones fail. */
 	@Override
 	public void close() {
 		synchronized (this.guard) {

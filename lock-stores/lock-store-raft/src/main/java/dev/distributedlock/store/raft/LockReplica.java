@@ -32,15 +32,15 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stamps records while this instance leads, and passes committed records to the follower.
+ * Stamps entries while this instance is the leader, and passes committed entries to the follower.
  */
 final class LockReplica extends BaseStateMachine {
 
 	/*-
-	 * A record is stamped before it is appended. In between, its leader may lose the
+	 * An entry is stamped before it is appended. In between, its leader may lose the
 	 * leadership and regain it. The old stamp would then be the first one of a new term,
-	 * in which only differences count, and the next stamp would end leases early. So a
-	 * record whose term is over is refused.
+	 * in which only differences count, and the next stamp would end leases early. So an
+	 * entry whose term has ended is rejected.
 	 */
 
 	private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -50,8 +50,8 @@ final class LockReplica extends BaseStateMachine {
 	private final InstantSource clock;
 
 	/**
-	 * The first record after which to take a snapshot. Used only by the thread that
-	 * applies records.
+	 * The first entry after which to take a snapshot. Used only by the thread that
+	 * applies entries.
 	 */
 	private long nextSnapshot = RaftLog.INVALID_LOG_INDEX;
 
@@ -71,7 +71,7 @@ final class LockReplica extends BaseStateMachine {
 
 	/**
 	 * Called when another peer has sent a snapshot, because this one had missed too many
-	 * records.
+	 * entries.
 	 */
 	@Override
 	public void reinitialize() throws IOException {
@@ -111,7 +111,7 @@ final class LockReplica extends BaseStateMachine {
 	@Override
 	public TransactionContext preAppendTransaction(TransactionContext started) throws IOException {
 		if (!Objects.equals(started.getStateMachineContext(), term())) {
-			throw new StateMachineException("The term in which the record was stamped is over", false);
+			throw new StateMachineException("The term in which the entry was stamped has ended", false);
 		}
 		return started;
 	}
@@ -143,14 +143,13 @@ final class LockReplica extends BaseStateMachine {
 			state = this.follower.snapshot();
 		}
 		catch (LockStoreException ex) {
-			// The records stay, for a version that understands them.
+			// The entries are kept for a version that understands them.
 			return RaftLog.INVALID_LOG_INDEX;
 		}
 		catch (OutOfMemoryError ex) {
-			// Ratis ends the peer after an Error, and tries again with each record after
-			// an IOException, which would leave no memory for anything else.
+			// Ratis stops the peer after an Error, and after an IOException it retries on every entry, which would leave no memory for anything else.
 			this.nextSnapshot = last.getIndex() + RatisSettings.SNAPSHOT_RECORDS;
-			throw new IOException("There is no memory for a snapshot", ex);
+			throw new IOException("Not enough memory to take a snapshot", ex);
 		}
 		File file = this.storage.getSnapshotFile(last.getTerm(), last.getIndex());
 		Storage.write(file, state);
@@ -160,9 +159,9 @@ final class LockReplica extends BaseStateMachine {
 	}
 
 	/**
-	 * Ends this peer, for example because its disk is full. Ratis only reports that: a
-	 * follower would receive no further records, and a leader would stay the leader
-	 * without counting for the majority.
+	 * Stops this peer, for example because its disk is full. Ratis only reports that: a
+	 * follower would receive no further entries, and a leader would stay the leader
+	 * without counting toward the majority.
 	 * @throws IllegalStateException always, because Ratis then closes the peer
 	 */
 	@Override
@@ -173,16 +172,16 @@ final class LockReplica extends BaseStateMachine {
 
 	@Override
 	public void notifyServerShutdown(RoleInfoProto role, boolean all) {
-		stop("see the log of org.apache.ratis");
+		stop("see the org.apache.ratis log output");
 	}
 
 	/**
-	 * Reports that this peer has ended. Has no effect on the follower if the store was
+	 * Reports that this peer has stopped. Has no effect on the follower if the store was
 	 * closed.
 	 */
 	void stop(String reason) {
 		this.follower
-			.stop(new LockStoreException("The peer of this instance has ended: " + reason + ". Restart the instance",
+			.stop(new LockStoreException("The Raft peer of this instance has stopped: " + reason + ". Restart the instance",
 					null, /* retryable= */ false));
 	}
 

@@ -13,24 +13,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the last record of a log if the process or the machine ended while it was being
+ * Removes the last entry of a log if the process or the machine crashed while it was being
  * written. Ratis would refuse to start with it.
  */
 final class LogTail {
 
 	/*-
-	 * Ratis fills a segment with zeros before it writes records:
+	 * Ratis fills a segment with zeros before it writes entries:
 	 *
 	 *   header:8 | length:varint, entry:length, checksum:4 | … | 0 0 0 …
 	 *
-	 * A record is confirmed when all of it is on the disk. If the sector with its end, or
+	 * An entry is confirmed when all of it is on the disk. If the sector with its end, or
 	 * the rest of the sector with its beginning, has never been written, it was not
 	 * confirmed and can be removed: a disk that loses power may have written a later
-	 * sector first. Other damage may affect confirmed records, which must not be
-	 * forgotten, and is left for Ratis to report. This includes a blank sector before
-	 * complete records, because some disks return to earlier content after a power
-	 * failure. Ratis's own repair, CorruptionPolicy.WARN_AND_RETURN, forgets them, even if
-	 * the file could only not be read.
+	 * sector first. Other damage may affect confirmed entries, which must not be lost,
+	 * and is left for Ratis to report. This includes a blank sector before complete
+	 * entries, because some disks revert to earlier content after a power failure.
+	 * Ratis's own repair, CorruptionPolicy.WARN_AND_RETURN, discards them, even if the
+	 * file was merely unreadable.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LogTail.class);
@@ -54,7 +54,7 @@ final class LogTail {
 				byte[] content = Files.readAllBytes(segment);
 				int end = withoutUnfinished(content);
 				if (end < content.length) {
-					logger.info("Removed a record from {} that was not written completely", segment);
+					logger.info("Removed a partially written entry from {}", segment);
 					try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
 						file.truncate(end);
 					}
@@ -63,7 +63,7 @@ final class LogTail {
 		}
 	}
 
-	/** Returns the length of a segment without its unfinished record, if there is one. */
+	/** Returns the length of a segment without its unfinished entry, if there is one. */
 	private static int withoutUnfinished(byte[] content) {
 		int written = content.length;
 		while (written > 0 && content[written - 1] == 0) {
@@ -95,7 +95,7 @@ final class LogTail {
 	}
 
 	/**
-	 * Returns whether a valid record begins after an invalid one. The latter is then
+	 * Returns whether a valid entry begins after an invalid one. The latter is then
 	 * damaged, and all of them may be confirmed.
 	 */
 	private static boolean isFollowed(byte[] content, int record, int written) {
@@ -108,7 +108,7 @@ final class LogTail {
 		return false;
 	}
 
-	/** Returns the position after a record, as its length says. */
+	/** Returns the position after an entry, according to its length field. */
 	private static long end(byte[] content, int record) {
 		int length = 0;
 		int position = record;

@@ -17,15 +17,12 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Refuses requests that no peer sends: those to administer the group, which would tell
- * strangers its id and members, and, with TLS, those with a certificate that does not
- * name the host of a peer. An authority usually issues certificates to other
- * applications, too.
+ * Rejects requests that no peer would send: group administration requests, which would reveal the group's id and members to other clients, and, with TLS, requests whose certificate does not name the host of a peer. A certificate authority usually issues certificates to other applications, too.
  */
 final class PeerRequestFilter implements ServerInterceptor {
 
 	/**
-	 * Names and IP addresses of hosts in a certificate, see RFC 5280, section 4.2.1.6.
+	 * The subject alternative name types for DNS names and IP addresses. See RFC 5280, section 4.2.1.6.
 	 */
 	private static final List<Integer> HOSTS = List.of(2, 7);
 
@@ -40,10 +37,10 @@ final class PeerRequestFilter implements ServerInterceptor {
 			ServerCallHandler<Q, A> next) {
 		SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
 		if (AdminProtocolServiceGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
-			return refuse(call, "The instances are not administered from outside");
+			return refuse(call, "Remote administration of the Raft group is not allowed");
 		}
 		if (session != null && !isOfPeer(session)) {
-			return refuse(call, "The certificate of this client names the host of no peer");
+			return refuse(call, "The certificate of this client does not match any peer host");
 		}
 		return next.startCall(call, headers);
 	}

@@ -25,7 +25,7 @@ import org.apache.ratis.protocol.RaftPeer;
  * The instances that store the locks; the list must be the same in all of them.
  *
  * @param all the peers, voters first
- * @param voters how many of them vote; the others only follow
+ * @param voters how many of them vote; the others only replicate the log
  */
 record Peers(List<Peer> all, int voters) {
 
@@ -67,7 +67,7 @@ record Peers(List<Peer> all, int voters) {
 	/**
 	 * Checks that an id was not copied from another machine. Two instances with one id
 	 * could both be elected with the same votes. If no peer has an address of this
-	 * machine, as behind an address translation, any id is accepted.
+	 * machine, for example behind NAT, any id is accepted.
 	 * @throws LockStoreException if this machine has the address of another peer
 	 */
 	void requireOwn(String id) {
@@ -89,15 +89,14 @@ record Peers(List<Peer> all, int voters) {
 	void requireLoopback() {
 		this.all.stream().filter((peer) -> !peer.isLoopback()).findFirst().ifPresent((other) -> {
 			throw new LockStoreException("The peer " + other + " is not on the loopback interface, on which this "
-					+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If nobody but the "
+					+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If only the "
 					+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses", null,
 					/* retryable= */ false);
 		});
 	}
 
 	/**
-	 * Returns the id of the group. It differs between lists, so that instances with
-	 * another list, and strangers, do not take part.
+	 * Returns the id of the group. It differs between lists, so that other clients and instances with a different list cannot take part.
 	 */
 	RaftGroupId groupId() {
 		return RaftGroupId
@@ -115,7 +114,7 @@ record Peers(List<Peer> all, int voters) {
 		return RaftGroup.valueOf(groupId(), peers);
 	}
 
-	/** Returns the whole list in one line; equal lists return the same text. */
+	/** Returns the whole list in one line; equal lists return the same string. */
 	@Override
 	public String toString() {
 		return this.all.stream().map(Peer::toString).collect(Collectors.joining(",")) + " with " + this.voters
@@ -145,7 +144,7 @@ record Peers(List<Peer> all, int voters) {
 			return addresses().anyMatch(Peer::isLocal);
 		}
 
-		/** Returns whether it has addresses, and none of them is of this machine. */
+		/** Returns whether the host resolves, and none of its addresses belongs to this machine. */
 		private boolean isElsewhere() {
 			return addresses().findAny().isPresent() && !isHere();
 		}
@@ -155,7 +154,7 @@ record Peers(List<Peer> all, int voters) {
 		}
 
 		/**
-		 * Returns whether a name from a certificate is that of the host.
+		 * Returns whether a name from a certificate matches the host.
 		 * @param name a host, possibly with a wildcard, or an IP address
 		 */
 		boolean isNamed(String name) {

@@ -12,7 +12,7 @@ final class RaftFailure {
 	private RaftFailure() {
 	}
 
-	/** Returns the exception for a record that was not confirmed. */
+	/** Returns the exception for an entry that was not confirmed. */
 	static LockStoreException of(RaftLockStoreOptions options, Throwable thrown) {
 		if (find(thrown, GroupMismatchException.class) != null) {
 			return new LockStoreException(
@@ -20,7 +20,7 @@ final class RaftFailure {
 							+ ", but another one has a different list. Configure the same list everywhere",
 					thrown, /* retryable= */ false);
 		}
-		return new LockStoreException("No majority of the instances accepted a record in time (" + reason(thrown) + ')',
+		return new LockStoreException("No majority of the instances accepted an entry in time (" + reason(thrown) + ')',
 				thrown, /* retryable= */ true);
 	}
 

@@ -18,15 +18,12 @@ import org.jspecify.annotations.Nullable;
  * all of them, and must not change while their storage exists
  * @param storage the directory for the log of this instance; must survive restarts and
  * must not be shared
- * @param voters how many instances vote, the first ones of the list; the others only
- * follow
+ * @param voters how many instances vote, taken from the start of the list; the others only replicate the log
  * @param volatileStorage whether the storage may be lost with the machine; for tests only
- * @param bindAddress the address to listen on; by default all with TLS, and without it
- * the loopback interface, on which all peers must then be
- * @param electionTimeout how long a leader may be silent before another one is elected
+ * @param bindAddress the address to listen on; defaults to all addresses with TLS, and to the loopback interface without TLS, in which case all peers must be on the loopback interface
+ * @param electionTimeout how long the leader may be unresponsive before a new one is elected
  * @param answerTimeout how long to wait for a response
- * @param tls secures the connections between the instances; {@code null} for none, so
- * that everybody who can reach the port can take part
+ * @param tls secures the connections between the instances; {@code null} for none, in which case anyone who can reach the port can take part
  */
 public record RaftLockStoreOptions(String id, List<String> peers, Path storage, int voters, boolean volatileStorage,
 		@Nullable String bindAddress, Duration electionTimeout, Duration answerTimeout, @Nullable Tls tls) {
@@ -47,8 +44,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 	}
 
 	/**
-	 * Returns a builder with the default options: three voters, elections after one
-	 * second, answers within five seconds, no TLS.
+	 * Returns a builder with the default options: three voters, an election timeout of one second, a response timeout of five seconds, and no TLS.
 	 * @param id the id of this instance among the peers
 	 * @param peers all instances, each as {@code id=host:port}
 	 * @param storage the directory for the log
@@ -107,7 +103,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		/**
 		 * Sets how many instances vote.
 		 * @param voters the number, preferably odd
-		 * @return this
+		 * @return this builder
 		 */
 		public Builder voters(int voters) {
 			this.voters = voters;
@@ -116,8 +112,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		/**
 		 * Sets whether the storage may be lost with the machine.
-		 * @param volatileStorage whether it may
-		 * @return this
+		 * @param volatileStorage {@code true} to allow volatile storage, for tests only
+		 * @return this builder
 		 */
 		public Builder volatileStorage(boolean volatileStorage) {
 			this.volatileStorage = volatileStorage;
@@ -126,9 +122,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		/**
 		 * Sets the address to listen on.
-		 * @param bindAddress the address; {@code null} for all with TLS, and for the
-		 * loopback interface without it
-		 * @return this
+		 * @param bindAddress the address, or {@code null} to listen on all addresses with TLS and on the loopback interface without TLS
+		 * @return this builder
 		 */
 		public Builder bindAddress(@Nullable String bindAddress) {
 			this.bindAddress = bindAddress;
@@ -136,9 +131,9 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		}
 
 		/**
-		 * Sets how long a leader may be silent.
-		 * @param electionTimeout the time
-		 * @return this
+		 * Sets how long the leader may be unresponsive before a new one is elected.
+		 * @param electionTimeout the election timeout
+		 * @return this builder
 		 */
 		public Builder electionTimeout(Duration electionTimeout) {
 			this.electionTimeout = electionTimeout;
@@ -147,8 +142,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		/**
 		 * Sets how long to wait for a response.
-		 * @param answerTimeout the time
-		 * @return this
+		 * @param answerTimeout the response timeout
+		 * @return this builder
 		 */
 		public Builder answerTimeout(Duration answerTimeout) {
 			this.answerTimeout = answerTimeout;
@@ -158,7 +153,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		/**
 		 * Sets keys and certificates.
 		 * @param tls keys and certificates, {@code null} for unencrypted connections
-		 * @return this
+		 * @return this builder
 		 */
 		public Builder tls(@Nullable Tls tls) {
 			this.tls = tls;

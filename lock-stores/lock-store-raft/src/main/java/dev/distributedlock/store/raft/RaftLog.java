@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The log of the peers, as a {@link ReplicatedLog} of one partition. This instance reads
- * the records that its own replica applies.
+ * the entries that its own replica applies.
  */
 final class RaftLog implements ReplicatedLog {
 
@@ -35,7 +35,7 @@ final class RaftLog implements ReplicatedLog {
 
 	private final long snapshotRecords;
 
-	/** Starts and ends the peer, because both block. */
+	/** Starts and stops the peer, because both operations block. */
 	private final ThreadPoolExecutor lifecycle = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS,
 			new LinkedBlockingQueue<>(), (task) -> {
 				Thread thread = new Thread(task, "distributed-lock-raft");
@@ -64,8 +64,7 @@ final class RaftLog implements ReplicatedLog {
 	}
 
 	/**
-	 * Returns a clock that starts with the current time and does not follow when the
-	 * clock of the machine is set, because leases would end early.
+	 * Returns a clock that starts with the current time and ignores adjustments of the system clock, which could end leases early.
 	 */
 	static InstantSource steadyClock(InstantSource time, Ticker ticker) {
 		Instant start = time.instant();
@@ -85,14 +84,14 @@ final class RaftLog implements ReplicatedLog {
 		return sent;
 	}
 
-	/** Repairs or ends the peer if necessary, as long as there are records. */
+	/** Repairs or stops the peer if necessary. Runs only while entries are being sent. */
 	private void lookAfterPeer(boolean failed) {
 		EmbeddedPeer started = this.peer;
 		long now = this.ticker.nanos();
 		long last = this.lookedAt.get();
 		if (started != null && now - last > POLL_NANOS && this.lookedAt.compareAndSet(last, now)) {
 			this.lifecycle.execute(() -> {
-				// Looks that had to wait must not follow one another without a pause.
+				// Checks that were delayed must not run back to back.
 				if (this.lookedAt.get() != now) {
 					return;
 				}
@@ -103,7 +102,7 @@ final class RaftLog implements ReplicatedLog {
 					}
 				}
 				catch (IOException ex) {
-					logger.debug("The peer of this instance has ended", ex);
+					logger.debug("The Raft peer of this instance has stopped", ex);
 				}
 			});
 		}
@@ -125,7 +124,7 @@ final class RaftLog implements ReplicatedLog {
 	}
 
 	/**
-	 * {@inheritDoc} Does nothing, because each peer takes its own snapshots, see
+	 * {@inheritDoc} Does nothing, because each peer takes its own snapshots. See
 	 * {@link LockReplica#takeSnapshot}.
 	 */
 	@Override
@@ -140,8 +139,7 @@ final class RaftLog implements ReplicatedLog {
 	}
 
 	/**
-	 * {@inheritDoc} Waits for a limited time only, because a peer may wait for others
-	 * that are gone.
+	 * {@inheritDoc} Waits for a limited time only, because a peer may wait for others that are unavailable.
 	 */
 	@Override
 	public void close() {

@@ -23,7 +23,7 @@ import org.apache.ratis.util.TimeDuration;
 final class RatisSettings {
 
 	/**
-	 * A snapshot is taken after this number of records, and the records before it are
+	 * A snapshot is taken after this number of entries, and the entries before it are
 	 * deleted.
 	 */
 	static final long SNAPSHOT_RECORDS = 10_000;
@@ -44,7 +44,7 @@ final class RatisSettings {
 
 	/**
 	 * Returns the settings for the peer of this instance.
-	 * @param snapshotRecords the number of records after which a snapshot is taken
+	 * @param snapshotRecords the number of entries after which a snapshot is taken
 	 */
 	RaftProperties server(long snapshotRecords) {
 		RaftProperties settings = new RaftProperties();
@@ -69,33 +69,32 @@ final class RatisSettings {
 		RaftServerConfigKeys.Log.setPurgeGap(settings, 1);
 		RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SEGMENT);
 		RaftServerConfigKeys.Log.setPreallocatedSize(settings, SEGMENT);
-		// By default, a leader pauses for up to 5 s after an error of a peer, even if
-		// that peer is back and has only asked for earlier records. It then gets no
-		// heartbeats, starts elections, and cannot serve locks. After 1030 errors, the
-		// leader would not pause at all.
+		// By default, a leader backs off for up to 5 s after an error from a peer, even if
+		// that peer is back and has only asked for earlier entries. The peer then gets no heartbeats, starts elections, and cannot serve locks. After 1030 errors, the
+		// leader would not back off at all.
 		RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings,
 				"1ms,10," + election.dividedBy(4).toMillis() + "ms," + Integer.MAX_VALUE);
-		// By default, a peer would end permanently after a pause of one minute, for
+		// By default, a peer would shut down permanently after a pause of one minute, for
 		// example when a machine is suspended.
 		RaftServerConfigKeys.setCloseThreshold(settings, time(NEVER));
 		return settings;
 	}
 
 	/**
-	 * Returns the settings for the client that appends records.
-	 * @param outstanding the maximum number of records under way before the client blocks
+	 * Returns the settings for the client that appends entries.
+	 * @param outstanding the maximum number of entries in flight before the client blocks
 	 */
 	RaftProperties client(int outstanding) {
 		RaftProperties settings = new RaftProperties();
 		RaftClientConfigKeys.Async.setOutstandingRequestsMax(settings, outstanding);
-		// It would be the first record in the window, and not one of this library.
+		// It would be the first entry in the window, and not one of this library.
 		RaftClientConfigKeys.Async.Experimental.setSendDummyRequest(settings, false);
 		RaftClientConfigKeys.Rpc.setRequestTimeout(settings, time(this.options.answerTimeout().dividedBy(3)));
 		return settings;
 	}
 
 	/**
-	 * Returns a policy that gives up slightly before the timeout of the answer, because
+	 * Returns a policy that gives up slightly before the response timeout, because
 	 * the client can report a more specific error.
 	 */
 	RetryPolicy retries() {
@@ -105,7 +104,7 @@ final class RatisSettings {
 			.build();
 	}
 
-	/** Returns what protects the connections of the peer, and of the client. */
+	/** Returns the security settings for the peer's and the client's connections. */
 	Parameters security() {
 		Parameters parameters = new Parameters();
 		GrpcConfigKeys.Server.setServicesCustomizer(parameters,

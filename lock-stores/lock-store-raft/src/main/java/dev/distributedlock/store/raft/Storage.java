@@ -48,13 +48,13 @@ final class Storage {
 	static void requirePersistent(Path folder, String type) {
 		if (VOLATILE.contains(type)) {
 			throw refusal(folder + " is lost with this machine or container (" + type + "), and an instance that "
-					+ "forgets what it has confirmed allows a lock to be granted twice. Use a directory on a "
+					+ "loses confirmed entries allows a lock to be granted twice. Use a directory on a "
 					+ "persistent disk or volume. For tests, distributed-lock.raft.volatile-storage=true allows "
 					+ "this one");
 		}
 	}
 
-	/** Writes a file to the disk, completely or not at all. */
+	/** Writes a file to disk atomically. */
 	static void write(File file, byte[] content) throws IOException {
 		AtomicFileOutputStream out = new AtomicFileOutputStream(file);
 		try {

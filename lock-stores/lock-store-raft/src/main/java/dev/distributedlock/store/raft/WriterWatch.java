@@ -9,15 +9,15 @@ final class WriterWatch {
 
 	/*-
 	 * Ratis writes the log on one thread. An Error, such as a lack of memory, ends that
-	 * thread's task without a report. A follower then learns of no further decisions. A
-	 * leader stays the leader and confirms nothing, so no instance can lock.
+	 * thread's task silently. A follower then receives no further decisions. A leader
+	 * stays the leader and confirms nothing, so no instance can lock.
 	 *
-	 * Looks are counted, not time, because a process that was paused must get the chance to
-	 * write. While the disk hangs, there must be no looks: all peers may share the storage,
-	 * and they continue when it returns.
+	 * Checks are counted instead of elapsed time, because a process that was paused must
+	 * get the chance to write. While the disk hangs, no checks must run: all peers may
+	 * share the storage, and they continue when it recovers.
 	 */
 
-	/** More than a disk needs that is slow for a while. */
+	/** More checks than a temporarily slow disk needs. */
 	private static final int LOOKS = 12;
 
 	private long flushed = Long.MIN_VALUE;
@@ -25,11 +25,11 @@ final class WriterWatch {
 	private int looks;
 
 	/**
-	 * Takes a look.
-	 * @param flushed the last record that is on the disk
-	 * @param last returns the last record. Not called while earlier records are waiting,
+	 * Checks the writer's progress.
+	 * @param flushed the last entry that is on the disk
+	 * @param last returns the last entry. Not called while earlier entries are waiting,
 	 * because it blocks if there are too many
-	 * @return whether the same record has been waiting for many looks
+	 * @return whether the same entry has been waiting for many checks
 	 */
 	boolean isStuck(long flushed, LongSupplier last) {
 		if (flushed != this.flushed) {
@@ -42,7 +42,7 @@ final class WriterWatch {
 		return this.looks >= LOOKS;
 	}
 
-	/** Returns whether a record was waiting at the last look. */
+	/** Returns whether an entry was waiting at the last check. */
 	boolean isWaiting() {
 		return this.looks > 0;
 	}

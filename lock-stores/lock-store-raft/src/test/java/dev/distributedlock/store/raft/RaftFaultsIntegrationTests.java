@@ -80,7 +80,7 @@ class RaftFaultsIntegrationTests {
 		long start = System.nanoTime();
 		awaitSections(others, 50);
 		await("the lock of the dead holder", () -> others.get(1).count("held") == 1);
-		// The election is part of it, and leases go on from the last record before it.
+		// The election is part of it, and leases go on from the last entry before it.
 		assertReplaced("dead leader", Duration.ofSeconds(3), ELECTION.plus(SLACK), start, others.get(1));
 		assertThat(others.get(0).count("lost")).isZero();
 		assertThat(others.get(0).count("valid=false")).isZero();

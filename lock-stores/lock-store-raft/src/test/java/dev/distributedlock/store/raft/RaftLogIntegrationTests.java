@@ -74,7 +74,7 @@ class RaftLogIntegrationTests {
 		Path segment = openSegment(peers);
 		int length = (int) Files.size(segment);
 		byte[] content = Arrays.copyOf(Files.readAllBytes(segment), 1 << 20);
-		// The beginning of a record of 16 kB, up to the end of a sector.
+		// The beginning of an entry of 16 kB, up to the end of a sector.
 		Arrays.fill(content, length, (length / 512 + 1) * 512, (byte) 0x7f);
 		content[length] = (byte) 0xff;
 		Files.write(segment, content);

@@ -61,7 +61,7 @@ record RaftPeers(List<String> addresses, Path folder) {
 		return new RaftLockStoreOptions.Tls(managers.getKeyManagers()[0], managers.getTrustManagers()[0]);
 	}
 
-	/** Opens an instance with another clock, and with snapshots after fewer records. */
+	/** Opens an instance with another clock, and with snapshots after fewer entries. */
 	RaftLockStore open(int number, InstantSource clock, long snapshotRecords) {
 		RaftLockStoreOptions options = options(number).build();
 		return new RaftLockStore(new RaftLog(options, clock, snapshotRecords), options.answerTimeout());

@@ -37,7 +37,7 @@ class StrangersIntegrationTests {
 			RaftGroup guessed = RaftGroup.valueOf(RaftGroupId.randomId(), known);
 			try (RaftClient stranger = client(this.peers.options(0).build(), guessed)) {
 				assertThatThrownBy(() -> stranger.getGroupManagementApi(known.getId()).list())
-					.hasStackTraceContaining("not administered from outside");
+					.hasStackTraceContaining("Remote administration of the Raft group is not allowed");
 				assertThatThrownBy(() -> stranger.io().send(Message.valueOf("hello")))
 					.hasStackTraceContaining("not found")
 					.hasMessageNotContaining(this.peers.addresses().get(1).replaceFirst(".*:", ""));
@@ -55,13 +55,13 @@ class StrangersIntegrationTests {
 				RaftLockStore second = new RaftLockStore(this.peers.options(1).tls(own).build())) {
 			serve(first, second);
 			assertThatThrownBy(() -> append(RaftPeers.tls(newsletter, shop)))
-				.hasStackTraceContaining("names the host of no peer");
+				.hasStackTraceContaining("does not match any peer host");
 			assertThat(append(own).isSuccess()).as("the same program with the certificate of a peer").isTrue();
 			serve(first, second);
 		}
 	}
 
-	/** Appends a record as somebody who knows all peers. */
+	/** Appends an entry as somebody who knows all peers. */
 	private RaftClientReply append(Tls tls) throws Exception {
 		RaftLockStoreOptions options = this.peers.options(0).tls(tls).build();
 		try (RaftClient client = client(options, options.group().group())) {

@@ -19,7 +19,7 @@ final class ZooKeeperFailure {
 		// Omits the path, which contains the key.
 		KeeperException cause = KeeperException.create((code != null) ? code : Code.SYSTEMERROR);
 		String name = (code != null) ? code.name() : Integer.toString(returnCode);
-		return new LockStoreException("ZooKeeper answered " + name + hint(code), cause, isRetryable(code));
+		return new LockStoreException("ZooKeeper responded with " + name + hint(code), cause, isRetryable(code));
 	}
 
 	static LockStoreException notConnected(Exception cause) {
@@ -29,7 +29,7 @@ final class ZooKeeperFailure {
 
 	static LockStoreException tooManyToList(int locks) {
 		return new LockStoreException(
-				"ZooKeeper has " + locks + " nodes of locks, too many to list. "
+				"ZooKeeper has " + locks + " lock nodes, too many to list. "
 						+ "Raise the system property jute.maxbuffer of this application",
 				null, /* retryable= */ false);
 	}
@@ -51,11 +51,11 @@ final class ZooKeeperFailure {
 			return "";
 		}
 		return switch (code) {
-			case NOAUTH -> ": the client may not use the nodes of the locks; check its credentials and their ACL";
-			case AUTHFAILED -> ": the credentials of the client are wrong";
-			case INVALIDACL -> ": the ACL of the root of the locks cannot be used for other nodes";
-			case MARSHALLINGERROR -> ": the answer may be larger than jute.maxbuffer";
-			case QUOTAEXCEEDED -> ": there is a quota on the nodes of the locks";
+			case NOAUTH -> ": the client is not allowed to use the lock nodes; check its credentials and their ACL";
+			case AUTHFAILED -> ": the client's credentials are invalid";
+			case INVALIDACL -> ": the ACL of the lock root cannot be used for other nodes";
+			case MARSHALLINGERROR -> ": the response may be larger than jute.maxbuffer";
+			case QUOTAEXCEEDED -> ": there is a quota on the lock nodes";
 			default -> "";
 		};
 	}

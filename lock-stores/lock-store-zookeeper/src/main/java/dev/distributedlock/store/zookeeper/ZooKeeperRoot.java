@@ -119,7 +119,7 @@ final class ZooKeeperRoot {
 		return this.nodes.namesNoMembers().thenAcceptBoth(write(), (noMembers, state) -> {
 			// A leader whose data dates from when it ran standalone reports no members either. However, each leader starts a new epoch, which is the upper half of a version.
 			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
-				String reason = "A server of " + servers + " runs alone, and would grant locks that another one has "
+				String reason = "A server of " + servers + " is standalone, and would grant locks that another one has "
 						+ "granted. Configure all of them as an ensemble, or connect to one only";
 				throw new LockStoreException(reason, null, /* retryable= */ false);
 			}
@@ -132,8 +132,8 @@ final class ZooKeeperRoot {
 				throw ZooKeeperFailure.of(Code.NONODE.intValue());
 			}
 			if (read.stream().anyMatch(ZooKeeperRoot::isMasked)) {
-				String reason = "The client may not see the ACL of '" + this.parent
-						+ "' and cannot create nodes with it: grant it the permission ADMIN there";
+				String reason = "The client cannot read the ACL of '" + this.parent
+						+ "' and cannot create nodes with it: grant it ADMIN permission on that node";
 				throw new LockStoreException(reason, null, /* retryable= */ false);
 			}
 			this.acl = List.copyOf(read);

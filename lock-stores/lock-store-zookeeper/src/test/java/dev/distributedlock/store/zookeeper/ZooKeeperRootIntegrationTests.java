@@ -31,7 +31,7 @@ class ZooKeeperRootIntegrationTests {
 					ZooKeeperLockStore store = new ZooKeeperLockStore(client)) {
 				assertThat(store.probe()).failsWithin(30, TimeUnit.SECONDS)
 					.withThrowableThat()
-					.withMessageContaining("runs alone");
+					.withMessageContaining("is standalone");
 			}
 		}
 	}

@@ -32,7 +32,7 @@ final class CassandraDiagnosis {
 					+ "<keyspace>.<table>, and create the keyspace with three replicas if it does not exist.";
 			case NO_TABLE ->
 				"Create the table with cqlsh, or set 'distributed-lock.cassandra.create-table' to true for "
-						+ "the first start:" + System.lineSeparator() + CassandraLockStore.schema(table) + ";";
+						+ "the first startup:" + System.lineSeparator() + CassandraLockStore.schema(table) + ";";
 			case OTHER_TABLE -> "Choose another name with 'distributed-lock.cassandra.table', or recreate the table:"
 					+ System.lineSeparator() + CassandraLockStore.schema(table) + ";";
 			case NO_PERMISSION ->

@@ -26,7 +26,7 @@ final class EtcdDiagnosis {
 					"Check that the server's certificate names its host, and that the SSL bundle in "
 							+ "'distributed-lock.etcd.ssl-bundle' trusts the certificate's issuer.");
 		}
-		return unavailable(target, failure, "there was no answer.",
+		return unavailable(target, failure, "there was no response.",
 				"Check that a majority of the etcd members is running, that 'distributed-lock.etcd.endpoints' is "
 						+ "correct and uses 'https' if the servers require TLS, and that firewalls allow the "
 						+ "traffic.");
@@ -41,11 +41,11 @@ final class EtcdDiagnosis {
 	private static String check(Status.Code answer) {
 		return switch (answer) {
 			case RESOURCE_EXHAUSTED -> "Free space in etcd: 'etcdctl compact', 'etcdctl defrag', then 'etcdctl alarm "
-					+ "disarm'. Start the servers with '--auto-compaction-retention=5m', or it fills up again. If the "
+					+ "disarm'. Start the servers with '--auto-compaction-retention=5m', so it does not fill again. If the "
 					+ "data is needed, raise '--quota-backend-bytes'.";
 			case UNIMPLEMENTED -> "Check that the servers are etcd 3.4 or later, and that "
 					+ "'distributed-lock.etcd.endpoints' does not lead to another service or to a proxy without gRPC.";
-			case DATA_LOSS -> "Check the logs of the etcd members: their data is damaged.";
+			case DATA_LOSS -> "Check the logs of the etcd members: their data is corrupted.";
 			default -> "Check 'distributed-lock.etcd.username' and 'distributed-lock.etcd.password', and that the role "
 					+ "of the user has read and write permission for the prefix 'distributed-lock.etcd.prefix'.";
 		};

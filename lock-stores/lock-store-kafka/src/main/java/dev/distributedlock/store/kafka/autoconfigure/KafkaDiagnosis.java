@@ -21,16 +21,16 @@ final class KafkaDiagnosis {
 	static StoreStartupException unavailable(String target, Throwable failure) {
 		if (StoreProbe.find(failure, AuthenticationException.class) != null
 				|| StoreProbe.find(failure, AuthorizationException.class) != null) {
-			return unavailable(target, failure, "the brokers refused the credentials or access to the topics.",
-					"Check 'spring.kafka.security' and 'spring.kafka.properties', and that the user may READ, WRITE, "
+			return unavailable(target, failure, "the brokers rejected the credentials or access to the topics.",
+					"Check 'spring.kafka.security' and 'spring.kafka.properties', and that the user can READ, WRITE, "
 							+ "DESCRIBE and DESCRIBE_CONFIGS the two lock topics, and DELETE records of the first.");
 		}
 		if (StoreProbe.isPermanent(failure)) {
 			return unavailable(target, failure, String.valueOf(failure.getMessage()),
-					"Correct what is reported above.");
+					"Fix the problem described above.");
 		}
 		if (failure instanceof TimeoutException || failure instanceof LockStoreException) {
-			return unavailable(target, failure, "there was no answer in time (" + failure.getMessage() + ").",
+			return unavailable(target, failure, "there was no response in time (" + failure.getMessage() + ").",
 					"Check that the brokers are running, that a majority of replicas is in sync, that "
 							+ "'spring.kafka.bootstrap-servers' is correct, and that the brokers can be reached at "
 							+ "the addresses that they advertise.");
@@ -47,7 +47,7 @@ final class KafkaDiagnosis {
 
 	static StoreStartupException otherCluster(String locks, String application) {
 		return new StoreStartupException("Distributed locks would be stored in Kafka at " + locks
-				+ ", the address of the KafkaAdmin bean, but the application sends or receives at " + application + ".",
+				+ ", the address of the KafkaAdmin bean, but the application produces or consumes at " + application + ".",
 				"Set 'spring.kafka.bootstrap-servers' to the application's brokers. Or name the brokers for locks, with "
 						+ "'distributed-lock.kafka.properties.bootstrap.servers' to keep the other settings of the "
 						+ "KafkaAdmin, or with 'distributed-lock.kafka.bootstrap-servers' to use none of them.",

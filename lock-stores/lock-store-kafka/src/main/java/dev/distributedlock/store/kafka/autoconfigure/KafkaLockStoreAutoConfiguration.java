@@ -98,7 +98,7 @@ public final class KafkaLockStoreAutoConfiguration {
 
 		KafkaTarget get();
 
-		/** Returns the targets through which the application sends and receives. */
+		/** Returns the targets of the application's producers and consumers. */
 		List<KafkaTarget> clients();
 
 	}

@@ -35,7 +35,7 @@ record SpringKafkaTargets(ObjectProvider<KafkaAdmin> admins, ObjectProvider<Prod
 
 	@Override
 	public List<KafkaTarget> clients() {
-		// Other factories need not reveal their settings.
+		// Other factory types do not necessarily expose their settings.
 		List<Map<String, Object>> settings = new ArrayList<>();
 		this.producers.stream()
 			.filter(DefaultKafkaProducerFactory.class::isInstance)

@@ -83,7 +83,7 @@ class KafkaCredentialsIntegrationTests {
 	private static void assertRefused(ApplicationContextRunner contexts) {
 		contexts.run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
-			assertThat(analysis.getDescription()).contains("refused the credentials").doesNotContain("secret");
+			assertThat(analysis.getDescription()).contains("rejected the credentials").doesNotContain("secret");
 			assertThat(analysis.getAction()).contains("spring.kafka.security");
 		});
 	}

@@ -94,7 +94,7 @@ public final class KubernetesLockStoreAutoConfiguration {
 					+ "quotas and admission policies allow the application to create Leases.";
 		}
 		if (StoreProbe.mentions(failure, "Retry-After")) {
-			return "Ask the operators of the cluster which FlowSchema applies to the service account.";
+			return "Ask the cluster operators which FlowSchema applies to the service account.";
 		}
 		return "Check that the API server is running, that no NetworkPolicy blocks the connection to it, and that "
 				+ "'distributed-lock.kubernetes.url' is its address, if it is set.";

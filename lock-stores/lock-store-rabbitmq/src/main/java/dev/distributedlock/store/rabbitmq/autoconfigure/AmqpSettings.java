@@ -52,7 +52,7 @@ final class AmqpSettings {
 						factory.getUsername(), "password",
 						Objects.toString(factory.getRabbitConnectionFactory().getPassword(), ""));
 			}
-			// Wrong credentials fail at startup, whereas a wrong location may work.
+			// Wrong credentials fail at startup, whereas a wrong host may go unnoticed.
 			if (wanted.endsWith("host") && factories.stream().findAny().isPresent()) {
 				throw RabbitDiagnosis.unknownLocation(wanted);
 			}

@@ -32,7 +32,7 @@ final class RabbitDiagnosis {
 	static StoreStartupException unavailable(String target, Throwable failure) {
 		return new StoreStartupException(
 				"Cannot use RabbitMQ at " + target + " as the store for distributed locks." + System.lineSeparator()
-						+ "Tried to read the streams and write a record: " + failure.getMessage() + ".",
+						+ "Tried to read the streams and write an entry: " + failure.getMessage() + ".",
 				check(failure) + WAY_OUT, failure);
 	}
 
@@ -47,9 +47,9 @@ final class RabbitDiagnosis {
 					+ "use a host name that is in that certificate.";
 		}
 		if (StoreProbe.isPermanent(failure)) {
-			return "Correct what is reported above.";
+			return "Fix the problem described above.";
 		}
-		return "Check that RabbitMQ is running with its plugin: 'rabbitmq-plugins enable rabbitmq_stream'. Streams "
+		return "Check that RabbitMQ is running with the stream plugin: 'rabbitmq-plugins enable rabbitmq_stream'. Streams "
 				+ "have their own port, 5552 and not 5672: check 'spring.rabbitmq.stream.host' and '.port' or "
 				+ "'distributed-lock.rabbitmq.uris', and that all nodes can be reached at the addresses that they "
 				+ "advertise. If the port requires TLS, 'spring.rabbitmq.stream.ssl.bundle' must trust its "

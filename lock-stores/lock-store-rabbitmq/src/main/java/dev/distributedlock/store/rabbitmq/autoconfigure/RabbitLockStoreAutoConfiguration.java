@@ -84,7 +84,7 @@ public final class RabbitLockStoreAutoConfiguration {
 		return store;
 	}
 
-	/** Asks the only or primary client of the application, or else all of them. */
+	/** Queries the application's only or primary client, or else all of its clients. */
 	private static boolean allLackStream(ObjectProvider<com.rabbitmq.stream.Environment> application, String stream) {
 		com.rabbitmq.stream.Environment unique = application.getIfUnique();
 		List<com.rabbitmq.stream.Environment> clients = (unique != null) ? List.of(unique)
@@ -92,7 +92,7 @@ public final class RabbitLockStoreAutoConfiguration {
 		return !clients.isEmpty() && clients.stream().allMatch((client) -> lacksStream(client, stream));
 	}
 
-	/** The application's stream client does not reveal its settings, so it is asked. */
+	/** The application's stream client does not expose its settings, so it is queried for the stream. */
 	private static boolean lacksStream(com.rabbitmq.stream.Environment application, String stream) {
 		try {
 			return !application.streamExists(stream);

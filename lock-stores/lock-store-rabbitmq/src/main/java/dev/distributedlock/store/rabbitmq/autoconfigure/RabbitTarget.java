@@ -23,7 +23,7 @@ import org.springframework.util.StringUtils;
  * The connection settings for RabbitMQ.
  *
  * @param client creates the client for locks
- * @param description the nodes for messages, without secrets
+ * @param description a description of the nodes for use in messages, without secrets
  */
 record RabbitTarget(EnvironmentBuilder client, String description) {
 

@@ -18,9 +18,9 @@ final class RaftDiagnosis {
 				+ target + ")." + System.lineSeparator();
 		if (StoreProbe.isPermanent(failure)) {
 			return new StoreStartupException(head + failure.getMessage(),
-					"Correct what is reported above. The settings are under 'distributed-lock.raft'.", failure);
+					"Fix the problem described above. The settings are under 'distributed-lock.raft'.", failure);
 		}
-		return new StoreStartupException(head + "Tried to write a record, which a majority must confirm: " + failure
+		return new StoreStartupException(head + "Tried to write an entry, which a majority must confirm: " + failure
 			.getMessage(), "Start the other instances, and check that they can be reached at the addresses in "
 					+ "'distributed-lock.raft.peers' and have certificates that all of them trust. To start without "
 					+ "a majority, set 'distributed-lock.raft.fail-fast' to false: the store is reported as down, "

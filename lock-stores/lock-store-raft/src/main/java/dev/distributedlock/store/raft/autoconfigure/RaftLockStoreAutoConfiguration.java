@@ -97,7 +97,7 @@ public final class RaftLockStoreAutoConfiguration {
 	RaftLockStore distributedLockStore(RaftLockStoreOptions options, RaftLockStoreProperties raftProperties) {
 		RaftLockStore store = new RaftLockStore(options);
 		Duration budget = options.answerTimeout().multipliedBy(2);
-		// A mistake always prevents the start.
+		// A configuration error always fails startup.
 		boolean failFast = raftProperties.failFast() || StoreProbe.isPermanent(StoreProbe.problem(store, budget));
 		StoreProbe.check(store, describe(options), failFast, budget, START_ATTEMPTS, RaftDiagnosis::unavailable);
 		return store;

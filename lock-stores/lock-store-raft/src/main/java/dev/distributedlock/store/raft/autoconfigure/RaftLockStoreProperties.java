@@ -17,24 +17,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * exists.
  * @param peers all instances as id=host:port. The list must be the same in all instances
  * and must not change while their storage exists.
- * @param storageDir directory for this instance's log of locks. Must survive restarts and
+ * @param storageDir directory for this instance's lock log. Must survive restarts and
  * must not be shared.
- * @param voters number of voting instances, taken from the start of the list. The others
- * only follow.
- * @param bindAddress address to listen on. Defaults to all addresses of this machine with
- * an SSL bundle, and to the loopback interface without one.
- * @param electionTimeout how long a leader may be silent before another one is elected.
- * The change of leader takes up to twice as long.
+ * @param voters number of voting instances, taken from the start of the list. The others only replicate the log.
+ * @param bindAddress address to listen on. Defaults to all addresses of this machine if an SSL bundle is set, and to the loopback interface otherwise.
+ * @param electionTimeout how long the leader may be unresponsive before a new one is elected.
+ * A leader change takes up to twice as long.
  * @param sslBundle name of the SSL bundle with the certificate of this instance, which
  * must name its host, and the trusted certificates of the others. If not set, connections
- * are unencrypted and open to everybody who can reach the port.
+ * are unencrypted and open to anyone who can reach the port.
  * @param volatileStorage whether the storage may be in memory, or in a container without
- * a volume. For tests only: if instances forget what they have confirmed, a lock can be
+ * a volume. For tests only: if instances lose entries that they have confirmed, a lock can be
  * granted twice.
- * @param failFast whether the application fails to start if no majority of the instances
- * can be reached. When disabled, the application starts and reports the store as down, and locks work
- * as soon as enough other instances have started. Configuration errors always prevent the
- * start.
+ * @param failFast whether the application fails to start if a majority of the instances cannot be reached. When disabled, the application starts and reports the store as down, and locks work
+ * as soon as enough other instances have started. Configuration errors always fail startup.
  */
 @ConfigurationProperties("distributed-lock.raft")
 record RaftLockStoreProperties(@Nullable String id, @DefaultValue List<String> peers, @Nullable Path storageDir,

@@ -22,7 +22,7 @@ final class ZooKeeperDiagnosis {
 				|| StoreProbe.find(failure, KeeperException.AuthFailedException.class) != null
 				|| StoreProbe.find(failure, KeeperException.SessionClosedRequireAuthException.class) != null) {
 			return unavailable(target, failure,
-					"the server refused the credentials, or the lock nodes belong to another user.",
+					"the server rejected the credentials, or the lock nodes belong to another user.",
 					"Check 'distributed-lock.zookeeper.username' and 'distributed-lock.zookeeper.password', and the "
 							+ "ACL of the nodes under 'distributed-lock.zookeeper.root'.");
 		}
@@ -47,7 +47,7 @@ final class ZooKeeperDiagnosis {
 
 	static StoreStartupException notStarted(CuratorFrameworkState state) {
 		return new StoreStartupException(
-				"The CuratorFramework bean of the application, which distributed locks use, is not started (its state "
+				"The application's CuratorFramework bean, which distributed locks use, is not started (its state "
 						+ "is " + state + ").",
 				"Define the bean with initMethod = \"start\" and destroyMethod = \"close\", or let "
 						+ "'distributed-lock.zookeeper.*' create a client for locks.",
