@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Three servers with a replica each, of which one or two are away.
+ * Three servers with a replica each, of which one or two are unavailable.
  */
 @Tag("proof")
 class CassandraClusterTests {
@@ -69,7 +69,7 @@ class CassandraClusterTests {
 	}
 
 	@Test
-	void serversThatAreKilledOneAfterTheOtherLetNobodyInTwice() throws Exception {
+	void mutualExclusionHoldsWhileServersAreKilledInTurn() throws Exception {
 		runWhile("killed", (member) -> {
 			cluster.kill(member);
 			pause();
@@ -78,7 +78,7 @@ class CassandraClusterTests {
 	}
 
 	@Test
-	void serversThatStandStillOneAfterTheOtherLetNobodyInTwice() throws Exception {
+	void mutualExclusionHoldsWhileServersArePausedInTurn() throws Exception {
 		runWhile("stopped", (member) -> {
 			cluster.signal(member, "-STOP");
 			pause();
@@ -156,7 +156,7 @@ class CassandraClusterTests {
 		}
 	}
 
-	/** What happens to a server. */
+	/** A fault that is injected into a server. */
 	private interface Fault {
 
 		void happenTo(int member);

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
 /**
- * What the driver throws, and what that means.
+ * Tests how driver exceptions are translated.
  */
 class CassandraFailureTests {
 
@@ -47,7 +47,7 @@ class CassandraFailureTests {
 
 	@ParameterizedTest
 	@MethodSource("failures")
-	void onlyWhatPassesIsRepeated(Throwable failure, Problem problem) {
+	void onlyTransientFailuresAreRetryable(Throwable failure, Problem problem) {
 		LockStoreException translated = CassandraFailure.of(new CompletionException(failure),
 				CassandraLockStoreOptions.defaults());
 		assertThat(CassandraLockStore.problem(translated)).isEqualTo(problem);

@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * What happens to locks when something happens to the network or to a holder.
+ * Tests locks under network and holder faults.
  */
 @Tag("proof")
 class CassandraFaultsIntegrationTests {
@@ -79,7 +79,7 @@ class CassandraFaultsIntegrationTests {
 		this.behindProxy = new CassandraLockStore(silentAtAWrite(this.proxied), OPTIONS);
 	}
 
-	/** An attempt reads before it writes, and needs that answer. */
+	/** An attempt reads before it writes, and needs that response. */
 	private CqlSession silentAtAWrite(CqlSession real) {
 		return (CqlSession) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] { CqlSession.class },
 				(self, method, arguments) -> {
@@ -113,7 +113,7 @@ class CassandraFaultsIntegrationTests {
 	}
 
 	@Test
-	void connectionsThatBreakLetNobodyInTwice() throws Exception {
+	void mutualExclusionHoldsWhileConnectionsBreak() throws Exception {
 		ContendedRun seen = ContendedRun.of(this.behindProxy, this.store, () -> {
 			for (int i = 0; i < 10; i++) {
 				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(500));
@@ -131,7 +131,7 @@ class CassandraFaultsIntegrationTests {
 	}
 
 	@Test
-	void attemptWhoseAnswerWasLostIsRepeatedWithTheSameToken() {
+	void attemptWhoseResponseWasLostIsRetriedWithTheSameToken() {
 		loseTheAnswerTo("owner");
 		long token = await(this.store.holder(this.key)).orElseThrow().token();
 		Acquired acquired = Awaitility.await("the connection is back")
@@ -179,7 +179,7 @@ class CassandraFaultsIntegrationTests {
 	}
 
 	@Test
-	void holderThatWasStoppedDoesNotBelieveInItsLock() throws Exception {
+	void pausedHolderDetectsThatItsLockIsLost() throws Exception {
 		try (PausedHolder holder = PausedHolder.start(CassandraHolderProcess.class, CassandraServer.SHARED.url());
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(this.store).build()) {
 			System.out.println(

@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The contract of stores on a real server.
+ * Runs the store contract tests on a real server.
  */
 @Tag("proof")
 class CassandraLockStoreIntegrationTests extends RecordStoreContract {
 
 	private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-	/** Thousands of renewals at a time are thousands of agreements on two cores. */
+	/** Thousands of renewals at a time are thousands of consensus rounds on two cores. */
 	private static final CassandraLockStoreOptions OPTIONS = CassandraLockStoreOptions.defaults()
 		.withCommandTimeout(PATIENCE);
 
@@ -82,9 +82,9 @@ class CassandraLockStoreIntegrationTests extends RecordStoreContract {
 		return new CassandraRecords(closed, OPTIONS);
 	}
 
-	/** The first write after the restore is the grant, as for a backup that is old. */
+	/** The first write after the restore is the grant, as with an old backup. */
 	@Test
-	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+	void tokensIncreaseAfterABackupWithAHeldLockIsRestored() {
 		LockKey key = newKey();
 		acquire(key, "first", Duration.ofMillis(1_500));
 		Row backup = session.execute("SELECT version, value FROM distributed_lock WHERE name = ?", key.value()).one();

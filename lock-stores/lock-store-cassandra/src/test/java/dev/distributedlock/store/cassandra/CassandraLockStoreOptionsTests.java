@@ -18,7 +18,7 @@ class CassandraLockStoreOptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "locks;", "a.b.c", "a b", "shop.", "locks IF EXISTS" })
-	void tableIsANameAndNothingElse(String table) {
+	void tableMustBeAPlainIdentifier(String table) {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.options.withTable(table))
 			.withMessageContaining("'table'");
 	}
@@ -30,7 +30,7 @@ class CassandraLockStoreOptionsTests {
 	}
 
 	@Test
-	void timesAreChecked() {
+	void durationsAreValidated() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.options.withCommandTimeout(Duration.ZERO));
 	}
 

@@ -23,7 +23,7 @@ class InFlightTests {
 	private final Supplier<CompletionStage<String>> answering = () -> CompletableFuture.completedStage("answer");
 
 	@Test
-	void requestsBeyondTheLimitWaitForAnAnswer() {
+	void requestsBeyondTheLimitWaitForAResponse() {
 		List<CompletionStage<String>> answers = new ArrayList<>();
 		for (int i = 0; i < 4; i++) {
 			answers.add(this.requests.send(this::request));
@@ -52,7 +52,7 @@ class InFlightTests {
 	}
 
 	@Test
-	void lackOfMemoryDoesNotStopLaterRequests() {
+	void outOfMemoryErrorDoesNotStopLaterRequests() {
 		CompletableFuture<String> full = new CompletableFuture<>() {
 
 			@Override
@@ -68,7 +68,7 @@ class InFlightTests {
 	}
 
 	@Test
-	void fullStackOfACallerDoesNotStopLaterRequests() throws Exception {
+	void stackOverflowInACallerDoesNotStopLaterRequests() throws Exception {
 		// A class whose initialization runs out of stack space is unusable from then on.
 		this.requests.send(this.answering);
 		Thread caller = new Thread(null, this::sendWithFullStack, "full-stack", 256 * 1024);

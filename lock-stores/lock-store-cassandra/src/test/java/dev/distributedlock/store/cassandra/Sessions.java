@@ -35,9 +35,9 @@ final class Sessions {
 			.addContactPoints(urls.stream().map(Sessions::address).toList())
 			.withLocalDatacenter("datacenter1")
 			.withKeyspace(keyspace)
-			// Schemata are changed slowly on a loaded machine. A server that does not
+			// Schema changes are slow on a loaded machine. A server that does not
 			// know
-			// the table yet would refuse locks, so a change waits until all of them
+			// the table yet would reject locks, so a change waits until all of them
 			// agree.
 			.withConfigLoader(DriverConfigLoader.programmaticBuilder()
 				.withDuration(DefaultDriverOption.REQUEST_TIMEOUT, Duration.ofSeconds(60))

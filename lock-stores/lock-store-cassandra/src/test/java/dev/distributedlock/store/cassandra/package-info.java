@@ -1,5 +1,5 @@
 /**
- * Tests of the store on Cassandra.
+ * Tests for the Cassandra lock store.
  */
 @NullMarked
 package dev.distributedlock.store.cassandra;

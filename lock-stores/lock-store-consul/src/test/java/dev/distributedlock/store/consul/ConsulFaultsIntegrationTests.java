@@ -11,7 +11,7 @@ import dev.distributedlock.testsupport.FaultsContract;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Faults of three servers of Consul. Each instance uses another one as its agent.
+ * Fault tests for a three-node Consul cluster. Each instance uses a different node as its agent.
  */
 class ConsulFaultsIntegrationTests extends FaultsContract {
 

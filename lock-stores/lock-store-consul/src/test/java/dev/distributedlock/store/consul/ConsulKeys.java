@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The keys in Consul, past the store.
+ * Accesses the keys in Consul directly, bypassing the store.
  *
  * @param url the address of an agent
  */

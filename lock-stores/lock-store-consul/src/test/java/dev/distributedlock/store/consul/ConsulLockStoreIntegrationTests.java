@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The contract on a single server.
+ * Runs the store contract tests on a single server.
  */
 class ConsulLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
@@ -53,7 +53,7 @@ class ConsulLockStoreIntegrationTests extends RecordStoreContract implements Wai
 	}
 
 	@Test
-	void keyOfAStrangerKeepsOthersOutAndIsNotListed() {
+	void keyOfAnotherClientBlocksTheLockAndIsNotListed() {
 		ConsulKeys keys = new ConsulKeys(ConsulServer.SHARED.url());
 		LockKey key = LockKey.of("orders", 42);
 		keys.call("PUT", "/v1/kv/" + this.prefix + "/locks/orders,42", "{\"Key\":\"");

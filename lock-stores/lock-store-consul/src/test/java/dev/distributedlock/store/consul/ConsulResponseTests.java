@@ -44,14 +44,14 @@ class ConsulResponseTests {
 	}
 
 	@Test
-	void longAndDeepAnswersOfOtherServersAreHarmless() {
+	void longAndDeeplyNestedResponsesFromOtherServersAreHarmless() {
 		assertThat(answer(200, "[{\"".repeat(100_000)).pairs()).isEmpty();
 		assertThat(answer(409, "<html>\\\"".repeat(100_000)).problem()).isEmpty();
 		assertThat(answer(200, "").pairs()).isEmpty();
 	}
 
 	@Test
-	void reasonOfATransactionWithoutEffectIsRead() {
+	void reasonForAFailedTransactionIsRead() {
 		String body = "{\"Results\":null,\"Errors\":[{\"OpIndex\":0,\"What\":\"index is stale: \\\"x\\\"\"}],\"Index\":0}";
 		assertThat(answer(409, body).problem()).isEqualTo("index is stale: \"x\"");
 		assertThat(answer(200, body).problem()).isEmpty();

@@ -1,5 +1,5 @@
 /**
- * Tests of the store on Consul, on real servers.
+ * Tests for the Consul lock store, on real servers.
  */
 @NullMarked
 package dev.distributedlock.store.consul;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the client throws, and what that means.
+ * Tests how client exceptions are translated.
  */
 class EtcdFailureTests {
 
@@ -21,7 +21,7 @@ class EtcdFailureTests {
 			"PERMISSION_DENIED, denied, false", "NOT_FOUND, etcdserver: requested lease not found, true",
 			"RESOURCE_EXHAUSTED, etcdserver: too many requests, true",
 			"RESOURCE_EXHAUSTED, etcdserver: mvcc: database space exceeded, false" })
-	void answerSaysWhetherItCanBeRepeated(Status.Code code, String text, boolean retryable) {
+	void errorCodeDeterminesWhetherAFailureIsRetryable(Status.Code code, String text, boolean retryable) {
 		LockStoreException failure = EtcdFailure
 			.of(new CompletionException(code.toStatus().withDescription(text).asRuntimeException()));
 		assertThat(failure.isRetryable()).isEqualTo(retryable);
@@ -38,7 +38,7 @@ class EtcdFailureTests {
 	}
 
 	@Test
-	void loginThatFailedForTheConnectionCanBeRepeated() {
+	void loginThatFailedBecauseOfTheConnectionIsRetryable() {
 		LockStoreException failure = EtcdFailure
 			.of(Status.UNAUTHENTICATED.withCause(Status.UNAVAILABLE.asRuntimeException()).asRuntimeException());
 		assertThat(failure.isRetryable()).isTrue();
@@ -46,7 +46,7 @@ class EtcdFailureTests {
 	}
 
 	@Test
-	void whatIsNoAnswerCanBeRepeated() {
+	void failureWithoutAResponseIsRetryable() {
 		assertThat(EtcdFailure.of(new IllegalStateException()).isRetryable()).isTrue();
 	}
 

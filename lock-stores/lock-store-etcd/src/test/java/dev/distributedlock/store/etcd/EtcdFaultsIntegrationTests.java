@@ -14,7 +14,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Faults of three servers of etcd.
+ * Fault tests for a three-node etcd cluster.
  */
 class EtcdFaultsIntegrationTests extends FaultsContract {
 

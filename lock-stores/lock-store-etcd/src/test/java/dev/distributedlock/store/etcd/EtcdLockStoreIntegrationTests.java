@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /**
- * The contract on a single server.
+ * Runs the store contract tests on a single server.
  */
 class EtcdLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 

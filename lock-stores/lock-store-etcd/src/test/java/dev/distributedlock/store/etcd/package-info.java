@@ -1,5 +1,5 @@
 /**
- * Tests of the store on etcd, on real servers.
+ * Tests for the etcd lock store, on real servers.
  */
 @NullMarked
 package dev.distributedlock.store.etcd;

@@ -42,7 +42,7 @@ class ClientSettingsTests {
 	 * seconds.
 	 */
 	@Test
-	void settingsForRecordsOfTheApplicationAreNotUsed() {
+	void applicationProducerAndConsumerSettingsAreIgnored() {
 		Map<String, Object> connection = Map.of(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, "127.0.0.1:1",
 				SaslConfigs.SASL_MECHANISM, "PLAIN", "sasl.callback.secret", "of a plugin");
 		Map<String, Object> clients = new HashMap<>(connection);

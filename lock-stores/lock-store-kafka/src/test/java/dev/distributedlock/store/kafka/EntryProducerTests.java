@@ -24,7 +24,7 @@ class EntryProducerTests {
 
 	private final EntryProducer client = new EntryProducer(this::create, Duration.ofMillis(50));
 
-	/** An Error ends the thread of a producer. */
+	/** An Error terminates the thread of a producer. */
 	@Test
 	void producerThatReportsNothingIsReplaced() {
 		ProducerRecord<byte[], byte[]> message = new ProducerRecord<>("locks", new byte[1]);
@@ -34,7 +34,7 @@ class EntryProducerTests {
 		assertThat(this.producers.get(0).closed()).isTrue();
 	}
 
-	/** After some answers of a broker, a producer accepts no records any more. */
+	/** After some broker responses, a producer accepts no more records. */
 	@Test
 	void producerThatThrowsAnExceptionIsReplaced() {
 		ProducerRecord<byte[], byte[]> message = new ProducerRecord<>("locks", new byte[1]);

@@ -22,7 +22,7 @@ class EntryReaderTests {
 
 	private final CountDownLatch closed = new CountDownLatch(2);
 
-	/** An Error ends the thread of an admin client. */
+	/** An Error terminates the thread of an admin client. */
 	@Test
 	void adminClientIsReplacedWhenReadingStartsOver() throws InterruptedException {
 		ClientSettings clients = mock(ClientSettings.class);

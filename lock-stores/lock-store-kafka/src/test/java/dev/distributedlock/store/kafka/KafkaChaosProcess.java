@@ -5,7 +5,7 @@ import java.util.Map;
 import dev.distributedlock.testsupport.ChaosWorker;
 
 /**
- * A process that locks in every way in Kafka.
+ * A process that uses every kind of lock in Kafka.
  */
 final class KafkaChaosProcess {
 

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three brokers and a controller of their own: the leader is stopped while locks go from
- * hand to hand, and then another broker, so that a minority is left.
+ * Three brokers and a dedicated controller: the leader is stopped while locks pass between holders, and then another broker, so that a minority is left.
  */
 @Tag("proof")
 class KafkaFailoverTests {
@@ -101,7 +100,7 @@ class KafkaFailoverTests {
 	}
 
 	@Test
-	void noGrantIsWrongAndNoLeaseIsLostWhenLeadersGo() throws Exception {
+	void noGrantIsWrongAndNoLeaseIsLostWhenLeadersStop() throws Exception {
 		LockKey kept = LockKey.of("kept");
 		KafkaLockStore holder = this.instances.get(0);
 		AcquireCommand command = command(kept, "holder", Duration.ofMinutes(5));
@@ -152,7 +151,7 @@ class KafkaFailoverTests {
 				}
 			}
 			catch (LockStoreException ex) {
-				// Whether it was granted is not known: it is given back below.
+				// It is unknown whether the lock was granted, so it is released below.
 			}
 			giveBack(instance, owner);
 		}
@@ -232,7 +231,7 @@ class KafkaFailoverTests {
 		return new AcquireCommand(key, owner, "instance", lease, false);
 	}
 
-	/** Returns the first answer. Without its leader, a topic gives none for a while. */
+	/** Returns the first response. Without its leader, a topic does not respond for a while. */
 	private static <T> T answer(Supplier<CompletionStage<T>> command) {
 		return Awaitility.await("an answer")
 			.atMost(PATIENCE)

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class KafkaFailureTests {
 
-	/** Brokers that do not answer cause this failure, which is logged and shown. */
+	/** Brokers that do not respond cause this failure, which is logged and shown. */
 	@Test
 	void timeoutIsNamedAlthoughItHasNoMessage() {
 		LockStoreException failure = KafkaFailure.of("The topic could not be read", new TimeoutException());

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * What happens to locks when something happens to the nodes of Kafka or to a holder. Each
+ * Tests locks under Kafka node and holder faults. Each
  * node is a process, so it can be killed like a real one.
  */
 @Tag("proof")
@@ -60,7 +60,7 @@ class KafkaFaultsIntegrationTests {
 	}
 
 	@Test
-	void leaderThatIsKilledUnderLoadTakesNoLockWithIt() throws Exception {
+	void killingTheLeaderUnderLoadLosesNoLock() throws Exception {
 		try (KafkaLockStore one = open(); KafkaLockStore two = open()) {
 			KeptLock kept = new KeptLock(one);
 			nodes.awaitReplicas(this.options.topic());
@@ -105,7 +105,7 @@ class KafkaFaultsIntegrationTests {
 	}
 
 	@Test
-	void topicWhoseRecordsOneReplicaMayConfirmIsRefused() throws Exception {
+	void topicWhoseRecordsOneReplicaMayConfirmIsRejected() throws Exception {
 		try (KafkaLockStore store = open()) {
 			new KeptLock(store).assertHeld(store);
 		}

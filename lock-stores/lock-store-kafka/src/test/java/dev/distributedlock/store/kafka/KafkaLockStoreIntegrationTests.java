@@ -13,8 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract on a real broker. All tests share one topic, and what a test leaves to its
- * lease is revoked after it.
+ * Runs the store contract tests on a real broker. All tests share one topic, and locks that a test leaves behind are revoked afterward.
  */
 class KafkaLockStoreIntegrationTests extends LogLockStoreContract {
 

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Topics, snapshots and what goes wrong with them, on a real broker.
+ * Tests topics, snapshots and their failure modes, on a real broker.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class KafkaLogIntegrationTests {
@@ -69,7 +69,7 @@ class KafkaLogIntegrationTests {
 	}
 
 	@Test
-	void missingTopicIsRefusedWithHowToCreateIt() {
+	void missingTopicIsReportedWithHowToCreateIt() {
 		assertThatThrownBy(() -> await(open(options(1)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
 					assertThat(ex.isRetryable()).isFalse();
@@ -80,7 +80,7 @@ class KafkaLogIntegrationTests {
 	@ParameterizedTest
 	@CsvSource({ "message.timestamp.type, CreateTime", "cleanup.policy, compact", "retention.ms, 3600000",
 			"unclean.leader.election.enable, true" })
-	void topicThatIsNotSafeIsRefusedWithTheSetting(String name, String value) {
+	void topicThatIsNotSafeIsRejectedWithTheSetting(String name, String value) {
 		this.broker.create(this.topic, 1, LOG);
 		this.broker.create(this.topic + "-snapshots", 1, Map.of("cleanup.policy", "compact"));
 		assertThat(await(open(options(1)).probe())).containsEntry("topic", this.topic);
@@ -93,7 +93,7 @@ class KafkaLogIntegrationTests {
 	}
 
 	@Test
-	void anotherNumberOfPartitionsIsRefused() {
+	void anotherNumberOfPartitionsIsRejected() {
 		await(open(options(2).creatingTopics(1)).probe());
 		assertThatThrownBy(() -> await(open(options(3)).probe())).isInstanceOfSatisfying(LockStoreException.class,
 				(ex) -> {
@@ -103,7 +103,7 @@ class KafkaLogIntegrationTests {
 	}
 
 	@Test
-	void topicsThatAreCreatedAreThoseThatAreAskedFor() {
+	void createdTopicsHaveTheRequiredSettings() {
 		await(open(options(2).creatingTopics(1)).probe());
 		assertThat(await(open(options(2)).probe())).containsEntry("partitions", 2);
 	}
@@ -116,7 +116,7 @@ class KafkaLogIntegrationTests {
 	}
 
 	@Test
-	void instanceThatComesLaterKnowsWhoHoldsTheLock() {
+	void instanceThatJoinsLaterKnowsWhoHoldsTheLock() {
 		KafkaLockStore first = open(options(1).creatingTopics(1));
 		LockKey key = LockKey.of("a");
 		long token = acquired(first, key, "one");
@@ -141,7 +141,7 @@ class KafkaLogIntegrationTests {
 			large[1_699_999] = 7;
 			await(snapshots.save(id, 0, 100, large));
 			await(snapshots.save(id, 0, 50, new byte[] { 1 }));
-			// The removal of the first one is on its way. It comes before this record.
+			// The removal of the first one is in flight. It comes before this record.
 			await(sender.send(new ProducerRecord<>(this.topic + "-snapshots", 0, new byte[1], new byte[1])));
 			assertThat(snapshots.load(id, consumer).get(0)).satisfies((newest) -> {
 				assertThat(newest.position()).isEqualTo(50);
@@ -162,7 +162,7 @@ class KafkaLogIntegrationTests {
 	}
 
 	@Test
-	void topicThatIsCreatedAgainLosesAllLocksAndGoesOn(CapturedOutput output) {
+	void recreatedTopicLosesAllLocksAndTheStoreRecovers(CapturedOutput output) {
 		KafkaLockStore first = open(options(1).creatingTopics(1));
 		LockKey key = LockKey.of("a");
 		List<String> lost = new CopyOnWriteArrayList<>();

@@ -15,7 +15,7 @@ import static org.mockito.Mockito.mock;
 class KafkaLogTests {
 
 	@Test
-	void snapshotIsTriedAgainAfterAnError() {
+	void snapshotIsRetriedAfterAnError() {
 		KafkaLockStoreOptions options = KafkaLockStoreOptions.defaults();
 		KafkaLog log = new KafkaLog(Map.of(), options, () -> {
 			throw new OutOfMemoryError("planned by test");

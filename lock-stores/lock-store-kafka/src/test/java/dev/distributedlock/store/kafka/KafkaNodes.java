@@ -135,7 +135,7 @@ final class KafkaNodes implements AutoCloseable {
 				.allMatch((partition) -> partition.isr().size() == this.running.size()));
 	}
 
-	/** Sets a property of a topic. Each node learns of it by itself, a little later. */
+	/** Sets a property of a topic. Each node applies it independently, a little later. */
 	void set(String topic, String name, String value) throws Exception {
 		AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
 		this.admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(set)))

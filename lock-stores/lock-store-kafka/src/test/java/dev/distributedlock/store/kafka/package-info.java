@@ -1,4 +1,4 @@
-/** Tests of the store on Kafka, on brokers in the JVM. */
+/** Tests for the Kafka lock store, on brokers in the JVM. */
 @NullMarked
 package dev.distributedlock.store.kafka;
 

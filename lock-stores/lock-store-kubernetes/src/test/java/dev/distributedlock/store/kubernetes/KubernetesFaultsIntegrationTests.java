@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Faults of a single API server, including its restart.
+ * Fault tests for a single API server, including its restart.
  */
 @SuppressWarnings("NullAway.Init")
 class KubernetesFaultsIntegrationTests extends FaultsContract {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract, as a service account with the Role of the guide.
+ * Runs the store contract tests as a service account with the Role from the guide.
  */
 @SuppressWarnings("NullAway.Init")
 class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
@@ -31,7 +31,7 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
 		account = new Account(cluster.serviceAccount("contract", "app", KubernetesServer.VERBS));
 	}
 
-	/** Thousands of renewals are as many requests, which share one time limit. */
+	/** Thousands of renewals are as many requests, which share one timeout. */
 	@Override
 	public Duration patience() {
 		return Duration.ofMinutes(5);

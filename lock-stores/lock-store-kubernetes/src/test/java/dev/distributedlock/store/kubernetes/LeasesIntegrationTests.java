@@ -137,7 +137,7 @@ class LeasesIntegrationTests {
 	}
 
 	@Test
-	void lateUpdateDoesNotCreateADeletedLeaseAgain() {
+	void lateUpdateDoesNotRecreateADeletedLease() {
 		Stored seen = write(Stored.NONE, "held");
 		cluster.call("DELETE", this.leases.path(KEY), "");
 		Swap late = new Swap(KEY, seen, "renewed");

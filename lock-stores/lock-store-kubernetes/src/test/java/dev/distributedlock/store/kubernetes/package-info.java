@@ -1,5 +1,5 @@
 /**
- * Tests of the store on Kubernetes, on real servers.
+ * Tests for the Kubernetes lock store, on real servers.
  */
 @NullMarked
 package dev.distributedlock.store.kubernetes;

@@ -48,7 +48,7 @@ class MongoClusterIntegrationTests {
 		return List.of((primary + 1) % SIZE, (primary + 2) % SIZE);
 	}
 
-	/** Otherwise, an election could take it back while its owner uses the lock. */
+	/** Otherwise, an election could roll it back while its owner uses the lock. */
 	@Test
 	void grantThatNoMajorityHasIsNotTold() {
 		try (LockStore holder = open(); LockStore waiter = open()) {

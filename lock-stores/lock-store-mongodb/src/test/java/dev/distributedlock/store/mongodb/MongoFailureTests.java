@@ -29,12 +29,12 @@ class MongoFailureTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 10107, 189, 11602, 91, 50, 64 })
-	void electionsAndTimeoutsPass(int code) {
+	void electionsAndTimeoutsAreRetryable(int code) {
 		assertThat(MongoFailure.of(refusal(code, "later")).isRetryable()).isTrue();
 	}
 
 	@Test
-	void whateverLeavesTheOutcomeUnknownPasses() {
+	void failuresWithAnUnknownOutcomeAreRetryable() {
 		WriteConcernError error = new WriteConcernError(64, "WriteConcernTimeout", "waiting for replication timed out",
 				new BsonDocument());
 		for (MongoException failure : new MongoException[] { new MongoOperationTimeoutException("late"),
@@ -46,7 +46,7 @@ class MongoFailureTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 13, 18 })
-	void missingRightsDoNotPass(int code) {
+	void missingPermissionsAreNotRetryable(int code) {
 		assertThat(MongoFailure.of(refusal(code, "no")).isRetryable()).isFalse();
 		MongoCredential credential = MongoCredential.createCredential("shop", "admin", "secret".toCharArray());
 		assertThat(MongoFailure.of(new MongoSecurityException(credential, "no", refusal(code, "no"))))

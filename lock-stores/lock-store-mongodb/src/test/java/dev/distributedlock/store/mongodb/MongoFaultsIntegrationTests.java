@@ -28,7 +28,7 @@ import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Faults of a replica set of three servers.
+ * Fault tests for a three-node replica set.
  */
 class MongoFaultsIntegrationTests extends FaultsContract {
 
@@ -60,7 +60,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	}
 
 	/**
-	 * A client connects to the addresses that the servers name, and not to those that it
+	 * A client connects to the addresses that the servers advertise, and not to those that it
 	 * was given. Proxies therefore have the same ports, on another address.
 	 */
 	@Override
@@ -127,7 +127,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 		this.cluster.signal(node, signal);
 	}
 
-	/** Opens a certain port on a certain address, whatever is asked for. */
+	/** Opens a certain port on a certain address, regardless of what is requested. */
 	private static final class Listeners extends ServerSocketFactory {
 
 		private final InetAddress address;

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The contract of stores on a replica set of one server.
+ * Runs the store contract tests on a replica set of one server.
  */
 class MongoLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
@@ -116,9 +116,9 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 		assertThat(this.documents.find(Filters.eq(key.value())).first()).doesNotContainKey("freeSince");
 	}
 
-	/** The first write after the restore is the grant, as for a backup that is old. */
+	/** The first write after the restore is the grant, as with an old backup. */
 	@Test
-	void tokensRiseAfterABackupWithAHeldLockIsRestored() {
+	void tokensIncreaseAfterABackupWithAHeldLockIsRestored() {
 		LockKey key = newKey();
 		acquire(key, "first", Duration.ofMillis(1_500));
 		Document backup = this.documents.find(Filters.eq(key.value())).first();
@@ -185,7 +185,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 	}
 
 	@Test
-	void tokensRiseAlthoughTheServerHasRemovedTheDocument() {
+	void tokensIncreaseAfterTheServerHasRemovedTheDocument() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		long token = acquire(key, owner, LONG);

@@ -1,5 +1,5 @@
 /**
- * Tests of the store on MongoDB.
+ * Tests for the MongoDB lock store.
  */
 @NullMarked
 package dev.distributedlock.store.mongodb;

@@ -27,13 +27,13 @@ class LeaderEpochsTests {
 	}
 
 	@Test
-	void damagedChunkIsRefused() {
+	void damagedChunkIsRejected() {
 		assertThatThrownBy(() -> this.epochs.checksum(chunk(7), DATA.length, checksum() + 1))
 			.isInstanceOf(ChunkChecksumValidationException.class);
 	}
 
 	@Test
-	void headerOfAnotherFormIsRefused() {
+	void headerInAnotherFormatIsRejected() {
 		ByteBuf shifted = Unpooled.buffer().writeBytes(new byte[40]).writeBytes(DATA);
 		shifted.skipBytes(40);
 		assertThatIllegalStateException().isThrownBy(() -> this.epochs.checksum(shifted, DATA.length, checksum()));

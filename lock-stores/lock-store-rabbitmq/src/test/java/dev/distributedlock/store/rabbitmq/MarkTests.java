@@ -10,14 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MarkTests {
 
 	@Test
-	void recordOfADeletedLogContradictsOneOfItsSuccessor() {
+	void entryOfADeletedLogContradictsOneOfItsSuccessor() {
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(1, 9_000))).isTrue();
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(100, 9_000))).isTrue();
 	}
 
 	/** As when a replica does not have the latest entries yet. */
 	@Test
-	void recordsOfOneLogDoNotContradictEachOther() {
+	void entriesOfOneLogDoNotContradictEachOther() {
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(97, 4_000))).isFalse();
 		assertThat(new Mark(97, 4_000).contradicts(new Mark(100, 5_000))).isFalse();
 		assertThat(new Mark(100, 5_000).contradicts(new Mark(100, 5_000))).isFalse();

@@ -9,7 +9,7 @@ import com.rabbitmq.stream.Environment;
 import dev.distributedlock.testsupport.ChaosWorker;
 
 /**
- * A process that locks in every way in RabbitMQ, through a proxy for each node.
+ * A process that uses every kind of lock in RabbitMQ, through a proxy for each node.
  */
 final class RabbitChaosProcess {
 

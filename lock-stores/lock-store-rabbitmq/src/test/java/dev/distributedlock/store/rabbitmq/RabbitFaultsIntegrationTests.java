@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What happens to locks when something happens to RabbitMQ, its clients or the network.
+ * Tests locks under RabbitMQ, client and network faults.
  */
 @Tag("proof")
 class RabbitFaultsIntegrationTests {
@@ -73,7 +73,7 @@ class RabbitFaultsIntegrationTests {
 	}
 
 	@Test
-	void nodeThatIsKilledAndStartedAgainLosesNoLock() throws Exception {
+	void killingAndRestartingANodeLosesNoLock() throws Exception {
 		try (RabbitServer.Cluster cluster = new RabbitServer.Cluster(1);
 				RabbitLockStore one = open(cluster.urls().get(0));
 				RabbitLockStore two = open(cluster.urls().get(0))) {

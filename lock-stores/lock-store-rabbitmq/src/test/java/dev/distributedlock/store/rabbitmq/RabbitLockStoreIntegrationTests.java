@@ -15,8 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract on a real server. All tests share one stream, and what a test leaves to
- * its lease is revoked after it.
+ * Runs the store contract tests on a real server. All tests share one stream, and locks that a test leaves behind are revoked afterward.
  */
 class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
 

@@ -41,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Streams, snapshots and what goes wrong with them, on a real server.
+ * Tests streams, snapshots and their failure modes, on a real server.
  */
 @Tag("proof")
 @ExtendWith(OutputCaptureExtension.class)
@@ -86,18 +86,18 @@ class StreamLogIntegrationTests {
 	}
 
 	@Test
-	void missingStreamIsRefusedWithHowToCreateIt() {
+	void missingStreamIsReportedWithHowToCreateIt() {
 		assertRefused(this.options.withExistingStreams(), this.stream, "create-streams=true", "max-length-bytes=");
 	}
 
 	@Test
-	void streamWithOtherSettingsIsRefused() {
+	void streamWithOtherSettingsIsRejected() {
 		environment().streamCreator().stream(this.stream).maxAge(Duration.ofHours(1)).create();
 		assertRefused(this.options, this.stream, "max-length-bytes=");
 	}
 
 	private void assertRefused(RabbitLockStoreOptions options, String... texts) {
-		// A gap in the log is a reason only when it was found twice.
+		// A gap in the log is reported only after it has been detected twice.
 		RabbitLockStore refused = open(options.withAnswerTimeout(PATIENCE));
 		assertThatThrownBy(() -> await(refused.probe())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
@@ -106,7 +106,7 @@ class StreamLogIntegrationTests {
 	}
 
 	@Test
-	void instanceThatComesLaterKnowsWhoHoldsTheLock() {
+	void instanceThatJoinsLaterKnowsWhoHoldsTheLock() {
 		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		long token = acquired(first, key, "one");
@@ -134,7 +134,7 @@ class StreamLogIntegrationTests {
 			for (int i = 1; i < 200; i++) {
 				snapshots.save(sender, new Snapshot(new Mark(100 + i, 1), new byte[] { (byte) i }));
 			}
-			// Closing the sender gives up what is not sent soon.
+			// Closing the sender abandons whatever is not sent soon.
 			await(sender.send(new StreamPublisher.Outgoing(this.options.snapshotStream(), new byte[0])));
 		}
 		assertThat(snapshots.load((mark) -> false)).satisfies((newest) -> {
@@ -150,7 +150,7 @@ class StreamLogIntegrationTests {
 	}
 
 	@Test
-	void streamThatIsCreatedAgainLosesAllLocksAndGoesOn() {
+	void recreatedStreamLosesAllLocksAndTheStoreRecovers() {
 		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		List<String> lost = new CopyOnWriteArrayList<>();
@@ -178,20 +178,20 @@ class StreamLogIntegrationTests {
 	}
 
 	@Test
-	void snapshotOfAnotherLogIsNotTakenForOneOfThis() {
+	void snapshotOfAnotherLogIsIgnored() {
 		RabbitLockStore first = open(this.options);
 		LockKey key = LockKey.of("a");
 		acquired(first, key, "one");
 		first.close();
 		// The first entry of a log is followed by a snapshot.
 		environment().deleteStream(this.stream);
-		// It reads the log twice before it answers.
+		// It reads the log twice before it responds.
 		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
 		assertThat(await(second.holder(key))).isEmpty();
 		acquired(second, key, "two");
 	}
 
-	/** To look for each of them in the log would take longer than the answer may. */
+	/** Looking up each of them in the log would exceed the response timeout. */
 	@Test
 	void manySnapshotsOfAnotherLogAreRecognizedTogether(CapturedOutput output) throws Exception {
 		RabbitLockStore first = open(this.options);
@@ -215,7 +215,7 @@ class StreamLogIntegrationTests {
 	}
 
 	@Test
-	void recordsThatNoSnapshotCoversMustNotBeDeleted() {
+	void entriesThatNoSnapshotCoversMustNotBeDeleted() {
 		environment().streamCreator()
 			.stream(this.stream)
 			.maxLengthBytes(ByteCapacity.kB(20))
@@ -224,7 +224,7 @@ class StreamLogIntegrationTests {
 		environment().streamCreator().stream(this.options.snapshotStream()).create();
 		RabbitLockStore first = open(this.options.withExistingStreams());
 		await(first.probe());
-		// Entries may be deleted before a slow reader comes to them.
+		// Entries may be deleted before a slow reader reaches them.
 		first.close();
 		StreamPublisher publisher = new StreamPublisher(environment(), PATIENCE);
 		for (int i = 0; i < 100; i++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
 
 /**
- * Tests for {@link StreamLog}, with a client that waits for nodes that do not answer.
+ * Tests for {@link StreamLog}, with a client that waits for nodes that do not respond.
  */
 class StreamLogTests {
 
@@ -25,7 +25,7 @@ class StreamLogTests {
 
 	@Test
 	@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
-	void silentNodesDoNotDelayTheEnd() {
+	void unresponsiveNodesDoNotDelayClosing() {
 		RabbitLockStoreOptions options = new RabbitLockStoreOptions("locks",
 				/* createStreams= */ false, Duration.ofSeconds(5));
 		new StreamLog(builder(), options).close();

@@ -38,7 +38,7 @@ class StreamPublisherTests {
 
 	private final Producer working = producer();
 
-	/** An Error ends the thread of a producer. */
+	/** An Error terminates the thread of a producer. */
 	@Test
 	void producerThatReportsNothingIsReplaced() {
 		createProducers(Resource.State.OPEN);
@@ -47,7 +47,7 @@ class StreamPublisherTests {
 		then(this.useless).should().close();
 	}
 
-	/** The client ends its search after an answer that it does not expect. */
+	/** The client abandons its search after an unexpected response. */
 	@Test
 	void producerThatFindsNoLeaderIsReplaced() {
 		createProducers(Resource.State.RECOVERING);

@@ -20,7 +20,7 @@ class StreamTailTests {
 	private final Follower follower = mock(Follower.class);
 
 	@Test
-	void foreignMessageWithoutBytesIsAnEmptyRecord() {
+	void foreignMessageWithoutBytesIsAnEmptyEntry() {
 		ConsumerBuilder consumers = mock(ConsumerBuilder.class, Answers.RETURNS_SELF);
 		new StreamTail(this.follower, mock(LeaderEpochs.class), null).open(consumers);
 		ArgumentCaptor<MessageHandler> handler = ArgumentCaptor.forClass(MessageHandler.class);

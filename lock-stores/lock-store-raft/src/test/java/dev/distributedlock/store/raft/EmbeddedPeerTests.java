@@ -32,9 +32,9 @@ class EmbeddedPeerTests {
 
 	private final RaftPeer listener = peer("n4");
 
-	/** It would not take over, and nobody would lead until the leader gives up. */
+	/** It would not take over, and there would be no leader until the leader gives up. */
 	@Test
-	void peerThatIsGoneDoesNotSucceedTheLeader() {
+	void unavailablePeerDoesNotSucceedTheLeader() {
 		Division leader = leader(answered(this.gone, 60_000), answered(this.alive, 300), answered(this.listener, 10));
 		assertThat(EmbeddedPeer.successor(leader, RECENTLY)).contains(this.alive.getId());
 	}

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.Timeout.ThreadMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LeaderClient}, with peers that are not there.
+ * Tests for {@link LeaderClient}, with unavailable peers.
  */
 class LeaderClientTests {
 
-	/** A client tells of its failures under a lock that sending needs as well. */
+	/** A client reports its failures under a lock that sending needs as well. */
 	@Test
 	@Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
-	void recordsFailWhileOthersAreSent() {
+	void entriesFailWhileOthersAreSent() {
 		RaftLockStoreOptions options = RaftPeers.create(1).options(0).answerTimeout(Duration.ofMillis(50)).build();
 		AtomicInteger failures = new AtomicInteger();
 		try (LeaderClient client = new LeaderClient(options)) {
@@ -34,9 +34,9 @@ class LeaderClientTests {
 		}
 	}
 
-	/** An Error, such as a lack of memory, has the same effect. */
+	/** An Error, such as an OutOfMemoryError, has the same effect. */
 	@Test
-	void recordThatCannotBeSentDoesNotCountAsUnderWay() {
+	void entryThatCannotBeSentDoesNotCountAsInFlight() {
 		try (LeaderClient client = new LeaderClient(RaftPeers.create(1).options(0).build())) {
 			for (int i = 0; i < 4_000; i++) {
 				assertThat(client.send(null).toCompletableFuture()).isCompletedExceptionally();

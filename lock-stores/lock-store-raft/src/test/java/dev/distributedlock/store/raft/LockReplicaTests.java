@@ -22,16 +22,16 @@ class LockReplicaTests {
 
 	private final LockReplica replica = new LockReplica(this.follower, InstantSource.system());
 
-	/** Ratis ends a peer whose snapshot fails with an {@link Error}. */
+	/** Ratis stops a peer whose snapshot fails with an {@link Error}. */
 	@Test
-	void snapshotForWhichThereIsNoMemoryDoesNotEndThePeer() throws IOException {
+	void outOfMemoryErrorInASnapshotDoesNotStopThePeer() throws IOException {
 		assertThatThrownBy(this.replica::takeSnapshot).isInstanceOf(IOException.class);
 		assertThat(this.replica.takeSnapshot()).as("not tried again immediately").isEqualTo(RaftLog.INVALID_LOG_INDEX);
 	}
 
 	/** Ratis closes the peer only if its state machine throws an exception. */
 	@Test
-	void diskThatCannotBeWrittenEndsThePeer() {
+	void unwritableDiskStopsThePeer() {
 		assertThatIllegalStateException()
 			.isThrownBy(() -> this.replica.notifyLogFailed(new IOException("No space left on device"), null));
 		assertThat(this.follower.failure).hasMessageContaining("No space left on device");

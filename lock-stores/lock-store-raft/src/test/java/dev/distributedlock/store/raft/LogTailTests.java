@@ -27,7 +27,7 @@ class LogTailTests {
 	private final ByteBuffer log = ByteBuffer.allocate(1 << 16).position(HEADER);
 
 	@Test
-	void onlyTheUnfinishedRecordIsRemoved() throws IOException {
+	void onlyTheUnfinishedEntryIsRemoved() throws IOException {
 		append();
 		append();
 		int confirmed = this.log.position();
@@ -36,7 +36,7 @@ class LogTailTests {
 	}
 
 	@Test
-	void recordWhoseFirstSectorWasNotWrittenIsRemoved() throws IOException {
+	void entryWhoseFirstSectorWasNotWrittenIsRemoved() throws IOException {
 		append();
 		int confirmed = this.log.position();
 		this.log.put(512, new byte[] { 1, 2, 3 });
@@ -44,7 +44,7 @@ class LogTailTests {
 	}
 
 	@Test
-	void recordsAfterAZeroAreKept() throws IOException {
+	void entriesAfterAZeroAreKept() throws IOException {
 		append();
 		int damaged = this.log.position();
 		append();
@@ -53,9 +53,9 @@ class LogTailTests {
 		assertThat(repaired()).isEqualTo(this.log.array());
 	}
 
-	/** Some disks return to earlier content after a power failure. */
+	/** Some disks revert to earlier content after a power failure. */
 	@Test
-	void recordsAfterABlankSectorAreKept() throws IOException {
+	void entriesAfterABlankSectorAreKept() throws IOException {
 		append();
 		int damaged = this.log.position();
 		for (int i = 0; i < 10; i++) {
@@ -66,7 +66,7 @@ class LogTailTests {
 	}
 
 	@Test
-	void recordsAfterADamagedLengthAreKept() throws IOException {
+	void entriesAfterADamagedLengthAreKept() throws IOException {
 		append();
 		int damaged = this.log.position();
 		append();

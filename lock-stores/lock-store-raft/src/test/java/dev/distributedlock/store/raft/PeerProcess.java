@@ -20,7 +20,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 
 /**
- * An instance in a process of its own, which says what it does with its locks. It ends
+ * An instance in a separate process, which reports what it does with its locks. It ends
  * with the JVM that started it.
  */
 final class PeerProcess implements AutoCloseable {
@@ -64,7 +64,7 @@ final class PeerProcess implements AutoCloseable {
 		}
 	}
 
-	/** What it has said, in order: a word, and numbers of which the last is a time. */
+	/** What it has reported, in order: a word, and numbers of which the last is a time. */
 	List<String> said() {
 		return this.said;
 	}
@@ -83,7 +83,7 @@ final class PeerProcess implements AutoCloseable {
 		this.commands.println("hold " + name + ' ' + lease.toMillis());
 	}
 
-	/** Says which peer leads. */
+	/** Reports which peer is the leader. */
 	void probe() {
 		this.commands.println("probe");
 	}
@@ -167,7 +167,7 @@ final class PeerProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Says a moment at which the lease was certainly valid, however slow this process is.
+	 * Reports a moment at which the lease was certainly valid, however slow this process is.
 	 */
 	private static void note(String word, LockLease lease) {
 		long now = System.nanoTime();
@@ -182,7 +182,7 @@ final class PeerProcess implements AutoCloseable {
 			say("held " + held.token());
 			held.onLost((event) -> say("lost " + held.token()));
 			while (true) {
-				// Taken before the look, as the process may be paused behind it.
+				// Taken before the check, because the process may be paused right after it.
 				long now = System.nanoTime();
 				System.out.println("valid=" + held.isValid() + ' ' + now);
 				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -36,7 +36,7 @@ class PeersTests {
 	}
 
 	@Test
-	void listsThatDifferAreOtherGroups() {
+	void differentPeerListsFormDifferentGroups() {
 		List<String> texts = List.of("a=h:1", "b=h:2", "c=h:3", "d=h:4");
 		RaftGroupId group = Peers.parse(texts, 3).groupId();
 		assertThat(Peers.parse(texts, 3).groupId()).isEqualTo(group);
@@ -46,14 +46,14 @@ class PeersTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "h:1", "a=h", "a=h:0", "a=h:65536", "a b=h:1", "=h:1", "" })
-	void peerOfAnotherFormIsRefusedWithAnExample(String text) {
+	void malformedPeerIsRejectedWithAnExample(String text) {
 		assertThatIllegalArgumentException().isThrownBy(() -> Peers.parse(List.of(text), 3))
 			.withMessageContaining("id=host:port")
 			.withMessageContaining("'" + text + "'");
 	}
 
 	@Test
-	void peersThatAreNamedTwiceAreRefused() {
+	void duplicatePeersAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> Peers.parse(List.of("a=h:1", "a=h:2"), 3));
 		assertThatIllegalArgumentException().isThrownBy(() -> Peers.parse(List.of("a=h:1", "b=h:1"), 3));
 		assertThatIllegalArgumentException().isThrownBy(() -> Peers.parse(List.of(), 3));
@@ -68,7 +68,7 @@ class PeersTests {
 
 	/** The first address belongs to no machine, see RFC 5737. */
 	@Test
-	void idOfAnotherMachineIsRefused() {
+	void idOfAnotherMachineIsRejected() {
 		Peers peers = Peers.parse(List.of("a=198.51.100.1:9870", "b=127.0.0.1:9870"), 3);
 		assertThatThrownBy(() -> peers.requireOwn("a")).isInstanceOfSatisfying(LockStoreException.class, (refusal) -> {
 			assertThat(refusal.isRetryable()).isFalse();
@@ -101,7 +101,7 @@ class PeersTests {
 	}
 
 	@Test
-	void anyIdIsAcceptedBehindAnAddressTranslation() {
+	void anyIdIsAcceptedBehindNat() {
 		Peers peers = Peers.parse(List.of("a=198.51.100.1:9870", "b=198.51.100.2:9870"), 3);
 		assertThatNoException().isThrownBy(() -> peers.requireOwn("a"));
 	}

@@ -7,7 +7,7 @@ import java.util.List;
 import dev.distributedlock.testsupport.ChaosWorker;
 
 /**
- * A peer that locks in every way.
+ * A peer that uses every kind of lock.
  */
 final class RaftChaosProcess {
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three instances in processes of their own, which are killed, stopped, paused and
+ * Three instances in separate processes, which are killed, stopped, paused and
  * started again.
  */
 @Tag("proof")
@@ -34,7 +34,7 @@ class RaftFaultsIntegrationTests {
 	/** For a busy machine. */
 	private static final Duration SLACK = Duration.ofSeconds(10);
 
-	/** What a process says that knows the leader. */
+	/** What a process reports once it knows the leader. */
 	private static final String LEADER = "leader=n\\d .*";
 
 	private static final Pauses PAUSES = new Pauses();
@@ -43,7 +43,7 @@ class RaftFaultsIntegrationTests {
 
 	private final List<PeerProcess> running = new ArrayList<>();
 
-	/** All that there ever were, for what they have said. */
+	/** All processes that were ever started, kept for their output. */
 	private final List<PeerProcess> all = new ArrayList<>();
 
 	private void startAll() {
@@ -65,7 +65,7 @@ class RaftFaultsIntegrationTests {
 	}
 
 	@Test
-	void leaderThatIsKilledTakesNoLockWithItButItsOwn() {
+	void killingTheLeaderLosesOnlyItsOwnLocks() {
 		startAll();
 		int leader = leader(this.running.get(0));
 		PeerProcess killed = this.running.get(leader);
@@ -88,7 +88,7 @@ class RaftFaultsIntegrationTests {
 	}
 
 	@Test
-	void holderThatWasPausedDoesNotBelieveInItsLock() {
+	void pausedHolderDetectsThatItsLockIsLost() {
 		startAll();
 		int leader = leader(this.running.get(0));
 		PeerProcess paused = this.running.get((leader + 1) % 3);
@@ -165,7 +165,7 @@ class RaftFaultsIntegrationTests {
 		assertExclusive();
 	}
 
-	/** Whom a process knows as leader. During an election, nobody leads. */
+	/** The leader according to a process. During an election, there is none. */
 	private static int leader(PeerProcess process) {
 		return Awaitility.await("a leader")
 			.atMost(PATIENCE)

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * The contract on three peers with their logs on disk. All tests share them, and what a
- * test leaves to its lease is revoked after it.
+ * Runs the store contract tests on three peers with their logs on disk. All tests share them, and locks that a test leaves behind are revoked afterward.
  */
 class RaftLockStoreIntegrationTests extends LogLockStoreContract {
 
@@ -29,7 +28,7 @@ class RaftLockStoreIntegrationTests extends LogLockStoreContract {
 		}
 	}
 
-	/** A pause of this JVM, in which all peers are, must not end in an election. */
+	/** A pause of this JVM, in which all peers are, must not trigger an election. */
 	private static RaftLockStore open(int number) {
 		return new RaftLockStore(PEERS.options(number).electionTimeout(Duration.ofSeconds(5)).build());
 	}

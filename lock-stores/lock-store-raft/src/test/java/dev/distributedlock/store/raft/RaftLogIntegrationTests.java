@@ -67,7 +67,7 @@ class RaftLogIntegrationTests {
 
 	/** After a power failure, or if the process was killed. */
 	@Test
-	void recordThatWasNotWrittenCompletelyIsRemoved() throws IOException {
+	void entryThatWasNotWrittenCompletelyIsRemoved() throws IOException {
 		RaftPeers peers = RaftPeers.create(1);
 		acquired(opened(peers.open(0)));
 		close();
@@ -82,7 +82,7 @@ class RaftLogIntegrationTests {
 	}
 
 	@Test
-	void damagedRecordIsNotForgotten() throws IOException {
+	void damagedEntryIsNotForgotten() throws IOException {
 		RaftPeers peers = RaftPeers.create(1);
 		acquired(opened(peers.open(0)));
 		close();
@@ -106,7 +106,7 @@ class RaftLogIntegrationTests {
 	/** The others have deleted what it missed, so it gets a snapshot while it runs. */
 	@Test
 	@Tag("proof")
-	void instanceThatWasAwayForLongCatchesUpBySnapshot() {
+	void instanceCatchesUpFromASnapshotAfterALongOutage() {
 		RaftPeers peers = RaftPeers.create(3);
 		RaftLockStore first = opened(peers.open(0, InstantSource.system(), 100));
 		opened(peers.open(1, InstantSource.system(), 100));
@@ -146,7 +146,7 @@ class RaftLogIntegrationTests {
 	 * The second leader's clock is an hour ahead, and an hour is longer than the lease.
 	 */
 	@Test
-	void leaderWithAnotherClockEndsNoLeaseAndIsChosenBeforeTheFirstOneGoes() {
+	void leadershipTransferToAPeerWithASkewedClockEndsNoLease() {
 		RaftPeers peers = RaftPeers.create(3);
 		InstantSource ahead = InstantSource.offset(InstantSource.system(), Duration.ofHours(1));
 		// A leader that was paused for twice this time resigns, and the others would not
@@ -162,7 +162,7 @@ class RaftLogIntegrationTests {
 		assertThat(await(second.renew(KEY, "one", token, PATIENCE))).isTrue();
 	}
 
-	/** Peers that are patient for longer than any answer do not elect by themselves. */
+	/** With an election timeout longer than any response timeout, the peers never start an election on their own. */
 	private void awaitLeader(RaftLockStore first, String leader, RaftPeers peers, InstantSource clock) {
 		for (int i = 1; i < 3; i++) {
 			RaftLockStoreOptions patient = peers.options(i).electionTimeout(Duration.ofSeconds(120)).build();
@@ -194,7 +194,7 @@ class RaftLogIntegrationTests {
 	}
 
 	@Test
-	void instanceWithAnotherListOfPeersIsRefused() {
+	void instanceWithAnotherListOfPeersIsRejected() {
 		RaftPeers peers = RaftPeers.create(4);
 		RaftPeers before = new RaftPeers(peers.addresses().subList(0, 3), peers.folder());
 		await(opened(before.open(0)).probe(), opened(before.open(1)));
@@ -207,7 +207,7 @@ class RaftLogIntegrationTests {
 	}
 
 	@Test
-	void interruptOfACallerCostsNoRecord() {
+	void interruptingACallerLosesNoEntry() {
 		RaftLockStore store = opened(RaftPeers.create(1).open(0));
 		await(store.probe());
 		CompletionStage<?> other = store.probe();
@@ -219,7 +219,7 @@ class RaftLogIntegrationTests {
 	}
 
 	@Test
-	void addressThatIsTakenIsNamed() {
+	void addressInUseIsReported() {
 		RaftPeers peers = RaftPeers.create(1);
 		await(opened(peers.open(0)).probe());
 		RaftPeers other = new RaftPeers(peers.addresses(), peers.folder().resolve("other"));
@@ -229,7 +229,7 @@ class RaftLogIntegrationTests {
 	}
 
 	@Test
-	void directoryThatIsInUseIsRefused() {
+	void directoryThatIsInUseIsRejected() {
 		RaftPeers peers = RaftPeers.create(1);
 		await(opened(peers.open(0)).probe());
 		assertThatThrownBy(() -> await(opened(peers.open(0)).probe())).isInstanceOfSatisfying(LockStoreException.class,
@@ -254,7 +254,7 @@ class RaftLogIntegrationTests {
 		return ((Acquired) ask(() -> store.acquire(command("one")))).token();
 	}
 
-	/** Asks again, as registries do, if a change of the leader has lost the question. */
+	/** Retries, as registries do, if the request was lost in a leader change. */
 	private static <T> T ask(Supplier<CompletionStage<T>> question) {
 		for (int attempt = 0; attempt < 10; attempt++) {
 			try {

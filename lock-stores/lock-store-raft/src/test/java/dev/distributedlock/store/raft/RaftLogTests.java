@@ -23,7 +23,7 @@ class RaftLogTests {
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	@Test
-	void errorAtTheStartOfThePeerIsReported() {
+	void errorDuringPeerStartupIsReported() {
 		Path storage = mock(Path.class);
 		given(storage.resolve(anyString())).willThrow(new NoClassDefFoundError("planned by test"));
 		RaftLockStoreOptions options = RaftLockStoreOptions.builder("n1", List.of("n1=localhost:1"), storage).build();
@@ -36,7 +36,7 @@ class RaftLogTests {
 	}
 
 	@Test
-	void clockThatIsSetDoesNotChangeTheTimeOfRecords() {
+	void clockAdjustmentDoesNotAffectEntryTimestamps() {
 		AtomicReference<Instant> time = new AtomicReference<>(Instant.ofEpochSecond(100));
 		AtomicLong nanos = new AtomicLong(Long.MAX_VALUE);
 		InstantSource clock = RaftLog.steadyClock(time::get, nanos::get);

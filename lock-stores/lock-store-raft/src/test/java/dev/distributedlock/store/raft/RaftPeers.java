@@ -19,7 +19,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
- * Where peers of a test are: on the loopback interface, each with a directory below that
+ * The location of a test's peers: on the loopback interface, each with a directory below that
  * of the build. Disks of the machine, not memory.
  *
  * @param addresses the peers, as in the options

@@ -27,21 +27,21 @@ class StorageTests {
 	private Path folder;
 
 	@Test
-	void directoryIsOpenedAgainByWhomItBelongsTo() throws IOException {
+	void directoryCanBeReopenedByItsOwner() throws IOException {
 		open("a", PEERS, 3);
 		open("a", PEERS, 3);
 		assertThat(Files.readString(this.folder.resolve("locks/peers"))).contains("id=a").contains("b=h:2");
 	}
 
 	@Test
-	void changedPeersAreRefusedWithWhatToDo() throws IOException {
+	void changedPeersAreRejectedWithTheRemedy() throws IOException {
 		open("a", PEERS, 3);
 		assertRefused("a", List.of("a=h:1", "b=h:2", "d=h:4"), 3);
 		assertRefused("a", PEERS, 1);
 	}
 
 	@Test
-	void directoryOfAnotherInstanceIsRefused() throws IOException {
+	void directoryOfAnotherInstanceIsRejected() throws IOException {
 		open("a", PEERS, 3);
 		assertRefused("b", PEERS, 3);
 	}
@@ -73,7 +73,7 @@ class StorageTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "overlay", "fuse.fuse-overlayfs" })
-	void containerWithoutVolumeIsRefused(String type) {
+	void containerWithoutVolumeIsRejected(String type) {
 		assertThatThrownBy(() -> Storage.requirePersistent(this.folder, type)).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("persistent disk or volume")
 			.hasMessageContaining("distributed-lock.raft.volatile-storage=true");
@@ -86,7 +86,7 @@ class StorageTests {
 	}
 
 	@Test
-	void memoryIsRefusedUnlessItIsForTests() throws IOException {
+	void memoryIsRejectedUnlessItIsForTests() throws IOException {
 		Path memory = Path.of("/dev/shm");
 		assumeThat(memory).isDirectory();
 		assumeThat(Files.getFileStore(memory).type()).isEqualTo("tmpfs");

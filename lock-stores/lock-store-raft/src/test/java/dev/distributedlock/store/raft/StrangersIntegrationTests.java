@@ -23,14 +23,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Programs that are no instances of the application but can reach the port of one.
+ * Tests clients that are not application instances but can reach an instance's port.
  */
 class StrangersIntegrationTests {
 
 	private final RaftPeers peers = RaftPeers.create(2);
 
 	@Test
-	void strangerWhoKnowsOneAddressLearnsNothingOfTheOthers() throws Exception {
+	void otherClientCannotDiscoverThePeers() throws Exception {
 		try (RaftLockStore first = this.peers.open(0); RaftLockStore second = this.peers.open(1)) {
 			serve(first, second);
 			RaftPeer known = this.peers.options(0).build().group().group().getPeers().iterator().next();
@@ -47,7 +47,7 @@ class StrangersIntegrationTests {
 	}
 
 	@Test
-	void certificateOfAnotherApplicationIsRefused(@TempDir Path folder) throws Exception {
+	void certificateOfAnotherApplicationIsRejected(@TempDir Path folder) throws Exception {
 		TlsMaterial shop = TlsMaterial.shared();
 		TlsMaterial newsletter = TlsMaterial.create(folder, "dns:newsletter");
 		Tls own = RaftPeers.tls(shop, shop, newsletter);

@@ -16,7 +16,7 @@ class WriterWatchTests {
 	private final WriterWatch watch = new WriterWatch();
 
 	@Test
-	void recordThatIsNeverWrittenIsNoticed() {
+	void entryThatIsNeverWrittenIsDetected() {
 		assertThat(this.watch.isWaiting()).isFalse();
 		assertThat(this.watch.isStuck(7, () -> 8)).isFalse();
 		assertThat(this.watch.isWaiting()).isTrue();

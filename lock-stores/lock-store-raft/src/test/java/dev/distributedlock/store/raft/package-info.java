@@ -1,4 +1,4 @@
-/** Tests of the store on Raft, with all its peers in the JVM and in processes. */
+/** Tests for the Raft lock store, with all its peers in the JVM and in processes. */
 @NullMarked
 package dev.distributedlock.store.raft;
 

@@ -17,7 +17,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.awaitility.Awaitility;
 
 /**
- * Three servers in processes of their own, which can be killed and paused.
+ * Three servers in separate processes, which can be killed and paused.
  */
 final class ZooKeeperEnsemble implements AutoCloseable {
 
@@ -42,8 +42,7 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 		for (int node = 0; node < SIZE; node++) {
 			Path data = Files.createDirectory(directory.resolve("data-" + node));
 			Files.writeString(data.resolve("myid"), Integer.toString(node));
-			// Sessions end up to a tick late. Followers give up a leader that stands
-			// still for
+			// Sessions end up to a tick late. Followers abandon a leader that is paused for
 			// two seconds.
 			List<String> settings = new ArrayList<>(List.of("tickTime=500", "initLimit=40", "syncLimit=4",
 					"maxSessionTimeout=60000", "clientPortAddress=127.0.0.1", "clientPort=" + this.ports.get(node),

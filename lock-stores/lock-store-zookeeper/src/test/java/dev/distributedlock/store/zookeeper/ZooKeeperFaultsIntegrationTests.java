@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Faults of three servers of ZooKeeper.
+ * Fault tests for a three-node ZooKeeper cluster.
  */
 class ZooKeeperFaultsIntegrationTests extends FaultsContract {
 

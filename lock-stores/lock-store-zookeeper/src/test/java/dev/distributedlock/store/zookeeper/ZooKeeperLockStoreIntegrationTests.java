@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The contract on a single server.
+ * Runs the store contract tests on a single server.
  */
 class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract implements WaitingRoomContract {
 
@@ -86,7 +86,7 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract implements 
 	}
 
 	@Test
-	void rootThatWasRemovedIsCreatedAgain() throws Exception {
+	void removedRootIsRecreated() throws Exception {
 		long before = acquire(newKey(), newOwner(), LONG);
 		two.delete().deletingChildrenIfNeeded().forPath(this.prefix);
 		assertThat(acquire(newKey(), newOwner(), LONG)).isGreaterThan(before);

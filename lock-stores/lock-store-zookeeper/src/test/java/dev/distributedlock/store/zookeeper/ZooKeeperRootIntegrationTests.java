@@ -19,12 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Servers that run alone, and an ensemble that began as one.
+ * Tests standalone servers, and an ensemble that started as a standalone server.
  */
 class ZooKeeperRootIntegrationTests {
 
 	@Test
-	void serversWithoutAnEnsembleAreRefused() throws Exception {
+	void serversWithoutAnEnsembleAreRejected() throws Exception {
 		try (TestingServer one = new TestingServer(true); TestingServer other = new TestingServer(true)) {
 			String servers = one.getConnectString() + ',' + other.getConnectString();
 			try (CuratorFramework client = ZooKeeperServers.client(servers, 10_000);
@@ -58,7 +58,7 @@ class ZooKeeperRootIntegrationTests {
 	}
 
 	@Test
-	void locksThatDoNotFitIntoAnAnswerAreNotListed() throws Exception {
+	void locksThatDoNotFitIntoAResponseAreNotListed() throws Exception {
 		ZKClientConfig small = new ZKClientConfig();
 		small.setProperty(ZKConfig.JUTE_MAXBUFFER, "2000");
 		try (TestingServer server = new TestingServer(true);

@@ -14,7 +14,7 @@ import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Servers in this JVM, clients, and looks into the servers.
+ * Creates in-process servers and clients, and inspects the servers' data.
  */
 final class ZooKeeperServers {
 
@@ -22,7 +22,7 @@ final class ZooKeeperServers {
 	}
 
 	/**
-	 * Returns the settings of a server with ports of its own, which may open late.
+	 * Returns the settings of a server with its own ports, which may open late.
 	 * @param data its folder, {@code null} for a temporary one
 	 */
 	static InstanceSpec instance(@Nullable File data) {

@@ -1,5 +1,5 @@
 /**
- * Tests of the store on ZooKeeper, on real servers in this JVM.
+ * Tests for the ZooKeeper lock store, on real servers in this JVM.
  */
 @NullMarked
 package dev.distributedlock.store.zookeeper;

@@ -76,7 +76,7 @@ class CassandraLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void locksAreHeldInTheCassandraOfTheApplication() {
+	void locksAreHeldInTheApplicationsCassandra() {
 		this.configured.withPropertyValues("distributed-lock.cassandra.create-table=true").run((context) -> {
 			assertThat(context).hasNotFailed().hasSingleBean(CassandraLockStore.class);
 			StoreMatrix.assertDescribes(context.getBean(LockStore.class));
@@ -91,7 +91,7 @@ class CassandraLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void missingTableStopsTheStartWithTheStatementThatCreatesIt() {
+	void missingTableFailsStartupWithTheCreateStatement() {
 		ApplicationContextRunner missing = this.configured
 			.withPropertyValues("distributed-lock.cassandra.table=no_locks");
 		missing.run((context) -> {
@@ -109,7 +109,7 @@ class CassandraLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void sessionWithoutKeyspaceIsNamed() {
+	void sessionWithoutKeyspaceIsReported() {
 		this.contexts
 			.withBean("own", CqlSession.class, () -> operator, (definition) -> definition.setDestroyMethodName(""))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())

@@ -32,7 +32,7 @@ class CassandraLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void absentServerIsNamed() {
+	void unavailableServerIsReported() {
 		this.contexts.withConfiguration(AutoConfigurations.of(CassandraAutoConfiguration.class))
 			.withPropertyValues("spring.cassandra.contact-points=127.0.0.1:1",
 					"spring.cassandra.local-datacenter=datacenter1")
@@ -44,7 +44,7 @@ class CassandraLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void severalSessionsAreRefused() {
+	void severalSessionsAreRejected() {
 		this.contexts.withBean("one", CqlSession.class, () -> mock(CqlSession.class))
 			.withBean("two", CqlSession.class, () -> mock(CqlSession.class))
 			.run((context) -> {
@@ -55,13 +55,13 @@ class CassandraLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void applicationWithoutSessionHearsHowToGetOne() {
+	void missingSessionIsReportedWithTheRemedy() {
 		this.contexts.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 			.contains("spring-boot-starter-cassandra"));
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(CassandraLockStore.class));

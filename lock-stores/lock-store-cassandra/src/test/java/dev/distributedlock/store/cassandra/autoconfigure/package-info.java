@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on Cassandra.
+ * Tests for the Cassandra lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.cassandra.autoconfigure;

@@ -77,7 +77,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "spring.cloud.consul.host=agent", "spring.config.import=optional:consul:agent:8500" })
-	void defaultAgentIsRefusedIfSpringCloudUsesAnother(String property) {
+	void defaultAgentIsRejectedIfSpringCloudUsesAnother(String property) {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(ConsulLockStoreAutoConfiguration.class,
 					DistributedLockAutoConfiguration.class))
@@ -98,7 +98,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(ConsulLockStore.class));
@@ -113,7 +113,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void agentThatIsAwayStopsTheStart() {
+	void unavailableAgentFailsStartup() {
 		this.contexts.withPropertyValues("distributed-lock.consul.url=http://127.0.0.1:1").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("http://127.0.0.1:1").hasLineCount(2);
@@ -123,7 +123,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void agentThatIsAwayDoesNotStopAStartThatMayGoOn() {
+	void unavailableAgentDoesNotFailStartupIfFailFastIsDisabled() {
 		this.contexts
 			.withPropertyValues("distributed-lock.consul.url=http://127.0.0.1:1",
 					"distributed-lock.consul.fail-fast=false")
@@ -133,7 +133,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "http://app:secret@127.0.0.1:8500", "localhost:8500",
 			"http://127.0.0.1:8500/v1?token=secret", "ftp://127.0.0.1" })
-	void addressThatIsNoneOfAnAgentIsRefusedAndNotShown(String url, CapturedOutput output) {
+	void invalidAgentAddressIsRejectedAndNotShown(String url, CapturedOutput output) {
 		this.contexts.withPropertyValues("distributed-lock.consul.url=" + url).run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("distributed-lock.consul")
@@ -144,7 +144,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+	void leasesAreShortUnlessConfiguredOtherwise() {
 		this.contexts.run((context) -> {
 			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
 				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));
@@ -177,7 +177,7 @@ class ConsulLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void wrongAclTokenAndMissingRightsAreToldAndNoTokenIsShown(CapturedOutput output) {
+	void wrongAclTokenAndMissingPermissionsAreReportedWithoutTheToken(CapturedOutput output) {
 		String acl = "acl { enabled = true, default_policy = \"deny\", tokens { master = \"%s\" } }".formatted(ADMIN);
 		try (ConsulServer.Cluster server = new ConsulServer.Cluster(1, acl)) {
 			ApplicationContextRunner guarded = this.contexts

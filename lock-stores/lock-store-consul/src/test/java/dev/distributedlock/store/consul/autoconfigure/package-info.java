@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on Consul.
+ * Tests for the Consul lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.consul.autoconfigure;

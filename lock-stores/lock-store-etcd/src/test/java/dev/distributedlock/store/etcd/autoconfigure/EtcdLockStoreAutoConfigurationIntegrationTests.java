@@ -84,7 +84,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientOfTheApplicationWinsAndStaysOpen() throws Exception {
+	void applicationClientTakesPrecedenceAndStaysOpen() throws Exception {
 		try (Client client = client()) {
 			this.contexts.withPropertyValues("distributed-lock.etcd.endpoints=http://127.0.0.1:1")
 				.withBean("own", Client.class, () -> client, (definition) -> definition.setDestroyMethodName(""))
@@ -94,7 +94,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void namespacesOfTheApplicationsClientsSeparateEnvironments() {
+	void clientNamespacesSeparateEnvironments() {
 		inNamespace("staging").run((staging) -> {
 			try (LockLease lease = acquire(staging)) {
 				inNamespace("staging").run((same) -> assertThat(
@@ -115,7 +115,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void severalClientsAreRefused() {
+	void severalClientsAreRejected() {
 		try (Client one = client(); Client two = client()) {
 			this.contexts.withBean("one", Client.class, () -> one)
 				.withBean("two", Client.class, () -> two)
@@ -128,7 +128,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class).doesNotHaveBean(EtcdLockStore.class));
 	}
@@ -142,14 +142,14 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutJetcdIsToldWhatToAdd() {
+	void missingJetcdIsReportedWithTheDependencyToAdd() {
 		this.contexts.withClassLoader(new FilteredClassLoader(Client.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("dev.distributedlock:lock-store-etcd"));
 	}
 
 	@Test
-	void serverThatIsAwayStopsTheStart() {
+	void unavailableServerFailsStartup() {
 		this.contexts
 			.withPropertyValues("distributed-lock.etcd.endpoints=http://127.0.0.1:1",
 					"distributed-lock.etcd.connect-timeout=1s")
@@ -178,7 +178,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void certificatesAreThoseOfTheBundle() throws Exception {
+	void certificatesComeFromTheSslBundle() throws Exception {
 		TlsMaterial material = TlsMaterial.shared();
 		try (EtcdServer.Cluster server = EtcdServer.Cluster.encrypted(material.certificate(), material.key())) {
 			ApplicationContextRunner encrypted = this.contexts
@@ -194,7 +194,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void passwordInAnAddressIsRefusedAndNotShown() {
+	void passwordInAnAddressIsRejectedAndNotShown() {
 		this.contexts.withPropertyValues("distributed-lock.etcd.endpoints=https://app:secret@127.0.0.1:1")
 			.run((context) -> {
 				FailureAnalysis analysis = StartupFailure.analysis(context);
@@ -206,7 +206,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 
 	/** As on a machine that is slow to load the client. */
 	@Test
-	void firstAnswerMayTakeLongerThanTheTimeLimitOfACommand() {
+	void firstResponseMayTakeLongerThanTheCommandTimeout() {
 		try (TcpProxy slow = new TcpProxy(URI.create(EtcdServer.SHARED.url()).getPort())) {
 			slow.silent(true);
 			CompletableFuture.delayedExecutor(2500, TimeUnit.MILLISECONDS).execute(() -> slow.silent(false));
@@ -216,7 +216,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void serverThatIsAwayDoesNotStopAStartThatMayGoOn() {
+	void unavailableServerDoesNotFailStartupIfFailFastIsDisabled() {
 		this.contexts
 			.withPropertyValues("distributed-lock.etcd.endpoints=http://127.0.0.1:1",
 					"distributed-lock.etcd.fail-fast=false")
@@ -224,7 +224,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void wrongPasswordAndForeignPrefixAreTold() throws Exception {
+	void wrongPasswordAndForbiddenPrefixAreReported() throws Exception {
 		try (EtcdServer.Cluster own = new EtcdServer.Cluster(1)) {
 			String url = own.urls().get(0);
 			try (Client admin = Client.builder().endpoints(url).build()) {
@@ -256,7 +256,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void fullDatabaseIsTold() {
+	void fullDatabaseIsReported() {
 		try (EtcdServer.Cluster full = new EtcdServer.Cluster(1, "--quota-backend-bytes", "1000")) {
 			this.contexts.withPropertyValues("distributed-lock.etcd.endpoints=" + full.urls().get(0)).run((context) -> {
 				FailureAnalysis analysis = StartupFailure.analysis(context);
@@ -268,7 +268,7 @@ class EtcdLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+	void leasesAreShortUnlessConfiguredOtherwise() {
 		this.contexts.run((context) -> {
 			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
 				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));

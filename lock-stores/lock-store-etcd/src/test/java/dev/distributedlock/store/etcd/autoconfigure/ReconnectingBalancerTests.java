@@ -44,7 +44,7 @@ class ReconnectingBalancerTests {
 	}
 
 	@Test
-	void connectionsAreMadeAnewUntilOneWorks() {
+	void reconnectsUntilAConnectionWorks() {
 		this.channel.context.execute(() -> this.balancer.acceptResolvedAddresses(ResolvedAddresses.newBuilder()
 			.setAddresses(List.of(new EquivalentAddressGroup(InetSocketAddress.createUnresolved("etcd", 2379))))
 			.build()));

@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on etcd.
+ * Tests for the etcd lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.etcd.autoconfigure;

@@ -57,17 +57,17 @@ class KafkaCredentialsIntegrationTests {
 	}
 
 	@Test
-	void wrongPasswordStopsTheStart() {
+	void wrongPasswordFailsStartup() {
 		assertRefused(as(JaasUtils.KAFKA_PLAIN_ADMIN, "wrong-secret"));
 	}
 
 	@Test
-	void userWithoutPermissionsStopsTheStart() {
+	void userWithoutPermissionsFailsStartup() {
 		assertRefused(as(JaasUtils.KAFKA_PLAIN_USER1, JaasUtils.KAFKA_PLAIN_USER1_PASSWORD));
 	}
 
 	@Test
-	void userWithPermissionsLocks() {
+	void userWithPermissionsCanLock() {
 		as(JaasUtils.KAFKA_PLAIN_ADMIN, JaasUtils.KAFKA_PLAIN_ADMIN_PASSWORD)
 			.run((context) -> context.getBean(LockRegistry.class)
 				.acquire(LockRequest.of("order", 1).waitTime(Duration.ofSeconds(20)))

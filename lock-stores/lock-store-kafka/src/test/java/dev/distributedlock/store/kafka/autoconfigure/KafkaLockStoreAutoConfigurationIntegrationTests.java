@@ -79,7 +79,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void kafkaOfTheApplicationIsTakenOver() {
+	void applicationKafkaSettingsAreUsed() {
 		this.contexts.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
 			.withPropertyValues("spring.kafka.bootstrap-servers=" + BROKER.getBrokersAsString())
 			.run((context) -> acquire(context).close());
@@ -107,14 +107,14 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void unconfiguredFactoriesBesideAnOwnAdminAreIgnored() {
+	void unconfiguredFactoriesAreIgnoredWithACustomAdmin() {
 		this.contexts.withConfiguration(AutoConfigurations.of(KafkaAutoConfiguration.class))
 			.withBean(KafkaAdmin.class, () -> admin())
 			.run((context) -> acquire(context).close());
 	}
 
 	@Test
-	void severalKafkasAreRefused() {
+	void severalKafkasAreRejected() {
 		this.contexts.withBean("one", KafkaAdmin.class, () -> admin())
 			.withBean("two", KafkaAdmin.class, () -> admin())
 			.run((context) -> {
@@ -125,7 +125,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationThatDoesNotSayWhereKafkaIsHearsWhatToSet() {
+	void missingAddressIsReportedWithThePropertyToSet() {
 		this.contexts.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 			.contains("distributed-lock.kafka.bootstrap-servers")
 			.contains("spring.kafka.bootstrap-servers"));
@@ -138,13 +138,13 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.own.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class).doesNotHaveBean(KafkaLockStore.class));
 	}
 
 	@Test
-	void otherStoreThatIsConfiguredHasNoKafka() {
+	void kafkaIsNotUsedIfAnotherStoreIsConfigured() {
 		this.own.withPropertyValues("distributed-lock.store=other")
 			.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(KafkaLockStore.class));
@@ -160,14 +160,14 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutTheStoreHearsWhatToAdd() {
+	void missingStoreIsReportedWithTheDependencyToAdd() {
 		this.own.withClassLoader(new FilteredClassLoader(KafkaLockStore.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("dev.distributedlock:lock-store-kafka"));
 	}
 
 	@Test
-	void topicThatIsMissingStopsTheStart() {
+	void missingTopicFailsStartup() {
 		this.own.withPropertyValues("distributed-lock.kafka.create-topics=false").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains(this.topic)
@@ -177,7 +177,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void topicWithAnUnsafeSettingStopsTheStart() {
+	void topicWithAnUnsafeSettingFailsStartup() {
 		this.own.run((context) -> acquire(context).close());
 		this.own.withPropertyValues("distributed-lock.kafka.partitions=2")
 			.run((context) -> assertThat(StartupFailure.analysis(context).getDescription())
@@ -186,7 +186,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void brokerThatIsAwayStopsTheStart() {
+	void unavailableBrokerFailsStartup() {
 		this.contexts
 			.withPropertyValues("distributed-lock.kafka.bootstrap-servers=127.0.0.1:1",
 					"distributed-lock.command-timeout=1s")
@@ -198,7 +198,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void brokerThatIsAwayDoesNotStopAStartThatMayGoOn() {
+	void unavailableBrokerDoesNotFailStartupIfFailFastIsDisabled() {
 		this.contexts
 			.withPropertyValues("distributed-lock.kafka.bootstrap-servers=127.0.0.1:1",
 					"distributed-lock.kafka.fail-fast=false")
@@ -206,7 +206,7 @@ class KafkaLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void valuesThatCannotBeAreRefused() {
+	void invalidValuesAreRejected() {
 		this.own.withPropertyValues("distributed-lock.kafka.partitions=0")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

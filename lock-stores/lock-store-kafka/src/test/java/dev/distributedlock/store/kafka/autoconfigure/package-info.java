@@ -1,4 +1,4 @@
-/** Tests of the auto-configuration of the store on Kafka. */
+/** Tests for the Kafka lock store auto-configuration. */
 @NullMarked
 package dev.distributedlock.store.kafka.autoconfigure;
 

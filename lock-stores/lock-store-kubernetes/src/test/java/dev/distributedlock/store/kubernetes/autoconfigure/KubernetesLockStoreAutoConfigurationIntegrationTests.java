@@ -132,7 +132,7 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void podIgnoresTheProxyForTheInternet() {
+	void podIgnoresTheInternetProxy() {
 		assertLocks(inPod(account).withSystemProperties("https.proxyHost=127.0.0.1", "https.proxyPort=1",
 				"http.nonProxyHosts="));
 	}
@@ -164,7 +164,7 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void propertiesReplaceThePod() throws IOException {
+	void propertiesOverrideThePodConfiguration() throws IOException {
 		assertLocks(outside().withPropertyValues(PROPERTY + "token-file=" + account.resolve("token")));
 		assertLocks(outside().withPropertyValues(PROPERTY + "token=" + Files.readString(account.resolve("token"))));
 	}
@@ -227,7 +227,7 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "https://app:s3cret@127.0.0.1", "localhost:6443", "https://127.0.0.1?token=s3cret",
 			"https://s3cret @host" })
-	void invalidAddressIsRefusedAndNotShown(String url) {
+	void invalidAddressIsRejectedAndNotShown(String url) {
 		failure(outside().withPropertyValues(PROPERTY + "url=" + url),
 				(analysis) -> assertThat(analysis.getDescription() + analysis.getAction())
 					.contains("https://host:6443"));
@@ -253,7 +253,7 @@ class KubernetesLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(KubernetesLockStore.class));

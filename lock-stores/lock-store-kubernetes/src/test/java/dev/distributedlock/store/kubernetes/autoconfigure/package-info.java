@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on Kubernetes.
+ * Tests for the Kubernetes lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.kubernetes.autoconfigure;

@@ -119,7 +119,7 @@ class ApplicationDatabaseIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("known")
-	void locksAreInTheDatabaseOfTheApplication(ApplicationContextRunner contexts, String database) {
+	void locksAreStoredInTheApplicationDatabase(ApplicationContextRunner contexts, String database) {
 		assertLocksAreIn(contexts, database);
 	}
 
@@ -162,7 +162,7 @@ class ApplicationDatabaseIntegrationTests {
 	}
 
 	@Test
-	void severalServersAreRefused() {
+	void severalServersAreRejected() {
 		template(PLAIN, "one", false).withPropertyValues(DATABASE + "=configured")
 			.withBean(ReactiveMongoDatabaseFactory.class,
 					() -> new SimpleReactiveMongoDatabaseFactory(new ConnectionString("mongodb://127.0.0.1:1/two")))

@@ -49,7 +49,7 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void locksAreHeldInTheDatabaseOfTheApplication() {
+	void locksAreHeldInTheApplicationDatabase() {
 		this.contexts.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url().replace("/?", "/shop?"))
 			.run((context) -> {
 				assertThat(context).hasNotFailed().hasSingleBean(MongoLockStore.class);
@@ -68,7 +68,7 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientOfTheApplicationSaysWhereLocksAreAndStaysOpen() {
+	void applicationClientDeterminesTheServersAndStaysOpen() {
 		try (MongoClient own = MongoClients.create(MongoServer.SHARED.url())) {
 			this.contexts
 				.withBean("own", MongoClient.class, () -> own, (definition) -> definition.setDestroyMethodName(""))
@@ -80,7 +80,7 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void busyPoolOfTheApplicationDoesNotDelayLocks() {
+	void busyApplicationPoolDoesNotDelayLocks() {
 		assumeTrue(MongoServer.SHARED.url().contains("replicaSet="), "A change stream needs a replica set");
 		this.contexts
 			.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1",
@@ -116,7 +116,7 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void refusedLoginIsNamedWithoutThePassword() {
+	void rejectedLoginIsReportedWithoutThePassword() {
 		int port = URI.create(MongoServer.SHARED.url()).getPort();
 		this.contexts.withPropertyValues("spring.mongodb.uri=mongodb://shop:secret@127.0.0.1:" + port + "/shop")
 			.run((context) -> {

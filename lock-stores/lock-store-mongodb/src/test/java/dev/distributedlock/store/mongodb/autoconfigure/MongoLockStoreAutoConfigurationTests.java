@@ -37,7 +37,7 @@ class MongoLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void absentServerIsNamedWithoutThePassword() {
+	void unavailableServerIsReportedWithoutThePassword() {
 		this.absent.run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("127.0.0.1:1, collection 'shop.distributed_lock'")
@@ -47,13 +47,13 @@ class MongoLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void applicationStartsWithoutAServerIfItIsAllowedTo() {
+	void applicationStartsWithoutAServerIfFailFastIsDisabled() {
 		this.absent.withPropertyValues("distributed-lock.mongodb.fail-fast=false")
 			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(MongoLockStore.class));
 	}
 
 	@Test
-	void severalClientsAreRefused() {
+	void severalClientsAreRejected() {
 		this.contexts.withBean("one", MongoClient.class, () -> mock(MongoClient.class))
 			.withBean("two", MongoClient.class, () -> mock(MongoClient.class))
 			.run((context) -> {
@@ -64,20 +64,20 @@ class MongoLockStoreAutoConfigurationTests {
 	}
 
 	@Test
-	void applicationWithoutClientHearsHowToGetOne() {
+	void missingClientIsReportedWithTheRemedy() {
 		this.contexts.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 			.contains("spring-boot-starter-mongodb"));
 	}
 
 	@Test
-	void nameThatMongoDbDoesNotAllowIsRefusedWithItsProperty() {
+	void invalidNameIsRejectedWithItsProperty() {
 		this.absent.withPropertyValues("distributed-lock.mongodb.database=a.b")
 			.run((context) -> assertThat(StartupFailure.analysis(context).getDescription())
 				.contains("distributed-lock.mongodb", "a.b"));
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class).doesNotHaveBean(MongoLockStore.class));
 	}

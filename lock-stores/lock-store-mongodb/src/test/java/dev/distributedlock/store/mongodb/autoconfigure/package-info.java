@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on MongoDB.
+ * Tests for the MongoDB lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.mongodb.autoconfigure;

@@ -77,7 +77,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void rabbitOfTheApplicationIsTakenOver() {
+	void applicationRabbitSettingsAreUsed() {
 		this.contexts
 			.withPropertyValues("spring.rabbitmq.stream.host=127.0.0.1", "spring.rabbitmq.stream.port=" + port(),
 					"spring.rabbitmq.username=guest", "spring.rabbitmq.password=wrong",
@@ -148,7 +148,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void bundleOfTheApplicationIsTrusted() throws Exception {
+	void applicationSslBundleIsTrusted() throws Exception {
 		TlsMaterial tls = TlsMaterial.shared();
 		try (TcpProxy proxy = new TcpProxy(port(), tls.serverContext().getServerSocketFactory())) {
 			ApplicationContextRunner encrypted = this.contexts.withPropertyValues(
@@ -164,14 +164,14 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientOfTheApplicationWins() {
+	void applicationClientTakesPrecedence() {
 		this.contexts.withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://127.0.0.1:1")
 			.withBean("own", EnvironmentBuilder.class, RabbitLockStoreAutoConfigurationIntegrationTests::client)
 			.run((context) -> acquire(context).close());
 	}
 
 	@Test
-	void severalClientsAreRefused() {
+	void severalClientsAreRejected() {
 		this.contexts
 			.withBean("one", EnvironmentBuilder.class, RabbitLockStoreAutoConfigurationIntegrationTests::client)
 			.withBean("two", EnvironmentBuilder.class, RabbitLockStoreAutoConfigurationIntegrationTests::client)
@@ -183,14 +183,14 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.running.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(RabbitLockStore.class));
 	}
 
 	@Test
-	void otherStoreThatIsConfiguredHasNoRabbit() {
+	void rabbitIsNotUsedIfAnotherStoreIsConfigured() {
 		this.running.withPropertyValues("distributed-lock.store=other")
 			.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(RabbitLockStore.class));
@@ -204,14 +204,14 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutTheStoreHearsWhatToAdd() {
+	void missingStoreIsReportedWithTheDependencyToAdd() {
 		this.running.withClassLoader(new FilteredClassLoader(RabbitLockStore.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("dev.distributedlock:lock-store-rabbitmq"));
 	}
 
 	@Test
-	void streamThatIsMissingStopsTheStart() {
+	void missingStreamFailsStartup() {
 		this.running.withPropertyValues("distributed-lock.rabbitmq.create-streams=false").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains(this.stream)
@@ -221,7 +221,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void wrongPasswordStopsTheStartAndIsNotShown() {
+	void wrongPasswordFailsStartupAndIsNotShown() {
 		this.contexts
 			.withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://guest:secret@127.0.0.1:" + port())
 			.run((context) -> {
@@ -232,7 +232,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void addressThatIsNoneStopsTheStartAndIsNotShown() {
+	void invalidAddressFailsStartupAndIsNotShown() {
 		for (String uri : new String[] { "rabbitmq-stream://guest:se cret@a:1", "amqp://guest:secret@a:5672",
 				"rabbitmq-stream://guest:secret@rabbit_1:5552" }) {
 			this.contexts.withPropertyValues("distributed-lock.rabbitmq.uris=" + uri).run((context) -> {
@@ -245,7 +245,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void serverThatIsAwayStopsTheStart() {
+	void unavailableServerFailsStartup() {
 		this.contexts
 			.withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://127.0.0.1:1",
 					"distributed-lock.command-timeout=1s")
@@ -257,7 +257,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void serverThatIsAwayDoesNotStopAStartThatMayGoOn() {
+	void unavailableServerDoesNotFailStartupIfFailFastIsDisabled() {
 		this.contexts.withConfiguration(AutoConfigurations.of(LockHealthContributorAutoConfiguration.class))
 			.withPropertyValues("distributed-lock.rabbitmq.uris=rabbitmq-stream://127.0.0.1:1",
 					"distributed-lock.rabbitmq.fail-fast=false", "distributed-lock.command-timeout=1s")
@@ -268,7 +268,7 @@ class RabbitLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void streamWithoutANameIsRefused() {
+	void streamWithoutANameIsRejected() {
 		this.running.withPropertyValues("distributed-lock.rabbitmq.stream=")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -1,4 +1,4 @@
-/** Tests of the auto-configuration of the store on RabbitMQ. */
+/** Tests for the RabbitMQ lock store auto-configuration. */
 @NullMarked
 package dev.distributedlock.store.rabbitmq.autoconfigure;
 

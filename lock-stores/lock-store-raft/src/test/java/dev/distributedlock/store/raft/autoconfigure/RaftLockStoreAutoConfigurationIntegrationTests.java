@@ -93,7 +93,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void bundleWithoutTrustedCertificatesStopsTheStart() throws Exception {
+	void bundleWithoutTrustedCertificatesFailsStartup() throws Exception {
 		String bundle = "spring.ssl.bundle.jks.locks.keystore.";
 		instance("n1", this.one)
 			.withPropertyValues(bundle + "location=" + TlsMaterial.shared().keyStore(), bundle + "password=changeit",
@@ -124,7 +124,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void whatIsNotSetIsNamedAtOnce() {
+	void allMissingPropertiesAreReportedTogether() {
 		this.contexts.run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("distributed-lock.raft.id")
@@ -135,7 +135,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void valuesThatCannotBeAreRefused() {
+	void invalidValuesAreRejected() {
 		instance("n2", this.one).run((context) -> assertThat(context).getFailure()
 			.rootCause()
 			.hasMessageContaining("distributed-lock.raft")
@@ -143,7 +143,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void changedPeersStopTheStart() {
+	void changedPeersFailStartup() {
 		instance("n1", this.one).run((context) -> acquire(context).close());
 		instance("n1", this.one + ",n2=127.0.0.1:1").run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
@@ -163,7 +163,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void instanceWithoutAMajorityDoesNotStartIfItIsToHaveOne() {
+	void missingMajorityFailsStartupIfFailFastIsEnabled() {
 		instance("n1", this.one + ",n2=127.0.0.1:1")
 			.withPropertyValues("distributed-lock.command-timeout=500ms", "distributed-lock.raft.fail-fast=true")
 			.run((context) -> {
@@ -175,7 +175,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void ownOptionsOfTheApplicationWin() {
+	void userDefinedOptionsTakePrecedence() {
 		this.contexts
 			.withBean(RaftLockStoreOptions.class,
 					() -> RaftLockStoreOptions.builder("n1", List.of(this.one), this.folder.resolve("own"))
@@ -189,7 +189,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class).doesNotHaveBean(RaftLockStore.class));
 	}
@@ -202,7 +202,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutTheStoreHearsWhatToAdd() {
+	void missingStoreIsReportedWithTheDependencyToAdd() {
 		instance("n1", this.one).withClassLoader(new FilteredClassLoader(RaftLockStore.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("dev.distributedlock:lock-store-raft"));

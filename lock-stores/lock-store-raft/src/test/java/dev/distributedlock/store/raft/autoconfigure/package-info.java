@@ -1,4 +1,4 @@
-/** Tests of the auto-configuration of the store on Raft. */
+/** Tests for the Raft lock store auto-configuration. */
 @NullMarked
 package dev.distributedlock.store.raft.autoconfigure;
 

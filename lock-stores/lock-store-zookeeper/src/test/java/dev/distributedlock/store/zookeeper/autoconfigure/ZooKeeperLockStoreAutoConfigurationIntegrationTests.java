@@ -49,7 +49,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 				DistributedLockAutoConfiguration.class))
 		.withPropertyValues("distributed-lock.store=zookeeper", "distributed-lock.key-prefix=" + this.prefix,
 				"distributed-lock.zookeeper.connect-string=" + server.getConnectString(),
-				// The server answers when its disk has each record.
+				// The server responds only after each write has reached its disk.
 				"distributed-lock.zookeeper.connect-timeout=10s");
 
 	@BeforeAll
@@ -63,7 +63,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void locksAreHeldInZooKeeperAndTheClientEndsWithTheContext() throws Exception {
+	void locksAreHeldInZooKeeperAndTheClientIsClosedWithTheContext() throws Exception {
 		CuratorFramework[] used = new CuratorFramework[1];
 		try (CuratorFramework looker = client()) {
 			this.contexts.run((context) -> {
@@ -85,7 +85,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void clientOfTheApplicationWinsAndStaysOpen(CapturedOutput output) {
+	void applicationClientTakesPrecedenceAndStaysOpen(CapturedOutput output) {
 		CuratorFramework client = client();
 		try {
 			this.contexts.withPropertyValues("distributed-lock.zookeeper.connect-string=127.0.0.1:1")
@@ -101,7 +101,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void namespaceOfTheApplicationsClientContainsTheLocksAndIsReported() {
+	void clientNamespaceContainsTheLocksAndIsReported() {
 		try (CuratorFramework client = client()) {
 			this.contexts
 				.withBean(CuratorFramework.class, () -> client.usingNamespace("staging"),
@@ -118,7 +118,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void severalClientsAreRefused() {
+	void severalClientsAreRejected() {
 		try (CuratorFramework one = client(); CuratorFramework two = client()) {
 			this.contexts.withBean("one", CuratorFramework.class, () -> one)
 				.withBean("two", CuratorFramework.class, () -> two)
@@ -131,7 +131,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void clientThatIsNotStartedIsRefused() {
+	void clientThatIsNotStartedIsRejected() {
 		try (CuratorFramework client = CuratorFrameworkFactory.newClient(server.getConnectString(),
 				new RetryOneTime(100))) {
 			this.contexts.withBean(CuratorFramework.class, () -> client)
@@ -140,14 +140,14 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void otherStoreOfTheApplicationWins() {
+	void userDefinedStoreTakesPrecedence() {
 		this.contexts.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasSingleBean(LockStore.class)
 				.doesNotHaveBean(ZooKeeperLockStore.class));
 	}
 
 	@Test
-	void otherStoreThatIsConfiguredHasNoZooKeeper() {
+	void zooKeeperIsNotUsedIfAnotherStoreIsConfigured() {
 		this.contexts.withPropertyValues("distributed-lock.store=other")
 			.withBean("own", LockStore.class, InMemoryLockStore::new)
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ZooKeeperLockStore.class));
@@ -163,14 +163,14 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void applicationWithoutCuratorIsToldWhatToAdd() {
+	void missingCuratorIsReportedWithTheDependencyToAdd() {
 		this.contexts.withClassLoader(new FilteredClassLoader(CuratorFramework.class))
 			.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
 				.contains("dev.distributedlock:lock-store-zookeeper"));
 	}
 
 	@Test
-	void serverThatIsAwayStopsTheStart() {
+	void unavailableServerFailsStartup() {
 		this.contexts
 			.withPropertyValues("distributed-lock.zookeeper.connect-string=127.0.0.1:1",
 					"distributed-lock.zookeeper.connect-timeout=300ms")
@@ -183,7 +183,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void serverThatIsAwayDoesNotStopAStartThatMayGoOn() {
+	void unavailableServerDoesNotFailStartupIfFailFastIsDisabled() {
 		this.contexts
 			.withPropertyValues("distributed-lock.zookeeper.connect-string=127.0.0.1:1",
 					"distributed-lock.zookeeper.connect-timeout=300ms", "distributed-lock.zookeeper.fail-fast=false")
@@ -191,7 +191,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void nodesOfAUserAreNotForOthers() {
+	void nodesOfOneUserAreInaccessibleToOthers() {
 		this.contexts
 			.withPropertyValues("distributed-lock.zookeeper.root=/guarded", "distributed-lock.zookeeper.username=app",
 					"distributed-lock.zookeeper.password=right")
@@ -207,7 +207,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void rootThatIsNoPathIsRefused() {
+	void invalidRootPathIsRejected() {
 		this.contexts.withPropertyValues("distributed-lock.zookeeper.root=locks/")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
@@ -215,7 +215,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void leasesAreShortUnlessTheApplicationSaysOtherwise() {
+	void leasesAreShortUnlessConfiguredOtherwise() {
 		this.contexts.run((context) -> {
 			try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1))) {
 				assertThat(lease.remaining()).isLessThan(Duration.ofSeconds(10));
@@ -233,7 +233,7 @@ class ZooKeeperLockStoreAutoConfigurationIntegrationTests {
 	}
 
 	@Test
-	void noThreadOfTheClientIsLeft() {
+	void noClientThreadIsLeft() {
 		this.contexts.run((context) -> acquire(context).close());
 		LibraryThreads.assertNone("distributed-lock-zookeeper");
 	}

@@ -47,7 +47,7 @@ class ZooKeeperTlsIntegrationTests {
 		settings.setProperty("dataDir", folder.resolve("data").toString());
 		settings.setProperty("secureClientPort", Integer.toString(this.port));
 		settings.setProperty("admin.enableServer", "false");
-		// The server makes system properties of these.
+		// The server turns these into system properties.
 		settings.setProperty("serverCnxnFactory", "org.apache.zookeeper.server.NettyServerCnxnFactory");
 		settings.setProperty("ssl.keyStore.location", material.keyStore().toString());
 		settings.setProperty("ssl.keyStore.password", "changeit");
@@ -80,7 +80,7 @@ class ZooKeeperTlsIntegrationTests {
 	}
 
 	@Test
-	void certificatesAreThoseOfTheBundle(@TempDir Path other) throws Exception {
+	void certificatesComeFromTheSslBundle(@TempDir Path other) throws Exception {
 		long before = files();
 		runner(TlsMaterial.shared(), "20s").run((context) -> {
 			assertThat(context).hasNotFailed();

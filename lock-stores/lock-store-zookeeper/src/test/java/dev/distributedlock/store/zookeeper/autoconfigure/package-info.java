@@ -1,5 +1,5 @@
 /**
- * Tests of the auto-configuration of the store on ZooKeeper.
+ * Tests for the ZooKeeper lock store auto-configuration.
  */
 @NullMarked
 package dev.distributedlock.store.zookeeper.autoconfigure;
