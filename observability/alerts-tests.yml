@@ -37,7 +37,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: shop, lock_name: stock, reason: expired }
             exp_annotations:
-              summary: Lock stock of shop was lost while its holder worked (expired)
+              summary: Lock stock of shop was lost while it was held (expired)
               runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-lock-was-lost
     promql_expr_test:
       - expr: count by (alertname, lock_name) (ALERTS{alertstate="firing"})

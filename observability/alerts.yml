@@ -6,21 +6,21 @@ groups:
         expr: sum by (job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown"}[10m])) > 0
         labels: { severity: critical }
         annotations:
-          summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while its holder worked ({{ $labels.reason }})"
+          summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-lock-was-lost
 
       - alert: DistributedLockStoreFails
-        # Longer than the range, so that a single failure does not fire. One instance of many that is cut off does not either.
+        # Longer than the range, so that a single failure does not fire the alert. Neither does one disconnected instance out of many.
         expr: |
           sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="error"}[4m]))
             / sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count[4m])) > 0.1
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} cannot be acquired: the store fails"
+          summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} cannot be acquired: the store is failing"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-fails
 
-      # The same for locks that are used every few minutes. A single outage of the store counts once, however often it is asked.
+      # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
         expr: |
           count_over_time((sum by (job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
@@ -28,7 +28,7 @@ groups:
               / sum by (job, lock_name) (increase(distributed_lock_acquire_seconds_count[30m])) > 0.5
         labels: { severity: critical }
         annotations:
-          summary: "Most of the few calls for lock {{ $labels.lock_name }} of {{ $labels.job }} fail: the store fails"
+          summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-fails
 
       - alert: DistributedLockRenewalsFail
@@ -36,7 +36,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "Leases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not renewed in time"
+          summary: "Leases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not being renewed in time"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#renewals-fail
 
       - alert: DistributedLockTimeouts
@@ -46,7 +46,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the calls do not get lock {{ $labels.lock_name }} of {{ $labels.job }}"
+          summary: "{{ $value | humanizePercentage }} of calls time out waiting for lock {{ $labels.lock_name }} of {{ $labels.job }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#calls-do-not-get-their-lock
 
       # Instances that do not lead an election always wait for its lock.
@@ -57,21 +57,21 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $value }} callers wait for lock {{ $labels.lock_name }} of {{ $labels.job }}, and there have been many for 5 minutes"
+          summary: "{{ $value }} callers are waiting for lock {{ $labels.lock_name }} of {{ $labels.job }}, and the queue has been long for 5 minutes"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#many-callers-wait
 
       - alert: DistributedLockReleasesUnconfirmed
         expr: sum by (job, lock_name) (increase(distributed_lock_hold_seconds_count{outcome="unconfirmed"}[10m])) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Releases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not confirmed: others may wait for its lease to end"
+          summary: "Releases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not confirmed: other callers may have to wait for its lease to expire"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#releases-are-not-confirmed
 
       - alert: DistributedLockDeadlock
         expr: sum by (job, lock_name) (increase(distributed_lock_deadlocks_total[10m])) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Callers of {{ $labels.job }} wait for each other's locks; one of them waits for {{ $labels.lock_name }}"
+          summary: "Callers in {{ $labels.job }} are deadlocked; one of them is waiting for {{ $labels.lock_name }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#deadlocks
 
       - alert: DistributedLockNoLeader
@@ -79,5 +79,5 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: "No instance of {{ $labels.job }} leads {{ $labels.lock_name }}"
+          summary: "No instance of {{ $labels.job }} is the leader of {{ $labels.lock_name }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#no-instance-leads

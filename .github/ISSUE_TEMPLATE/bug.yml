@@ -6,7 +6,7 @@ body:
     id: problem
     attributes:
       label: What happens, and what did you expect?
-      description: With the smallest code or test that shows it, and the messages and stack traces of the log.
+      description: Include a minimal example or test that reproduces the problem, and the log messages and stack traces.
     validations:
       required: true
   - type: input
@@ -20,5 +20,5 @@ body:
     id: start
     attributes:
       label: The log line that begins with "Distributed locks:"
-      description: It names the store, its version and its topology. Configuration of `distributed-lock.*` helps, too.
+      description: It names the store, its version and its topology. Your `distributed-lock.*` configuration also helps.
       render: text

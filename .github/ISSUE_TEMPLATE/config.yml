@@ -5,4 +5,4 @@ contact_links:
     about: Please report it privately.
   - name: Questions and answers
     url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/faq.md
-    about: Perhaps yours is among them.
+    about: Your question may already be answered in the FAQ.

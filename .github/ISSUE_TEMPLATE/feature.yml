@@ -6,7 +6,7 @@ body:
     id: problem
     attributes:
       label: What do you want to do?
-      description: The case, not the solution. Who competes for what, and what goes wrong today?
+      description: Describe the use case, not the solution. Who competes for what, and what goes wrong today?
     validations:
       required: true
   - type: textarea
@@ -18,9 +18,9 @@ body:
     id: store
     attributes:
       label: Store
-      description: If it matters
+      description: The store that you use, if it is relevant.
       placeholder: Redis 7, PostgreSQL 17
   - type: textarea
     id: today
     attributes:
-      label: How do you manage without it?
+      label: What is your current workaround?
