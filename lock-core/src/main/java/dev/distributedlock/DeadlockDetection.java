@@ -1,26 +1,19 @@
 package dev.distributedlock;
 
-/**
- * What happens to callers that wait for each other's locks. A deadlock that is not
- * detected ends with a wait time.
- */
+/** How deadlocks are handled, that is, callers that wait for each other's locks. An undetected deadlock lasts until the wait time of one of the callers expires. */
 public enum DeadlockDetection {
 
-	/** Nothing: they wait until one of their wait times has passed. */
+	/** No detection: the callers wait until one of their wait times expires. */
 	OFF,
 
-	/**
-	 * If they run in one instance, the log names all of them after two seconds. They keep
-	 * waiting. Nothing is sent to the store, so deadlocks between instances are not
-	 * detected.
-	 */
+	/** Deadlocks within one instance are logged after two seconds, with all callers involved. The callers keep waiting. Nothing is sent to the store, so deadlocks between instances are not detected. */
 	REPORT,
 
 	/**
-	 * The log names all of them, and one of them receives a {@link LockDeadlockException}
+	 * Deadlocks are logged with all callers involved, and one of them receives a {@link LockDeadlockException}
 	 * so that the others can continue. This includes deadlocks between instances that all
 	 * have this setting. To detect those, a caller that holds locks and has waited for a
-	 * second sends further commands to the store.
+	 * second sends additional commands to the store.
 	 */
 	FAIL
 

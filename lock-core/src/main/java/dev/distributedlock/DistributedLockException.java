@@ -36,7 +36,7 @@ public abstract class DistributedLockException extends RuntimeException {
 	}
 
 	/**
-	 * Returns the name of the lock concerned. Unlike the message, it contains no part of
+	 * Returns the name of the affected lock. Unlike the message, it contains no part of
 	 * the key and therefore no personal data.
 	 * @return the name, empty if it is not known or if the exception does not concern a
 	 * single lock

@@ -1,10 +1,7 @@
 package dev.distributedlock;
 
-/**
- * Detects the output of {@link Object#toString()}, such as
- * {@code com.example.Item@1b2c3d}, in a text. Such a text differs from object to object.
- */
-// Matches the form and does not look up the class, because names in a caller's text must
+/** Detects the output of {@link Object#toString()}, such as {@code com.example.Item@1b2c3d}, in a string. Such a string differs from object to object. */
+// Matches the pattern and does not look up the class, because names in a caller's string must
 // not trigger class loading. Addresses such as pat.Lee@cafe.example continue after the
 // digits, and pat.Lee@cafe has too few digits.
 final class IdentityHash {
@@ -32,7 +29,7 @@ final class IdentityHash {
 		return false;
 	}
 
-	/** Returns the end of the digits of a hash, negative if there is none. */
+	/** Returns the index after the last digit of a hash, or a negative value if there is no hash. */
 	private static int endOfHash(String text, int start) {
 		int end = start;
 		while (end < text.length() && isDigit(text.charAt(end))) {

@@ -2,9 +2,7 @@ package dev.distributedlock;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Thrown when a value cannot be used as the key of a lock, before any I/O.
- */
+/** Thrown when a value cannot be used as a lock key. The check happens before any I/O. */
 public class InvalidLockKeyException extends DistributedLockException {
 
 	private static final long serialVersionUID = 1L;

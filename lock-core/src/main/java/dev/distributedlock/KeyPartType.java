@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cached facts about a class whose values are used as parts of keys.
+ * Cached facts about a class whose values are used as key parts.
  */
 final class KeyPartType {
 
@@ -22,10 +22,7 @@ final class KeyPartType {
 
 	};
 
-	/**
-	 * The types of the JDK. A {@link ClassValue} would stay in these classes after the
-	 * application was undeployed, and with it the class loader of this one.
-	 */
+	/** Cache for JDK types. A {@link ClassValue} would stay attached to these classes after the application is undeployed, and leak the class loader of this class. */
 	private static final Map<Class<?>, KeyPartType> JDK_TYPES = new ConcurrentHashMap<>();
 
 	private final Class<?> type;
@@ -53,15 +50,13 @@ final class KeyPartType {
 		return known;
 	}
 
-	/**
-	 * Returns why no instance can be a part of a key, including instances of subclasses.
-	 */
+	/** Returns the reason why no instance of this class or its subclasses can be a key part. */
 	@Nullable String refusal() {
 		return (this.refusal == null && Modifier.isFinal(this.type.getModifiers())) ? refusalOfInstances()
 				: this.refusal;
 	}
 
-	/** Returns why instances of exactly this class cannot be parts of a key. */
+	/** Returns the reason why instances of exactly this class cannot be key parts. */
 	@Nullable String refusalOfInstances() {
 		return (this.refusal == null && this.unboxing == null && !hasOwnText(this.type))
 				? "A part of a lock key must have its own text, but " + this.type.getTypeName()
@@ -74,7 +69,7 @@ final class KeyPartType {
 			return type.isPrimitive() || type.isArray()
 					|| type.getMethod("toString").getDeclaringClass() != Object.class;
 		}
-		// A native image has no reflection data for the type. A text with an identity
+		// A native image has no reflection data for the type. A string with an identity
 		// hash is still rejected.
 		catch (NoSuchMethodException ex) {
 			return true;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * not run.
  * <p>
  * The message does not name the holder, because some frameworks send it to remote
- * clients. {@link #holder()} and the stack trace do.
+ * clients. The holder is available from {@link #holder()} and appears in the stack trace.
  */
 public class LockBusyException extends DistributedLockException {
 
@@ -18,7 +18,7 @@ public class LockBusyException extends DistributedLockException {
 
 	private final @Nullable Duration waitTime;
 
-	// The store's answer is of no use to another process.
+	// The store's response is of no use to another process.
 	private final transient @Nullable LockHolder holder;
 
 	/**
@@ -34,7 +34,7 @@ public class LockBusyException extends DistributedLockException {
 	 * @param message what happened, to which lock, with which consequence
 	 * @param lockName the name of the lock
 	 * @param waitTime how long the caller waited
-	 * @param holder the holder when the store was last asked
+	 * @param holder the holder when the store was last queried
 	 */
 	public LockBusyException(String message, @Nullable String lockName, @Nullable Duration waitTime,
 			@Nullable LockHolder holder) {
@@ -52,7 +52,7 @@ public class LockBusyException extends DistributedLockException {
 	}
 
 	/**
-	 * Returns who held the lock when the store was last asked.
+	 * Returns who held the lock when the store was last queried.
 	 * @return the holder, empty if it is not known
 	 */
 	public Optional<LockHolder> holder() {

@@ -14,24 +14,24 @@ import org.jspecify.annotations.Nullable;
  * A key is a list of parts. Each part is escaped ({@code % : { }} and control characters
  * become {@code %XX}) and the parts are joined with {@code ':'}, so that different lists
  * of parts always give different keys: {@code of("a:b", "c")} and {@code of("a", "b:c")}
- * differ. Text is compared literally: case-sensitive and without Unicode normalization.
+ * differ. Strings are compared literally: case-sensitive and without Unicode normalization.
  * <p>
- * A part is text, a number, an enum constant (its name), {@code byte[]} (hexadecimal),
+ * A part is a string, a number, an enum constant (its name), {@code byte[]} (hexadecimal),
  * {@code char[]}, or another value with a meaningful {@code toString()}. An
  * {@link Optional} and a Kotlin value class are replaced by their content, and a key by
  * its parts. Numbers that are equal by {@link java.math.BigDecimal#compareTo} give the
  * same part: {@code 1.0} equals {@code 1}.
  * <p>
  * Values that cannot identify a lock are rejected with {@link InvalidLockKeyException}
- * before any I/O: {@code null}, blank text, malformed UTF-16 (which several clients would
+ * before any I/O: {@code null}, blank strings, malformed UTF-16 (which several clients would
  * map to one key), keys longer than {@value #MAX_BYTES} bytes in UTF-8, collections and
- * arrays, objects whose text contains an identity hash ({@code Item@1b2c3d}), and types
- * whose text differs between instances of the application, such as
+ * arrays, objects whose string form contains an identity hash ({@code Item@1b2c3d}), and types
+ * whose string form differs between instances of the application, such as
  * {@link java.util.Date}.
  */
 public final class LockKey {
 
-	/** The longest key, in bytes of its UTF-8 form after escaping. */
+	/** The maximum key length, in UTF-8 bytes after escaping. */
 	public static final int MAX_BYTES = 512;
 
 	private final String value;
@@ -43,7 +43,7 @@ public final class LockKey {
 	/**
 	 * Creates a key from parts.
 	 * @param first the first part, usually the lock's name
-	 * @param more the other parts: text, numbers, enums, UUIDs, dates and other values
+	 * @param more the other parts: strings, numbers, enums, UUIDs, dates and other values
 	 * with a meaningful {@code toString()}
 	 * @return the key
 	 * @throws InvalidLockKeyException if a part cannot identify a lock
@@ -69,11 +69,11 @@ public final class LockKey {
 	}
 
 	/**
-	 * Parses the {@linkplain #value() text} of a key, as supplied by a store or an
+	 * Parses the {@linkplain #value() string form} of a key, as supplied by a store or an
 	 * operator.
-	 * @param value the escaped and joined text
+	 * @param value the escaped and joined string
 	 * @return the key
-	 * @throws InvalidLockKeyException if the text is not a valid key
+	 * @throws InvalidLockKeyException if the string is not a valid key
 	 */
 	public static LockKey parse(String value) {
 		Objects.requireNonNull(value, "'value' must not be null");
@@ -89,7 +89,7 @@ public final class LockKey {
 	 * {@code LockKey.of("pages", LockKey.digest(url))}.
 	 * @param first the first part
 	 * @param more the other parts
-	 * @return the SHA-256 digest of the parts, 43 characters of Base64 for URLs;
+	 * @return the SHA-256 digest of the parts, 43 characters of URL-safe Base64;
 	 * different lists of parts have different digests
 	 * @throws InvalidLockKeyException if a part cannot identify a lock
 	 */
@@ -98,9 +98,9 @@ public final class LockKey {
 	}
 
 	/**
-	 * Returns the text of a value as part of a key, before escaping.
+	 * Returns the string form of a key part, before escaping.
 	 * @param part the value
-	 * @return its text, the same for equal values
+	 * @return the string, the same for equal values
 	 * @throws InvalidLockKeyException if it cannot identify a lock
 	 */
 	public static String stringOf(Object part) {
@@ -108,9 +108,10 @@ public final class LockKey {
 	}
 
 	/**
-	 * Returns whether this key consists of the parts of another one, and possibly more.
-	 * @param first the key with the first parts, such as the name of a lock
-	 * @return whether it does
+	 * Returns whether this key starts with all parts of another key.
+	 *
+	 * @param first the key with the leading parts, such as a lock name
+	 * @return {@code true} if this key equals the given key or extends it with further parts
 	 */
 	public boolean isWithin(LockKey first) {
 		return this.value.startsWith(first.value)
@@ -118,8 +119,8 @@ public final class LockKey {
 	}
 
 	/**
-	 * Returns the escaped and joined text of this key, as used by stores.
-	 * @return the text: never blank, and without control characters or braces
+	 * Returns the escaped and joined string form of this key, as used by stores.
+	 * @return the string: never blank, and without control characters or braces
 	 */
 	public String value() {
 		return this.value;
@@ -137,12 +138,11 @@ public final class LockKey {
 		return (part instanceof LockKey key) ? key.value : escape(KeyPart.text(part));
 	}
 
-	// Until code is fully compiled, a copy takes less time than a call for each
-	// character.
+	// Before JIT warm-up, copying the characters is faster than one call per character.
 	@SuppressWarnings("LoopOverCharArray")
 	private static String escape(String part) {
 		for (char c : part.toCharArray()) {
-			// Most parts have only characters that need no second look.
+			// Fast path: most parts contain only characters that need no further check.
 			if (c < ' ' || c > 'z' || c == '%' || c == ':') {
 				return escapeAll(wellFormed(part));
 			}
@@ -171,7 +171,7 @@ public final class LockKey {
 	}
 
 	private static LockKey checked(String value) {
-		// A character has at most three bytes.
+		// A character takes at most three bytes.
 		int bytes = (value.length() > MAX_BYTES / 3) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
 		if (bytes > MAX_BYTES) {
 			throw new InvalidLockKeyException("A lock key of " + bytes + " bytes in UTF-8 is too long: the limit is "

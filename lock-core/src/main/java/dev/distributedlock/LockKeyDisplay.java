@@ -15,10 +15,9 @@ public enum LockKeyDisplay {
 
 	/**
 	 * Shows a fingerprint such as {@code sha256/1b4f0e98}: the first four bytes of the
-	 * SHA-256 hash of the key's UTF-8 text. Operators can distinguish keys and check a
+	 * SHA-256 hash of the key's UTF-8 bytes. Operators can distinguish keys and check a
 	 * guess ({@code printf %s orders:42 | sha256sum}) without personal data in the
-	 * output. Anybody else can check all possible guesses, unless there is a
-	 * {@linkplain #useSecret secret}.
+	 * output. Anybody else can find a key by brute force, unless a {@linkplain #useSecret secret} is set.
 	 */
 	FINGERPRINT,
 
@@ -27,19 +26,16 @@ public enum LockKeyDisplay {
 
 	private static final int HASH_BYTES = 4;
 
-	/**
-	 * Characters that change how a log is read: line ends, invisible ones, and those that
-	 * turn the direction of writing.
-	 */
+	/** Characters that can mislead the reader of a log: line breaks, invisible characters, and bidirectional control characters. */
 	private static final Pattern MISLEADING = Pattern.compile("[\\p{Cc}\\p{Cf}\\x{2028}\\x{2029}]");
 
-	// Static, because fingerprints must be equal wherever they are shown, also by code
+	// Static, because fingerprints must be equal wherever they are shown, even by code
 	// that no application configures.
 	private static volatile @Nullable Mac secret;
 
 	/**
-	 * Makes fingerprints depend on a secret, so that only its owners can check guesses.
-	 * They are then the first bytes of the HMAC-SHA-256, for all locks of this JVM.
+	 * Sets a secret for fingerprints, so that only those who know it can check guesses. Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
+	 *
 	 * @param text the secret, the same for all instances; {@code null} for none
 	 */
 	public static void useSecret(@Nullable String text) {
@@ -50,17 +46,18 @@ public enum LockKeyDisplay {
 	}
 
 	/**
-	 * Returns whether fingerprints depend on a secret.
-	 * @return whether only its owners can check guesses
+	 * Returns whether fingerprints are computed with a secret (HMAC).
+	 *
+	 * @return {@code true} if a secret is set
 	 */
 	public static boolean hasSecret() {
 		return secret != null;
 	}
 
 	/**
-	 * Returns the text for a key: {@code orders:42}, or {@code sha256/1b4f0e98}.
+	 * Returns the display form of a key: {@code orders:42}, or {@code sha256/1b4f0e98}.
 	 * @param key the identity of the lock
-	 * @return the text, equal for equal keys
+	 * @return the string, equal for equal keys
 	 */
 	public String text(LockKey key) {
 		if (this == PLAIN) {
@@ -76,7 +73,7 @@ public enum LockKeyDisplay {
 	 * {@code orders:sha256/1b4f0e98}.
 	 * @param name the name of the lock
 	 * @param key the identity of the lock
-	 * @return the text, equal for equal locks
+	 * @return the string, equal for equal locks
 	 */
 	public String identity(String name, LockKey key) {
 		return (this == PLAIN) ? key.value() : name + ':' + text(key);
@@ -88,7 +85,7 @@ public enum LockKeyDisplay {
 	 * the name only. Characters that would mislead the reader of a log are escaped.
 	 * @param name the name of the lock
 	 * @param key the identity of the lock
-	 * @return the text
+	 * @return the description
 	 */
 	public String describe(String name, LockKey key) {
 		return printable((key.value().equals(name)) ? "'" + name + "'" : "'" + name + "' (key " + text(key) + ")");

@@ -13,13 +13,13 @@ public record LockLostEvent(String name, LockKey key, long token, Reason reason)
 	/** Why a lease was lost. */
 	public enum Reason {
 
-		/** The lease time has passed without a successful renewal. */
+		/** The lease expired without a successful renewal. */
 		EXPIRED,
 
 		/** The store reports that this holder no longer holds the lock. */
 		NOT_HELD,
 
-		/** An operator has taken the lock away. */
+		/** An operator has revoked the lock. */
 		REVOKED,
 
 		/** The registry was closed before the holder had finished. */

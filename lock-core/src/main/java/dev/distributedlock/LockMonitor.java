@@ -41,19 +41,17 @@ public interface LockMonitor {
 	 * Asks the store which instance holds a lock. Blocks for one round trip.
 	 * @param key the identity of the lock
 	 * @return the holder, empty if the lock is free or the store does not know
-	 * @throws LockStoreException if the store does not answer
+	 * @throws LockStoreException if the store does not respond
 	 */
 	Optional<LockHolder> findHolder(LockKey key);
 
 	/**
-	 * Asks the stores in use for the locks that any instance holds or waits for. Blocks
-	 * for one round trip to each store. Omits stores that cannot list their locks, unless
-	 * none can.
-	 * @param within returns only this lock and those whose key continues this one, such
-	 * as all locks with a name; {@code null} for all
+	 * Queries the stores in use for the locks that any instance holds or waits for. Blocks for one round trip to each store. Stores that cannot list their locks are skipped, unless none can.
+	 *
+	 * @param within restricts the result to this key and the keys that start with its parts, such as all locks with one name; {@code null} for all locks
 	 * @param limit the maximum number of locks to return from each store
-	 * @return the locks by the name of their store, in any order
-	 * @throws LockStoreException if a store does not answer
+	 * @return the locks by store name, in no particular order
+	 * @throws LockStoreException if a store does not respond
 	 * @throws UnsupportedOperationException if no store can list its locks
 	 */
 	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
@@ -61,14 +59,13 @@ public interface LockMonitor {
 	}
 
 	/**
-	 * Asks the stores in use as {@link #stored(LockKey, int)} does, but omits stores that
-	 * do not answer, unless none does.
-	 * @param within returns only this lock and those whose key continues this one;
-	 * {@code null} for all
+	 * Queries the stores in use as {@link #stored(LockKey, int)} does, but skips stores that do not respond, provided that at least one does.
+	 *
+	 * @param within restricts the result to this key and the keys that start with its parts; {@code null} for all locks
 	 * @param limit the maximum number of locks to return from each store
-	 * @param silent receives the name of each store that does not answer, and its failure
-	 * @return the locks by the name of their store, in any order
-	 * @throws LockStoreException if no store answers
+	 * @param silent receives the name and the failure of each store that does not respond
+	 * @return the locks by store name, in no particular order
+	 * @throws LockStoreException if no store responds
 	 * @throws UnsupportedOperationException if no store can list its locks
 	 */
 	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit,
@@ -77,13 +74,13 @@ public interface LockMonitor {
 	}
 
 	/**
-	 * Ends a grant of any instance, as if its lease had expired. Blocks for one round
-	 * trip. The previous holder may continue to work until it learns of the loss.
+	 * Revokes a grant of any instance, as if its lease had expired. Blocks for one round
+	 * trip. The previous holder may continue to work until it detects the loss.
 	 * @param key the identity of the lock
 	 * @param token a fencing token of the grant
 	 * @return {@code false} if no grant with that token holds the lock
-	 * @throws LockStoreException if the store does not answer; the grant may have ended
-	 * @throws UnsupportedOperationException if the store cannot end grants
+	 * @throws LockStoreException if the store does not respond; the grant may have ended
+	 * @throws UnsupportedOperationException if the store cannot revoke grants
 	 */
 	default boolean revokeGrant(LockKey key, long token) {
 		throw new UnsupportedOperationException("Grants of other instances cannot be ended");

@@ -16,9 +16,8 @@ import org.jspecify.annotations.Nullable;
  * the code has returned. If the code itself throws an exception, the caller always
  * receives that exception, with the loss added as a suppressed one.
  * <p>
- * <strong>Transactions.</strong> Begin them in the code, so that they commit before the
- * lock is released. If a Spring transaction is already active, the operations of the
- * application context behave like {@code @DistributedLock}: they hold the lock until that
+ * <strong>Transactions.</strong> Start transactions inside the callback, so that they commit before the
+ * lock is released. If a Spring transaction is already active, the {@code LockOperations} bean behaves like {@code @DistributedLock}: it holds the lock until that
  * transaction has completed, and not only until the code has returned. A
  * {@link LockRegistry} leaves this to its caller.
  */
@@ -69,8 +68,7 @@ public interface LockOperations {
 
 	/**
 	 * Runs code under a lock. This form is for languages without checked exceptions, such
-	 * as Kotlin: <code>locks.execute(request) { lease -&gt; ... }</code>. Exceptions of
-	 * the code are passed to the caller unchanged.
+	 * as Kotlin: <code>locks.execute(request) { lease -&gt; ... }</code>. Exceptions thrown by the code are propagated to the caller unchanged.
 	 * @param <T> the type of the result
 	 * @param request what to lock
 	 * @param body the code

@@ -11,11 +11,10 @@ import dev.distributedlock.internal.LockSequence;
  * Grants distributed locks.
  * <p>
  * Acquisition is re-entrant within a call context: a thread that already holds a key gets
- * a nested lease with the same token, without a request to the store. The exception is a
- * request for a lease that is longer than the remaining one, if that is not renewed. The
+ * a nested lease with the same token, without a request to the store. The store is contacted only if the current lease is not renewed and the nested request asks for more time than remains. The
  * lock is released when the last lease of the grant is closed.
  * <p>
- * <strong>Who excludes whom.</strong> Calls of different contexts exclude each other.
+ * <strong>Mutual exclusion.</strong> Calls from different contexts exclude each other.
  * Nested calls under one outer lock share its grant and do not exclude each other, even
  * if they run in parallel on threads that the lease was
  * {@linkplain LockContext#attach(LockLease) attached} to. A lease from {@code acquire}
@@ -24,15 +23,12 @@ import dev.distributedlock.internal.LockSequence;
  * {@code acquireAsync} ignores what its thread has acquired and re-enters only attached
  * leases.
  * <p>
- * <strong>After a loss.</strong> Once a call of the annotation or of
- * {@link LockOperations} has lost a lock, nested acquisitions of that lock fail with a
+ * <strong>After a loss.</strong> Once an annotated method or a {@link LockOperations} call has lost a lock, nested acquisitions of that lock fail with a
  * {@link LockLostException} whose {@link LockLostException#workMayHaveTakenEffect()} is
- * {@code false}, because their body did not run. A lost lease that was acquired by hand
- * does not prevent a new acquisition, since it may have been forgotten; it is logged once
- * if it is not closed soon.
+ * {@code false}, because their body did not run. A lost lease that was acquired manually does not prevent a new acquisition, since it may have been forgotten; this is logged once if the lease is not closed soon.
  * <p>
- * Threads of one instance that request the same key wait in one line, first come, first
- * served, and only the first of them asks the store. The order between instances is
+ * Threads of one instance that request the same key wait in one queue, first come, first
+ * served, and only the first of them contacts the store. The order between instances is
  * undefined.
  * <p>
  * A call context is a thread, not a coroutine or an event loop. A thread that has
@@ -47,7 +43,7 @@ import dev.distributedlock.internal.LockSequence;
  * active. Code that acquires a lock in a transaction must close the lease after the
  * transaction has completed, or use {@link LockOperations}. A transaction that is about
  * to commit on a thread whose {@link LockContext} contains a lost lease is rolled back,
- * unless that lease was acquired by hand and lost before the transaction began.
+ * unless that lease was acquired manually and lost before the transaction began.
  *
  * <pre>{@code
  * try (LockLease lease = locks.acquire(LockRequest.of("orders", order.id()))) {
@@ -64,15 +60,14 @@ public interface LockRegistry {
 	 * @throws LockBusyException if another holder kept the lock for the whole wait time
 	 * @throws LockInterruptedException if the thread was interrupted before or while
 	 * waiting; its interrupt flag stays set and no lock is left behind
-	 * @throws LockStoreException if the store failed or did not answer in time; nothing
+	 * @throws LockStoreException if the store failed or did not respond in time; nothing
 	 * stays locked for longer than the lease time
 	 * @throws LockShutdownException if the registry is closed, or is closed while waiting
-	 * @throws LockDeadlockException if the caller shares the lock and requests it
-	 * exclusively or with fewer holders, or if it was chosen to end a deadlock
-	 * @throws LockLostException if an enclosing call of the annotation or of
-	 * {@link LockOperations} has lost this lock
+	 * @throws LockDeadlockException if the caller holds a shared lock and requests it
+	 * exclusively or with fewer holders, or if it was chosen to break a deadlock
+	 * @throws LockLostException if an enclosing annotated method or {@link LockOperations} call has lost this lock
 	 * @throws UnsupportedOperationException if the store does not support the request
-	 * @throws IllegalArgumentException if its times, some of which may be configured,
+	 * @throws IllegalArgumentException if the durations of the request, some of which may be configured,
 	 * contradict each other
 	 */
 	LockLease acquire(LockRequest request);
@@ -91,7 +86,7 @@ public interface LockRegistry {
 	Optional<LockLease> tryAcquire(LockRequest request);
 
 	/**
-	 * Acquires a lock without blocking a thread. Cancelling the returned future ends the
+	 * Acquires a lock without blocking a thread. Canceling the returned future ends the
 	 * wait; a grant that arrives after that is released.
 	 * <p>
 	 * The lease is not bound to a thread: it is renewed until it is closed, and it does
@@ -100,10 +95,9 @@ public interface LockRegistry {
 	 * that the calling thread itself holds, unless that lease was attached to the thread.
 	 * <p>
 	 * Actions that depend on the stage may block. If the outcome is not known
-	 * immediately, they run on a thread of the library. From Java 24, each has a virtual
-	 * thread. In earlier versions, up to 128 run at a time and further ones are queued,
+	 * immediately, they run on one of the library's threads. On Java 24 and later, each runs on its own virtual thread. On earlier versions, up to 128 run at a time and further ones are queued,
 	 * while their locks are held and renewed. Threads are added, at most 20 per second,
-	 * for as long as the queue does not move, so actions may wait for each other.
+	 * for as long as the queue makes no progress, so actions may wait for each other.
 	 * @param request what to lock
 	 * @return a stage that completes with the lease, or with the exceptions of
 	 * {@link #acquire}
@@ -132,13 +126,12 @@ public interface LockRegistry {
 	}
 
 	/**
-	 * Acquires several locks, all or none. The call waits for locks in an order that all
-	 * callers share, regardless of the order of the requests, so that callers cannot
+	 * Acquires several locks, all or none. The call waits for locks in the same global order for all callers, regardless of the order of the requests, so that callers cannot
 	 * deadlock. A key that is requested more than once is acquired once. All wait times
 	 * count from the start of the call, so the call waits no longer than the longest of
 	 * them.
 	 * <p>
-	 * Attempts for uncontended locks are sent to the store together. If one lock is busy,
+	 * Attempts for uncontended locks are sent to the store in one batch. If one lock is busy,
 	 * those after it are released before the call waits, and listeners are not notified
 	 * of them. A caller that does not wait may find such a lock busy in the meantime.
 	 *
@@ -158,7 +151,7 @@ public interface LockRegistry {
 
 	/**
 	 * Acquires several locks as {@link #acquireAll(List)} does, without blocking a
-	 * thread. Each lock is acquired as by {@link #acquireAsync(LockRequest)}. Cancelling
+	 * thread. Each lock is acquired as by {@link #acquireAsync(LockRequest)}. Canceling
 	 * the returned future ends the wait; locks that were already granted are released.
 	 * @param requests what to lock, at least one
 	 * @return a stage that completes with the leases, or with the exceptions of

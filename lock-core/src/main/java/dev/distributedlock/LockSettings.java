@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The options of locks by name. Options configured for a lock's name take precedence over
+ * Lock options by lock name. Options configured for a lock's name take precedence over
  * those in the code, which take precedence over the defaults, so that operators can tune
- * a lock without a new build.
+ * a lock without rebuilding the application.
  * <p>
  * Immutable.
  */
@@ -37,9 +37,9 @@ public final class LockSettings {
 	 * Creates settings.
 	 * @param defaults the options of locks that specify none; values missing here default
 	 * to a wait time of 5 s, the lease time of the store (usually 30 s) with renewal, and
-	 * 100 keys for each call
+	 * 100 keys per call
 	 * @param overrides options by lock name; names that differ only in case and
-	 * separators are the same, and the first one takes precedence
+	 * separators are treated as equal, and the first one takes precedence
 	 */
 	public LockSettings(LockOptions defaults, Map<String, LockOptions> overrides) {
 		this.given = Objects.requireNonNull(defaults, "'defaults' must not be null");
@@ -67,8 +67,8 @@ public final class LockSettings {
 	}
 
 	/**
-	 * Returns a lock's name as all sources of properties preserve it. An environment
-	 * variable has neither case nor separators.
+	 * Returns the canonical form of a lock name, which is the same for all property sources. Environment variables preserve neither case nor separators.
+	 *
 	 * @param lockName the name of a lock
 	 * @return its letters and digits in lower case
 	 */
@@ -87,7 +87,7 @@ public final class LockSettings {
 	 * @param name the lock's name
 	 * @param requested the options specified in the code
 	 * @return options in which every required value is set
-	 * @throws IllegalArgumentException if the times contradict each other
+	 * @throws IllegalArgumentException if the durations contradict each other
 	 */
 	public LockOptions resolve(String name, LockOptions requested) {
 		LockOptions asked = configured(name).orElse(requested);

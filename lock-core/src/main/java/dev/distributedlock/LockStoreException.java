@@ -3,7 +3,7 @@ package dev.distributedlock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the store failed or did not answer. It never means that the lock is busy.
+ * Thrown when the store failed or did not respond. It never means that the lock is busy.
  */
 public class LockStoreException extends DistributedLockException {
 

@@ -8,13 +8,11 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Computes SHA-256 hashes of texts, also those that depend on a secret (HMAC).
- */
+/** Computes SHA-256 hashes and HMACs of strings. */
 final class Sha256 {
 
-	// Cloned for each hash. If memory or stack space runs out during the first look-up of
-	// the algorithm, all later look-ups in the JVM fail.
+	// Cloned for each hash. If memory or stack space runs out during the first lookup of
+	// the algorithm, all later lookups in the JVM fail.
 	private static final MessageDigest FRESH = fresh();
 
 	private Sha256() {
@@ -29,7 +27,7 @@ final class Sha256 {
 		}
 	}
 
-	/** Returns the hash of the UTF-8 form of a text. */
+	/** Returns the SHA-256 hash of the UTF-8 bytes. */
 	static byte[] of(String text) {
 		MessageDigest digest;
 		try {
@@ -41,7 +39,7 @@ final class Sha256 {
 		return digest.digest(text.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Returns the hash of the UTF-8 form of a text that depends on a secret. */
+	/** Returns the HMAC-SHA-256 of the UTF-8 bytes. */
 	static byte[] of(String text, Mac secret) {
 		try {
 			return ((Mac) secret.clone()).doFinal(text.getBytes(StandardCharsets.UTF_8));
@@ -51,7 +49,7 @@ final class Sha256 {
 		}
 	}
 
-	/** Returns a secret to be used for hashes. */
+	/** Returns an HMAC that is initialized with the given secret. */
 	static Mac keyed(String secret) {
 		try {
 			Mac mac = Mac.getInstance("HmacSHA256");

@@ -1,8 +1,7 @@
 package dev.distributedlock;
 
 /**
- * Thrown immediately when a lock is busy and too many callers of this instance wait
- * already. The guarded code did not run.
+ * Thrown immediately when a lock is busy and too many callers in this instance are already waiting. The guarded code did not run.
  *
  * @see LockOptions#maxWaiting()
  */

@@ -36,7 +36,7 @@ import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Types that override {@code toString()} but whose text does not identify a value: it
+ * Types that override {@code toString()} but whose string form does not identify a value: it
  * differs between equal values, or between instances of the application.
  */
 final class UnstableKeyTypes {
@@ -73,7 +73,7 @@ final class UnstableKeyTypes {
 		UNFIT.put(Collection.class, SEVERAL);
 	}
 
-	/** By name, because these types may be absent from the class path. */
+	/** Listed by name, because these types may be absent from the classpath. */
 	private static final Map<String, String> UNFIT_BY_NAME = Map.of("org.springframework.messaging.Message",
 			"its text contains a new id each time. Use a header or a property of its payload",
 			"org.springframework.security.core.Authentication", "its text depends on the session. Use its name");
@@ -89,7 +89,7 @@ final class UnstableKeyTypes {
 	private UnstableKeyTypes() {
 	}
 
-	/** Returns why no value of a type or its subclasses can be a part of a key. */
+	/** Returns the reason why no value of a type or its subclasses can be a key part. */
 	static @Nullable String refusal(Class<?> type) {
 		String reason = reason(type, new ArrayDeque<>());
 		return (reason != null) ? "A part of a lock key must not be a " + type.getTypeName() + ": " + reason : null;

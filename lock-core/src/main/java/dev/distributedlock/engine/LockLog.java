@@ -18,7 +18,7 @@ import org.slf4j.MarkerFactory;
 
 /**
  * Logs lock events under a single, stable logger name: acquisition and release at DEBUG,
- * contention at TRACE. Changes of state are logged once, by the code that detects them,
+ * contention at TRACE. State changes are logged once, by the code that detects them,
  * under the same name.
  */
 final class LockLog implements LockListener {
@@ -26,8 +26,8 @@ final class LockLog implements LockListener {
 	/** The name of the logger. */
 	static final String NAME = "dev.distributedlock.locks";
 
-	// The markers of events. Filters, alerts and structured logs can refer to them, while
-	// the texts may change.
+	// Event markers. Filters, alerts and structured logs can refer to them, while
+	// the messages may change.
 
 	static final Marker WAITING = MarkerFactory.getMarker("lock-waiting");
 

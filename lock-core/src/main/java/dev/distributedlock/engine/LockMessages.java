@@ -26,7 +26,7 @@ final class LockMessages {
 	}
 
 	/**
-	 * Returns a duration in readable form, in milliseconds precision: {@code 5s},
+	 * Returns a duration in readable form, with millisecond precision: {@code 5s},
 	 * {@code 1m30s}, {@code 0.25s}.
 	 */
 	static String duration(Duration duration) {
@@ -34,8 +34,7 @@ final class LockMessages {
 	}
 
 	/**
-	 * Returns what remote clients may read about the holder of a lock, for the end of a
-	 * sentence, or an empty string if the holder is not known.
+	 * Returns a description of the holder that is safe to send to remote clients, to be appended to a sentence, or an empty string if the holder is not known.
 	 * @param here whether the holder is known to be in this instance
 	 */
 	static String held(@Nullable LockHolder holder, boolean here) {
@@ -48,7 +47,7 @@ final class LockMessages {
 	}
 
 	/**
-	 * Returns the holder of a lock for operators.
+	 * Returns a description of the holder for operators.
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 */
 	static String heldBy(LockHolder holder, @Nullable String thread) {
@@ -60,7 +59,7 @@ final class LockMessages {
 		return section.lock.policy.rejections.describe(section.request().name(), section.key());
 	}
 
-	/** Returns a section as a part of a deadlock, without its key. */
+	/** Returns a section as a member of a deadlock, without its key. */
 	static Deadlock.Member member(Section section) {
 		return new Deadlock.Member(section.request().name(), LockKeyDisplay.FINGERPRINT.text(section.key()),
 				section.lock.policy.instance);

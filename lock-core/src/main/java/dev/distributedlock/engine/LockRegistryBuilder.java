@@ -69,7 +69,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets the name of the store in messages. The default is its kind.
+	 * Sets the store name used in messages. The default is the name of the store type.
 	 * @param storeName the name
 	 * @return this
 	 */
@@ -79,7 +79,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets the options of locks by name. The default is the built-in options for all
+	 * Sets the lock options by lock name. The default is the built-in options for all
 	 * locks.
 	 * @param settings the settings
 	 * @return this
@@ -112,10 +112,10 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets whether the log's context (MDC) contains {@code lock.name}, {@code lock.key}
+	 * Sets whether the logging context (MDC) contains {@code lock.name}, {@code lock.key}
 	 * and {@code lock.token} of the innermost lock of a thread. The default is
 	 * {@code false}.
-	 * @param mdc whether it contains them
+	 * @param mdc whether to populate the MDC
 	 * @return this
 	 */
 	public LockRegistryBuilder mdc(boolean mdc) {
@@ -124,7 +124,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets how long to wait for an answer from the store. The default is the value
+	 * Sets how long to wait for a response from the store. The default is the value
 	 * specified by the store, or 2 s.
 	 * @param commandTimeout the time
 	 * @return this
@@ -164,8 +164,7 @@ public final class LockRegistryBuilder {
 
 	/**
 	 * Sets whether {@link LockLease#close()} returns before the store has confirmed the
-	 * release. The default is {@code false}. This saves a round trip. The cost: the lock
-	 * may still be held when other code learns that the work is done, and a loss just
+	 * release. The default is {@code false}. This saves a round trip. In exchange, the lock may still be held when other code sees that the work is done, and a loss just
 	 * before the release is reported to listeners only.
 	 * @param asynchronousRelease whether to return early
 	 * @return this
@@ -176,7 +175,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets what records waits in the traces of callers. The default records nothing.
+	 * Sets the tracer that records lock waits in the caller's trace. The default records nothing.
 	 * @param tracer the tracer
 	 * @return this
 	 */
@@ -187,9 +186,9 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets what happens to callers that wait for each other's locks. The default is
-	 * {@link DeadlockDetection#OFF}.
-	 * @param mode what happens
+	 * Sets how deadlocks between locks are handled. The default is {@link DeadlockDetection#OFF}.
+	 *
+	 * @param mode the detection mode
 	 * @return this
 	 */
 	public LockRegistryBuilder deadlockDetection(DeadlockDetection mode) {
@@ -198,8 +197,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Limits how many callers wait at a time while their threads hold a connection of a
-	 * pool, to half of the pool, whatever they wait for. Otherwise, callers that wait for
+	 * Limits the callers that wait while holding a pooled connection to half of the pool size, across all locks. Otherwise, callers that wait for
 	 * a busy lock could take all connections from calls that need no lock. Callers with
 	 * an explicit wait time or {@code maxWaiting} cause a warning instead.
 	 * @param heldPools returns the pool from which the current thread holds a connection,
@@ -213,7 +211,7 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Limits how many threads of a web server wait for locks that have no explicit
+	 * Limits how many web server request threads wait for locks that have no explicit
 	 * {@code maxWaiting}. By default, no thread belongs to a web server.
 	 * @param requestThreads finds the pool of a thread; called only if it has to wait
 	 * @return this

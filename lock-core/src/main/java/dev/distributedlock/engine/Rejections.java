@@ -18,7 +18,7 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the refusals and exceptions of acquisitions that end without a grant.
+ * Creates the rejections and exceptions of acquisitions that end without a grant.
  */
 final class Rejections {
 
@@ -29,10 +29,10 @@ final class Rejections {
 	private final Duration timeout;
 
 	/**
-	 * Creates refusals.
+	 * Creates rejections.
 	 * @param keys how keys are shown
 	 * @param store the name of the store
-	 * @param timeout how long to wait for an answer from the store
+	 * @param timeout how long to wait for a response from the store
 	 */
 	Rejections(LockKeyDisplay keys, String store, Duration timeout) {
 		this.keys = keys;
@@ -41,7 +41,7 @@ final class Rejections {
 	}
 
 	/**
-	 * Returns the refusal if another holder kept the lock for the whole wait time.
+	 * Returns the rejection if another holder kept the lock for the whole wait time.
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 * @param drained the caller's connection pool if waiting callers hold most of it
 	 */
@@ -63,7 +63,7 @@ final class Rejections {
 	}
 
 	/**
-	 * Returns the refusal if the lock is busy and too many callers wait already.
+	 * Returns the rejection if the lock is busy and too many callers are already waiting.
 	 * @param reason which callers wait, and what to do about it
 	 */
 	Refused tooManyWaiters(LockRequest request, String reason) {
@@ -79,8 +79,8 @@ final class Rejections {
 	}
 
 	/**
-	 * Returns the refusal if the store failed or, with a {@code null} cause, did not
-	 * answer.
+	 * Returns the rejection if the store failed or, with a {@code null} cause, did not
+	 * respond.
 	 */
 	Refused storeFailure(Waiter waiter, long now, @Nullable Throwable cause) {
 		LockRequest request = waiter.call.request();
@@ -91,7 +91,7 @@ final class Rejections {
 				request.name()));
 	}
 
-	/** Returns the refusal if the caller was interrupted or cancelled its future. */
+	/** Returns the rejection if the caller was interrupted or canceled its future. */
 	Refused interrupted(LockRequest request) {
 		return new Refused(() -> new LockInterruptedException("Interrupted while waiting for lock "
 				+ this.keys.describe(request.name(), request.key()) + "; it was not acquired", null, request.name()));
@@ -107,14 +107,14 @@ final class Rejections {
 				+ ": it would wait for itself. Acquire it that way from the start, or release the shared lock first");
 	}
 
-	/** Returns the refusal for the caller that is chosen to end a deadlock. */
+	/** Returns the rejection for the caller that is chosen to break a deadlock. */
 	Refused deadlock(LockRequest request, String callers) {
 		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "
 				+ callers + ". This call fails so that the others can continue. Acquire these locks in the same order "
 				+ "everywhere, or together"));
 	}
 
-	/** Returns the refusal for the caller that is chosen to free a connection. */
+	/** Returns the rejection for the caller that is chosen to free a connection. */
 	Refused poolDeadlock(LockRequest request, HeldPool pool) {
 		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
 				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
@@ -139,18 +139,18 @@ final class Rejections {
 				+ (limited ? " and at most " + LockMessages.duration(traits.maxLease()) : "");
 	}
 
-	/** Returns the exception for an extension beyond the store's longest lease. */
+	/** Returns the exception for an extension beyond the store's maximum lease time. */
 	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
 		return new IllegalArgumentException("'leaseTime' must be at most " + LockMessages.duration(longest)
 				+ ", the longest lease of the store '" + this.store + "', but was " + LockMessages.duration(lease));
 	}
 
-	/** Returns the refusal if the registry is closed. */
+	/** Returns the rejection if the registry is closed. */
 	Refused closed() {
 		return new Refused(() -> new LockShutdownException("The lock registry is closed"));
 	}
 
-	/** Returns the failure if a command was not answered in time. */
+	/** Returns the failure for a command that timed out. */
 	LockStoreException noAnswer() {
 		return new LockStoreException(
 				"The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout), null,
@@ -175,7 +175,7 @@ final class Rejections {
 	}
 
 	/**
-	 * Names the holder in a logged stack trace. The message of the exception must not,
+	 * Names the holder in a logged stack trace. The exception message must not name it,
 	 * because frameworks such as MCP servers send it to remote clients.
 	 */
 	static final class HeldBy extends Exception {

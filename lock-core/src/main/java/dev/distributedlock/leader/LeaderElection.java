@@ -27,14 +27,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Elects one instance as the leader. The leader holds a lock for as long as it can, and
  * the other instances wait for that lock. One of them takes over immediately after the
- * leader is closed, or when the lease ends after a crash.
+ * leader is closed, or when the lease expires after a crash.
  * <p>
  * Call {@link #isLeader()} before each step that only the leader may take. <b>Not
  * guaranteed:</b> a leader that is paused between this check and the step may run it in
  * parallel with its successor. Where that would do harm, pass the {@link #term()} to the
  * resource as a fencing token.
  * <p>
- * Thread-safe. Listeners are called on a thread of the election, with events that
+ * Thread-safe. Listeners are called on the election's own thread, with events that
  * alternate between gaining and losing leadership.
  */
 public final class LeaderElection implements AutoCloseable {
@@ -61,10 +61,7 @@ public final class LeaderElection implements AutoCloseable {
 
 	private final TimerThread thread;
 
-	/**
-	 * Calls {@linkplain LockLease#onLost listeners of a leadership}, which may end while
-	 * a listener of the election works on the other thread.
-	 */
+	/** Calls the {@linkplain LockLease#onLost loss listeners} of a leadership, which may end while an election listener is still running on the other thread. */
 	private final TimerThread losses;
 
 	/** The lock of this instance's leadership, until its release has begun. */
@@ -81,7 +78,7 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	private int told;
 
-	/** The thread of the election while it calls listeners. */
+	/** The election thread while it is calling listeners. */
 	private volatile @Nullable Thread telling;
 
 	private @Nullable CompletableFuture<LockLease> attempt;
@@ -92,20 +89,19 @@ public final class LeaderElection implements AutoCloseable {
 	/** The thread that closes this election. */
 	private volatile @Nullable Thread closing;
 
-	/** The clock reading until which the calls of the leader may go on after that. */
+	/** The clock reading until which the leader's calls may continue after closing has begun. */
 	private volatile long closedBy;
 
 	/** Neither this election nor its registry was closed since the start. */
 	private volatile boolean candidate;
 
-	/** Ends the regular looks; {@code null} while there are none. */
+	/** Cancels the periodic check; {@code null} while none is scheduled. */
 	private @Nullable Runnable stopLooking;
 
 	/**
 	 * Creates an election. Call {@link #start()} to take part in it.
 	 * @param registry grants the lock
-	 * @param name the name of the election and of its lock, whose options are configured
-	 * below {@code distributed-lock.locks.<name>}
+	 * @param name the name of the election and of its lock, whose options are configured under {@code distributed-lock.locks.<name>}
 	 */
 	public LeaderElection(LockRegistry registry, String name) {
 		this.registry = registry;
@@ -133,9 +129,8 @@ public final class LeaderElection implements AutoCloseable {
 	 * leadership ends, the lock is released after the listeners have returned, unless it
 	 * was lost. A listener that is added while this instance leads is notified as well.
 	 * <p>
-	 * A listener that works for as long as this instance leads is not interrupted. It
-	 * learns of the end from {@link #isLeader()}, or from {@link LockLease#onLost} of
-	 * {@link LockContext#current()}. This instance cannot lead again before it returns.
+	 * A listener that keeps running for as long as this instance leads is not interrupted. It can detect the end of the leadership with {@link #isLeader()}, or with {@link LockLease#onLost} of
+	 * {@link LockContext#current()}. This instance cannot lead again until the listener returns.
 	 * @param listener the listener
 	 * @return this
 	 */
@@ -148,7 +143,7 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Starts to take part in the election, also again after {@link #close()}. Does not
+	 * Joins the election, or rejoins it after {@link #close()}. Does not
 	 * wait for the outcome.
 	 */
 	public void start() {
@@ -188,7 +183,7 @@ public final class LeaderElection implements AutoCloseable {
 	 * instance is the leader. {@link LockContext#current()} then returns its lease, whose
 	 * token is the {@link #term()}. {@link #close()} waits until the scope has ended. If
 	 * this leadership ends earlier, that lease is lost.
-	 * @return a scope that ends it, empty if this instance is not the leader
+	 * @return a scope that removes the lease when it is closed, empty if this instance is not the leader
 	 */
 	public Optional<LockContext.Scope> attach() {
 		LeadershipLease held = leadership();
@@ -213,9 +208,9 @@ public final class LeaderElection implements AutoCloseable {
 				this.announced = true;
 			}
 			// A listener may do the work of the leader and then close the registry, which
-			// does not wait for the sections that its closing thread runs under.
+			// does not wait for the sections held by the closing thread.
 			try (LockContext.Scope scope = attach(leading)) {
-				// One of them may work for as long as this instance leads.
+				// A listener may keep running for as long as this instance leads.
 				while (this.told < this.listeners.size() && leadership() == leading) {
 					tell(this.told++, leading, /* leads= */ true);
 				}
@@ -242,7 +237,7 @@ public final class LeaderElection implements AutoCloseable {
 		try {
 			return this.registry.acquireAsync(this.request).toCompletableFuture();
 		}
-		// For example, a store that is created by its first lock cannot be reached yet.
+		// For example, a lazily created store is not reachable yet.
 		catch (RuntimeException | Error ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
@@ -277,7 +272,7 @@ public final class LeaderElection implements AutoCloseable {
 		if (cause instanceof LockShutdownException) {
 			this.candidate = false;
 		}
-		// With a configured wait time, an instance asks again while another one leads.
+		// With a configured wait time, an instance retries while another one leads.
 		boolean failed = this.candidate && !(cause instanceof LockBusyException);
 		if (failed && !this.failing) {
 			logger.warn("This instance cannot take part in election '{}' and tries again every second: {}", name(),
@@ -296,7 +291,7 @@ public final class LeaderElection implements AutoCloseable {
 			this.told = 0;
 			this.announced = false;
 		}
-		// Calls that have begun may end because the listeners were told.
+		// Calls in progress may finish now that the listeners have been notified.
 		if (former.isValid() && former.isUsedBeside(this.closing) && this.thread.nanos() - this.closedBy < 0) {
 			this.thread.after(SOON_NANOS, this::look);
 			return;
@@ -319,16 +314,10 @@ public final class LeaderElection implements AutoCloseable {
 		this.telling = null;
 	}
 
-	/**
-	 * Ends this instance's leadership and its participation in the election. Waits up to
-	 * ten seconds for calls {@linkplain #attach() under the lock} that have begun, for
-	 * listeners and for the release of the lock, which is then released even if they
-	 * still work. Calls by a listener do not wait.
-	 */
+	/** Ends this instance's leadership and its participation in the election. Waits up to ten seconds for calls in progress {@linkplain #attach() under the lock}, for listeners, and for the release of the lock. After that, the lock is released even if they are still running. Does not wait when called by a listener. */
 	@Override
 	public void close() {
-		// Not left to the thread of the election: a listener may work on it while this
-		// instance leads.
+		// Not left to the election thread: a listener may occupy it for as long as this instance leads.
 		this.closing = Thread.currentThread();
 		this.closedBy = this.thread.nanos() + CLOSE_NANOS;
 		this.candidate = false;

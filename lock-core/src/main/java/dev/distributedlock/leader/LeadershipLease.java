@@ -40,7 +40,7 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 
 	private final CompletableFuture<Void> released = new CompletableFuture<>();
 
-	/** The threads with calls that have begun under this lease. */
+	/** The threads with calls in progress under this lease. */
 	private final Map<Thread, Integer> working = new ConcurrentHashMap<>();
 
 	/**
@@ -58,7 +58,7 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 		return this.lock;
 	}
 
-	/** Notes that the current thread works until a scope is closed. */
+	/** Records that the current thread uses this lease until the scope is closed. */
 	LockContext.Scope working(LockContext.Scope scope) {
 		Thread worker = Thread.currentThread();
 		this.working.merge(worker, 1, Integer::sum);
@@ -68,7 +68,7 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 		};
 	}
 
-	/** Returns whether a thread works that can still end its call. */
+	/** Returns whether this lease is in use by a thread that can still finish its call. */
 	boolean isUsedBeside(@Nullable Thread closing) {
 		return this.working.keySet()
 			.stream()
@@ -166,7 +166,7 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 		var ignored = closed.whenComplete((done, failure) -> this.released.complete(null));
 	}
 
-	/** Completed when the release has ended. */
+	/** Completed when the release has finished. */
 	CompletableFuture<Void> released() {
 		return this.released;
 	}

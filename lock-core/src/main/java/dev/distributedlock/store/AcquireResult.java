@@ -41,7 +41,7 @@ public sealed interface AcquireResult {
 	 * Another owner holds the lock or takes precedence.
 	 *
 	 * @param holder the holder, if the store knows it; one of them if there are several
-	 * @param lastToken the last token given before this denial: only later grants have a
+	 * @param lastToken the last token issued before this denial: only later grants have a
 	 * larger first token; {@link Long#MAX_VALUE} if the store does not know it
 	 */
 	record Denied(@Nullable LockHolder holder, long lastToken) implements AcquireResult {

@@ -17,7 +17,7 @@ import dev.distributedlock.internal.DaemonThreads;
  * {@link LockStore}, whose methods must not block. A call fails immediately with a
  * retryable exception if all threads are busy and the queue is full, so that commands do
  * not pile up when the store hangs. A call whose {@linkplain CommandDeadline deadline}
- * passes in the queue fails in the same way, and is not executed. Thread-safe.
+ * expires in the queue fails in the same way, and is not executed. Thread-safe.
  */
 public final class BlockingCalls implements AutoCloseable {
 
@@ -34,7 +34,7 @@ public final class BlockingCalls implements AutoCloseable {
 	 * @param name the name of its threads
 	 * @param threads the maximum number of concurrent calls
 	 * @param queue the maximum number of calls that wait for a thread
-	 * @param failures converts exceptions of the driver to exceptions of this library
+	 * @param failures converts driver exceptions to exceptions of this library
 	 */
 	public BlockingCalls(String name, int threads, int queue, Function<Exception, LockStoreException> failures) {
 		this.name = name;

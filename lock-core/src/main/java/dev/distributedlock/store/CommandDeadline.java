@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #current()} when it receives a command, and drops the command if the deadline
  * {@linkplain #hasPassed() has passed} when it leaves the queue. Otherwise, a slow server
  * spends its capacity on commands whose results nobody uses. {@link BlockingCalls} does
- * this by itself. Thread-safe.
+ * this automatically. Thread-safe.
  */
 public abstract class CommandDeadline {
 
@@ -26,7 +26,7 @@ public abstract class CommandDeadline {
 	};
 
 	/**
-	 * An array takes one lookup for each command, and pins no class loader when empty.
+	 * An array needs one lookup per command, and pins no class loader when empty.
 	 */
 	private static final ThreadLocal<@Nullable Object[]> CURRENT = ThreadLocal.withInitial(() -> new Object[1]);
 

@@ -11,9 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs code of the application, such as listeners and log appenders, for threads that
- * must not wait for it. All tasks run in order on one thread. While too many wait for a
- * slow one, further tasks are dropped. Thread-safe.
+ * Runs application code, such as listeners and log appenders, for threads that
+ * must not wait for it. All tasks run in order on one thread. While too many tasks are queued behind a slow one, further tasks are dropped. Thread-safe.
  */
 @Internal
 public final class EventQueue {
@@ -31,7 +30,7 @@ public final class EventQueue {
 
 	/**
 	 * Creates an empty queue.
-	 * @param thread runs the tasks, and nothing that is urgent
+	 * @param thread runs the tasks; must not also run urgent work
 	 */
 	public EventQueue(Timeline thread) {
 		this.thread = thread;
@@ -60,10 +59,10 @@ public final class EventQueue {
 	}
 
 	private void drop() {
-		// Powers of two only: often enough to be noticed, too seldom to fill the log.
+		// Powers of two only: often enough to be noticed, too rarely to fill the log.
 		long count = this.dropped.incrementAndGet();
 		if (Long.bitCount(count) == 1) {
-			// On a new thread, because the log may be what all others wait for.
+			// On a new thread, because logging may be what blocks the queue.
 			new DaemonThreads("distributed-lock-dropped-events")
 				.newThread(() -> logger.warn("{} lock event(s) were not delivered, as {} others are waiting for slow "
 						+ "listeners. The locks are not affected", count, CAPACITY))

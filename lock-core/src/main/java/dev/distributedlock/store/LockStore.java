@@ -16,8 +16,8 @@ import dev.distributedlock.StoredLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that can hold locks. The engine in {@code core} adds waiting, queueing,
- * renewal, re-entrancy and the detection of losses, in the same way for every store.
+ * A store that can hold locks. The engine adds waiting, queueing,
+ * renewal, re-entrancy and loss detection, in the same way for every store.
  * <p>
  * A store implements {@link #name}, {@link #acquire}, {@link #renew} and
  * {@link #release}. Everything else has a default, and {@link #traits} describes the
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * <strong>Contract.</strong> No method waits for a lock to become free, and none blocks
  * the calling thread on I/O; {@link BlockingCalls} adapts drivers that do. Every method
- * can be repeated safely with the same owner, because an answer may be lost after the
+ * is idempotent for the same owner, because a response may be lost after the
  * store has executed the command. A returned stage always completes. It fails with
  * {@link LockStoreException}, including for exceptions of the client library, and the
  * outcome is then unknown. Implementations are thread-safe.
@@ -44,10 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LockStore extends AutoCloseable {
 
-	/**
-	 * Used instead of the first token of a grant to refer to any grant of the owner, for
-	 * attempts whose outcome is unknown.
-	 */
+	/** A wildcard for the first token of a grant that matches any grant of the owner. Used for attempts whose outcome is unknown. */
 	long ANY_GRANT = 0;
 
 	/**
@@ -86,8 +83,8 @@ public interface LockStore extends AutoCloseable {
 
 	/**
 	 * Renews several locks as {@link #renew} does. Locks are renewed independently of
-	 * each other: a failure, or a part of the store that does not answer, does not affect
-	 * the answers for other locks. Override this method if the store can renew many locks
+	 * each other: a failure, or a part of the store that does not respond, does not affect
+	 * the results for other locks. Override this method if the store can renew many locks
 	 * with few commands.
 	 * @param commands what to renew; the most urgent first
 	 * @return one stage for each command, in the same order
@@ -130,15 +127,11 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
-	 * Lets the grant of an owner end after a time from now, if it would last for longer.
-	 * The owner has finished its work, and the lock only stays taken for the rest of its
-	 * minimum hold time. The grant keeps its tokens, and the lock is not free at any
-	 * moment before that time. The owner still releases it afterwards, unless its
-	 * instance dies. The default does nothing, which is safe, but fails the contract: the
-	 * lock of a dead instance is then free only when its lease ends.
+	 * Shortens the grant of an owner so that it expires after the given time, if it would otherwise last longer. The owner has finished its work, and the lock stays held only for the rest of its minimum hold time. The grant keeps its tokens, and the lock is never free before that time. The owner still releases it afterwards, unless its instance dies. The default implementation does nothing. This is safe but violates the contract: the lock of a dead instance then becomes free only when its lease expires.
+	 *
 	 * @param key the lock
 	 * @param owner the owner, which must hold it
-	 * @param rest the time, which a store must round up if it rounds
+	 * @param rest the remaining time; a store that rounds must round up
 	 * @return whether the owner holds the lock, and for no longer than that time
 	 */
 	default CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
@@ -147,7 +140,7 @@ public interface LockStore extends AutoCloseable {
 
 	/**
 	 * Releases a lock and makes an attempt for another owner of this instance, atomically
-	 * if the store supports it. Owners that are already enlisted take precedence. By
+	 * if the store supports it. Owners that are already queued take precedence. By
 	 * default, the two steps run one after the other.
 	 * @param previous the owner whose grant ends
 	 * @param token the first token of that grant, or {@link #ANY_GRANT}
@@ -199,10 +192,9 @@ public interface LockStore extends AutoCloseable {
 	/**
 	 * Lists locks that are held or waited for, in any order. Locks that change during the
 	 * call may be missing. The cost may grow with the size of the store, so this is meant
-	 * for people and for occasional checks. Only with
+	 * for operators and for occasional checks. Only with
 	 * {@link StoreFeature#ADMINISTRATION}.
-	 * @param within returns only this lock and those whose key continues this one, such
-	 * as all locks with a name; {@code null} for all
+	 * @param within restricts the result to this key and the keys that start with its parts, such as all locks with one name; {@code null} for all
 	 * @param limit the maximum number of locks to return
 	 * @return the locks
 	 */
@@ -211,8 +203,8 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
-	 * Ends a grant of any instance, as if its lease had expired: the next owner gets the
-	 * lock, with larger tokens. The previous owner learns of it immediately with
+	 * Revokes a grant of any instance, as if its lease had expired: the next owner gets the
+	 * lock, with larger tokens. The previous owner detects this immediately with
 	 * {@link StoreFeature#REVOCATION}, otherwise at its next renewal. Only with
 	 * {@link StoreFeature#ADMINISTRATION}.
 	 * @param key the lock
@@ -236,7 +228,7 @@ public interface LockStore extends AutoCloseable {
 
 	/**
 	 * Releases the store's own resources: threads and subscriptions. Locks that are still
-	 * held end like those of an instance that has died. Further calls have no effect.
+	 * held end as if the instance had crashed. Further calls have no effect.
 	 * Objects supplied by the application, such as a client, stay open.
 	 */
 	@Override

@@ -13,8 +13,7 @@ import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store whose locks do not exclude those of applications with another prefix, or
- * without one. The prefix counts towards the {@linkplain LockKey#MAX_BYTES length} of a
+ * A decorator that prefixes all keys, so that its locks are independent of those of applications with a different prefix or none. The prefix counts toward the {@linkplain LockKey#MAX_BYTES length} of a
  * key. It is only visible in the store itself.
  */
 @Internal
@@ -109,7 +108,7 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 		return super.revoke(stored(key), token);
 	}
 
-	/** Passes on the messages for locks with the prefix. */
+	/** Forwards the messages for locks with the prefix. */
 	private final class Own implements StoreListener {
 
 		private final StoreListener listener;

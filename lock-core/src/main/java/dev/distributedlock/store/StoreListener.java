@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public interface StoreListener {
 
 	/**
-	 * Called when an enlisted owner was granted its lock.
+	 * Called when a queued owner was granted its lock.
 	 * @param grant the grant
 	 * @see StoreFeature#QUEUE
 	 */
@@ -57,7 +57,7 @@ public interface StoreListener {
 	}
 
 	/**
-	 * A grant to an owner that was enlisted.
+	 * A grant to a queued owner.
 	 *
 	 * @param key the lock
 	 * @param owner the owner, which now holds it
@@ -65,7 +65,7 @@ public interface StoreListener {
 	 * @param lease how long it lasts unless it is renewed
 	 * @param since the reading of the {@linkplain LockStore#subscribe subscriber's}
 	 * ticker from which the lease counts, if the store client has seen proof of the
-	 * grant: the time at which it sent the command whose answer contained that proof.
+	 * grant: the time at which it sent the command whose response contained that proof.
 	 * {@code null} if it is only known that the grant is later than the owner's last
 	 * denial
 	 */

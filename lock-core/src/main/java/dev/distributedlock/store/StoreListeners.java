@@ -37,7 +37,7 @@ public final class StoreListeners {
 	 * Adds a listener.
 	 * @param listener the listener
 	 * @param clock the clock of the listener
-	 * @return the subscription, whose end removes it
+	 * @return the subscription, which removes the listener when it is closed
 	 */
 	public Subscription add(StoreListener listener, Ticker clock) {
 		Subscriber subscriber = new Subscriber(listener, clock);
@@ -81,7 +81,7 @@ public final class StoreListeners {
 	}
 
 	/**
-	 * Reports a grant to all listeners, with its time by their clocks.
+	 * Reports a grant to all listeners, with its time converted to each listener's clock.
 	 * @param key the lock
 	 * @param owner the owner, which now holds it
 	 * @param acquired the tokens
@@ -90,7 +90,7 @@ public final class StoreListeners {
 	 */
 	public void granted(LockKey key, String owner, Acquired acquired, Duration lease, long since) {
 		for (Subscriber subscriber : this.subscribers) {
-			// In this order, so that a pause of the process in between does not prolong
+			// In this order, so that a process pause in between does not prolong
 			// the lease.
 			long now = subscriber.clock.nanos();
 			Grant grant = new Grant(key, owner, acquired, lease, now - (this.ticker.nanos() - since));

@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param features the supported features
  * @param minLease the shortest lease that can be acquired
  * @param maxLease the longest lease that can be acquired or renewed
- * @param defaultLease the lease of locks that specify none, {@code null} for that of the
- * library
- * @param commandTimeout the maximum time the store needs for an answer, {@code null} if
+ * @param defaultLease the lease of locks that specify none, {@code null} for the library default
+ * @param commandTimeout the maximum time the store needs to respond, {@code null} if
  * it specifies none; the application may override it
  */
 public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duration maxLease,
@@ -121,9 +120,9 @@ public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duratio
 		}
 
 		/**
-		 * Sets the range of leases that the store supports. The default is all.
-		 * @param shortest the shortest
-		 * @param longest the longest
+		 * Sets the range of leases that the store supports. The default is any length.
+		 * @param shortest the minimum lease time
+		 * @param longest the maximum lease time
 		 * @return this
 		 */
 		public Builder leases(Duration shortest, Duration longest) {
@@ -144,7 +143,7 @@ public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duratio
 		}
 
 		/**
-		 * Sets how long to wait for an answer unless the application specifies another
+		 * Sets how long to wait for a response unless the application specifies another
 		 * time.
 		 * @param commandTimeout the time
 		 * @return this

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A clock that also decides when timers fire and how long a wait lasts. A registry that
  * is built with a timeline has no other source of time. A test can therefore let hours
- * pass in a moment, including all renewals, attempts and timeouts that occur meanwhile.
+ * pass instantly, including all renewals, attempts and timeouts that occur meanwhile.
  */
 @Internal
 public interface Timeline extends Ticker {
 
-	/** The cancellation of no task. */
+	/** A cancel action that does nothing. */
 	Runnable NO_TASK = () -> {
 	};
 
@@ -31,11 +31,11 @@ public interface Timeline extends Ticker {
 	Runnable after(long delayNanos, Runnable task);
 
 	/**
-	 * Runs a task again and again, even if it fails.
+	 * Runs a task periodically, even if it fails.
 	 * @param pauseNanos the time before the first run, and between the end of a run and
 	 * the next one, in nanoseconds
 	 * @param task the task, which must not block
-	 * @return an action that ends the repetition
+	 * @return an action that cancels further runs
 	 */
 	default Runnable every(long pauseNanos, Runnable task) {
 		AtomicReference<@Nullable Runnable> next = new AtomicReference<>(NO_TASK);
@@ -44,8 +44,8 @@ public interface Timeline extends Ticker {
 	}
 
 	/**
-	 * Plans the next run of a periodic task.
-	 * @param next the cancellation of that run, {@code null} once the repetition has
+	 * Schedules the next run of a periodic task.
+	 * @param next the cancel action for that run, {@code null} once the repetition has
 	 * ended
 	 */
 	private void repeat(long pauseNanos, Runnable task, AtomicReference<@Nullable Runnable> next) {

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Timeline} for production: the clock of the JVM and one daemon thread, which
+ * The {@link Timeline} for production: the JVM's clock and one daemon thread, which
  * exists while there are tasks. Failures of a task are logged and do not affect other
  * tasks. Thread-safe.
  */
@@ -96,10 +96,7 @@ public final class TimerThread implements Timeline, AutoCloseable {
 		};
 	}
 
-	/**
-	 * Lets a caller whose stack is nearly full overflow here. Within the executor, the
-	 * error would corrupt its queue, and no lock would be renewed afterwards.
-	 */
+	/** Makes a caller whose stack is nearly full overflow here. Inside the executor, the error would corrupt the task queue, and no lock would be renewed afterwards. */
 	private static void requireStack(int frames) {
 		if (frames > 0) {
 			requireStack(frames - 1);
@@ -110,7 +107,7 @@ public final class TimerThread implements Timeline, AutoCloseable {
 		try {
 			task.run();
 		}
-		// Code in Kotlin, and Netty, also throw undeclared checked exceptions.
+		// Kotlin code and Netty also throw undeclared checked exceptions.
 		catch (Throwable ex) {
 			try {
 				logger.warn("A timer task failed", ex);
@@ -123,7 +120,7 @@ public final class TimerThread implements Timeline, AutoCloseable {
 
 	/**
 	 * Ends the thread as soon as there are no tasks. Tasks that are added later still
-	 * run, and a periodic one keeps the thread again.
+	 * run, and a periodic one keeps the thread alive again.
 	 */
 	public void retire() {
 		this.timer.setKeepAliveTime(RETIRED_MILLIS, TimeUnit.MILLISECONDS);

@@ -31,8 +31,7 @@ import dev.distributedlock.internal.LockSequence;
  * A {@code Lock} cannot report that it was lost and has no fencing token, so prefer
  * {@link LockLease}s in your own code. {@link #unlock()} reports a loss only after the
  * work is done, when a rollback is the only remedy left. A thread that has lost this lock
- * cannot lock it again before it has unlocked it: that fails with a
- * {@link LockLostException}, too.
+ * cannot lock it again until it has unlocked it: the attempt also fails with a {@link LockLostException}.
  */
 public final class LockAdapter implements Lock {
 
@@ -40,7 +39,7 @@ public final class LockAdapter implements Lock {
 
 	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-	// Without entries for what is not locked, so that pooled threads retain nothing.
+	// Entries are removed on unlock, so that pooled threads retain nothing.
 	private static final ThreadLocal<Map<Locked, Deque<LockLease>>> LEASES = ThreadLocal.withInitial(HashMap::new);
 
 	private final LockRegistry registry;
@@ -63,8 +62,8 @@ public final class LockAdapter implements Lock {
 	}
 
 	/**
-	 * {@inheritDoc} Waits without a limit, even while the store does not answer. Fails
-	 * immediately only if a failure of the store requires operator action.
+	 * {@inheritDoc} Waits indefinitely, even while the store does not respond. Fails
+	 * immediately only if a store failure requires operator action.
 	 * @throws LockShutdownException if the registry is closed, or is closed while waiting
 	 */
 	@Override
@@ -111,7 +110,7 @@ public final class LockAdapter implements Lock {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws LockStoreException if the store failed or did not answer
+	 * @throws LockStoreException if the store failed or did not respond
 	 */
 	@Override
 	public boolean tryLock() {
@@ -132,7 +131,7 @@ public final class LockAdapter implements Lock {
 
 	/**
 	 * {@inheritDoc}
-	 * @throws LockStoreException if the store failed or did not answer
+	 * @throws LockStoreException if the store failed or did not respond
 	 */
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
@@ -231,7 +230,7 @@ public final class LockAdapter implements Lock {
 		throw new UnsupportedOperationException("A distributed lock has no conditions");
 	}
 
-	/** What a thread has locked, however many instances of this class it used. */
+	/** Identifies a lock that a thread holds, regardless of which adapter instance it used. */
 	private record Locked(LockRegistry registry, LockKey key, int maxHolders) {
 
 	}

@@ -63,9 +63,9 @@ public final class LockTemplate implements LockOperations {
 	/**
 	 * Acquires the locks for a call that starts and ends on the current thread, and joins
 	 * them to its transaction if there is one.
-	 * @param call what is called, for messages
+	 * @param call a description of the call, for messages
 	 * @param requests what to lock, at least one
-	 * @param arguments what the call was given
+	 * @param arguments the arguments of the call
 	 * @return the leases, to be closed when the call is over; if there is a transaction,
 	 * closing them leaves the release to it
 	 * @throws DistributedLockException as for {@link LockRegistry#acquireAll(List)}
@@ -122,7 +122,7 @@ public final class LockTemplate implements LockOperations {
 		}
 	}
 
-	// In this class, because there may be no memory to load another one after a grant.
+	// Kept in this class, because loading another class after a grant could run out of memory.
 	private static <T> T requireResult(LockRequest request, @Nullable T result) {
 		if (result == null) {
 			throw LockSequence.nullFromRegistry(request);

@@ -249,7 +249,7 @@ public final class InMemoryLockStore implements LockStore {
 	@GuardedBy("mutex")
 	private RecordTime time() {
 		// Tokens are derived from the wall clock, as in other stores, so that they keep
-		// rising after a restart.
+		// increasing after a restart.
 		long wall = ChronoUnit.MICROS.between(Instant.EPOCH, this.clock.instant());
 		return new RecordTime(now(), Math.max(this.lastToken + 1, wall));
 	}
