@@ -38,13 +38,13 @@ final class AsyncLockSequence {
 
 	private final Executor user;
 
-	/** The leases of the caller that can be re-entered, by their key. */
+	/** The leases of the caller that can be re-entered, by key. */
 	private final Map<LockKey, List<LockLease>> outer = new HashMap<>();
 
 	/** What the caller holds until this sequence has ended. */
 	private final HeldLeases held;
 
-	/** Has room for all leases, because there may be no memory after a grant. */
+	/** Presized for all leases, because an allocation after a grant could run out of memory. */
 	private final List<LockLease> leases;
 
 	private final LeaseGroup acquired;
@@ -62,7 +62,7 @@ final class AsyncLockSequence {
 		this.sequence = sequence;
 		List<LockRequest> requests = sequence.requests();
 		this.batches = (requests.size() > 1) ? sequence.batches(this.outer::containsKey) : LockBatches.NONE;
-		// The search for deadlocks reads them on another thread.
+		// Deadlock detection reads them on another thread.
 		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
 		this.acquired = new LeaseGroup(this.leases);
 		this.user = user;
@@ -72,7 +72,7 @@ final class AsyncLockSequence {
 			if (!known.isEmpty()) {
 				this.outer.put(request.key(), known.stream()
 					.filter(reentrant)
-					// A lost lease that was acquired by hand may have been forgotten.
+					// A lost lease that was acquired manually may have been forgotten.
 					.filter((lease) -> lease.isValid() || CallContext.inSection(lease))
 					.toList());
 			}
@@ -128,7 +128,7 @@ final class AsyncLockSequence {
 			cancellation.whenComplete((held, failure) -> attempt.toCompletableFuture().cancel(true));
 			attempt.whenComplete(this::attempted);
 		}
-		// There may be no memory for the actions.
+		// Registering the actions may run out of memory.
 		catch (RuntimeException | Error ex) {
 			giveUp(attempt.toCompletableFuture(), ex);
 			throw ex;
@@ -136,7 +136,7 @@ final class AsyncLockSequence {
 	}
 
 	/**
-	 * Ends an attempt whose outcome nothing would process. A lease that it already has is
+	 * Cancels an attempt whose outcome nothing would process. A lease that it already has is
 	 * released with the others.
 	 */
 	private void giveUp(CompletableFuture<LockLease> attempt, Throwable cause) {
@@ -243,8 +243,7 @@ final class AsyncLockSequence {
 	}
 
 	/**
-	 * Releases all locks and continues. There may be no memory for this, but the caller
-	 * waits for the result.
+	 * Releases all locks and continues. Continues even if the release runs out of memory, because the caller waits for the result.
 	 */
 	private void releaseUnused(Throwable cause, Runnable then) {
 		try {

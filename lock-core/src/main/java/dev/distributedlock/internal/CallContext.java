@@ -37,7 +37,7 @@ public final class CallContext {
 	/**
 	 * Makes a lease the innermost one of the current thread.
 	 * @param lease the lease
-	 * @return a scope that ends it; may be closed by any thread
+	 * @return a scope that removes the lease when it is closed; any thread may close it
 	 */
 	public static Scope attach(LockLease lease) {
 		return attach(lease, /* acquired= */ false);
@@ -65,7 +65,7 @@ public final class CallContext {
 	/**
 	 * Returns whether the current thread has exactly the given leases.
 	 * @param leases the leases, innermost first
-	 * @return whether it has
+	 * @return {@code true} if it has exactly these leases
 	 */
 	public static boolean hasExactly(List<LockLease> leases) {
 		return leases.size() == ThreadLeases.size() && leases.equals(held().list());
@@ -75,7 +75,7 @@ public final class CallContext {
 	 * Returns whether a lease was {@linkplain #attach(LockLease) attached} to the current
 	 * thread, and not only acquired by it.
 	 * @param lease the lease
-	 * @return whether it was
+	 * @return {@code true} if it was attached
 	 */
 	public static boolean isAttached(LockLease lease) {
 		return entriesOf(lease).anyMatch((entry) -> !entry.acquired);
@@ -84,7 +84,7 @@ public final class CallContext {
 	/**
 	 * Makes a lease that the current thread has just acquired its innermost one.
 	 * @param lease the lease
-	 * @return a scope that ends it; may be closed by any thread
+	 * @return a scope that removes the lease when it is closed; any thread may close it
 	 */
 	public static Scope acquired(LockLease lease) {
 		return attach(lease, /* acquired= */ true);
@@ -115,7 +115,7 @@ public final class CallContext {
 	public static Scope attachAll(List<LockLease> leases) {
 		List<Scope> scopes = new ArrayList<>(leases.size());
 		Scope all = () -> {
-			// The innermost first: each shows the one outside of it in the MDC.
+			// Closes the innermost scope first, because each scope restores the MDC of the enclosing one.
 			for (int i = scopes.size() - 1; i >= 0; i--) {
 				scopes.get(i).close();
 			}
@@ -139,8 +139,8 @@ public final class CallContext {
 
 	/**
 	 * Specifies what an asynchronous call holds until the locks that it requests in this
-	 * scope are granted or refused, as a coroutine does. Others may wait for these
-	 * leases, so the call can be part of a deadlock. Without this method, it cannot: code
+	 * scope are granted or rejected, as a coroutine does. Others may wait for these
+	 * leases, so the call can be part of a deadlock. Without this method, the call is excluded from deadlock detection: code
 	 * that starts asynchronous work may release its own locks before that work has begun.
 	 * @param leases the leases, which replace those of an outer scope
 	 * @return a scope that must be closed by the current thread
@@ -171,7 +171,7 @@ public final class CallContext {
 	/**
 	 * Marks a lease of the current thread as belonging to a section: a call that runs
 	 * code under the lock and closes the lease itself afterwards. Code that acquires a
-	 * lock by hand may have forgotten a lost lease; a section never does.
+	 * lock manually may have forgotten a lost lease; a section never does.
 	 * @param lease the lease
 	 */
 	public static void section(LockLease lease) {
@@ -188,7 +188,7 @@ public final class CallContext {
 	 * Returns whether the current thread runs under a lease that belongs to a
 	 * {@linkplain #section(LockLease) section}.
 	 * @param lease the lease
-	 * @return whether it does
+	 * @return {@code true} if the lease belongs to a section
 	 */
 	public static boolean inSection(LockLease lease) {
 		// The same lease may have been attached again, without a section.
@@ -199,7 +199,7 @@ public final class CallContext {
 	 * Returns whether the lease of a scope belongs to a {@linkplain #section(LockLease)
 	 * section}. May be called by any thread.
 	 * @param scope the scope
-	 * @return whether it does
+	 * @return {@code true} if the lease belongs to a section
 	 */
 	public static boolean isSection(Scope scope) {
 		return scope instanceof Entry entry && entry.section;

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that the current thread passes to a store in one go, for the locks of one
- * call. A store that collects commands can send them as soon as the group is complete. A
+ * The commands that the current thread passes to a store together, for the locks of one
+ * call. A store that batches commands can send them as soon as the group is complete. A
  * group is bound to the thread, so it reaches the store through any decorator.
  */
 public final class CommandGroup {

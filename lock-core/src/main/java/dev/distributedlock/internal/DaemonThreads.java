@@ -22,8 +22,7 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	}
 
 	/**
-	 * Returns a factory for threads that run code which may block. They are virtual from
-	 * Java 24. In earlier versions, a virtual thread that blocks in a monitor can keep
+	 * Returns a factory for threads that run potentially blocking code. They are virtual threads on Java 24 and later. In earlier versions, a virtual thread that blocks in a monitor can keep
 	 * all others from running.
 	 * @param name the name of the threads, to which their number is added
 	 * @return the factory
@@ -50,7 +49,7 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 
 	/**
 	 * Returns whether {@link #forBlockingCode(String)} uses virtual threads.
-	 * @return whether this version of Java is suitable for it
+	 * @return whether this Java version is suitable for it
 	 */
 	public static boolean areVirtualForBlockingCode() {
 		return Runtime.version().feature() >= 24;
@@ -59,8 +58,8 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	@Override
 	public Thread newThread(Runnable task) {
 		int number = this.count.incrementAndGet();
-		// A data source or a listener may depend on the user or tenant in such a
-		// variable.
+		// Inherits no thread-locals, because a data source or a listener may choose the user or tenant
+		// from one.
 		Thread thread = new Thread(null, task, this.name.endsWith("-") ? this.name + number : this.name,
 				/* stackSize= */ 0, /* inheritThreadLocals= */ false);
 		thread.setDaemon(true);
@@ -76,7 +75,7 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	/**
 	 * Returns whether a thread has called {@link System#exit}, which never returns.
 	 * @param thread the thread
-	 * @return whether it has
+	 * @return {@code true} if the thread is exiting the JVM
 	 */
 	public static boolean isExiting(Thread thread) {
 		return Stream.of(thread.getStackTrace())

@@ -41,7 +41,7 @@ public final class Futures {
 	/**
 	 * Waits for a future on a thread that may hold locks. On a thread of a
 	 * {@link ForkJoinPool}, {@link CompletableFuture#get(long, TimeUnit)} may run other
-	 * tasks meanwhile. They would hold the locks of the waiting one, or wait for it. This
+	 * tasks meanwhile. Those tasks would be treated as holders of the waiting task's locks, or would wait for that task. This
 	 * method never runs other tasks.
 	 * @param result what to wait for
 	 * @param nanos the maximum time in nanoseconds
@@ -55,8 +55,8 @@ public final class Futures {
 				ForkJoinPool.managedBlock(wait);
 			}
 			catch (RejectedExecutionException | InterruptedException | OutOfMemoryError ex) {
-				// The pool cannot replace this thread, because it is stopping or has
-				// reached its limit or that of the system.
+				// The pool cannot compensate for this thread, because it is stopping or has
+				// reached its own or the system's thread limit.
 				wait.block();
 			}
 			if (!result.isDone() && Thread.interrupted()) {
@@ -79,7 +79,7 @@ public final class Futures {
 
 	/**
 	 * Waits for a future as {@link #await} does, but without a timeout. An interrupt does
-	 * not end the wait and stays pending.
+	 * not end the wait and the interrupt flag is preserved.
 	 * @param <T> the type of the result
 	 * @param result what to wait for
 	 * @return the result
@@ -104,7 +104,7 @@ public final class Futures {
 		return result.join();
 	}
 
-	/** The wait of a thread that its pool replaces meanwhile. */
+	/** A wait during which the pool compensates for the blocked thread. */
 	private static final class PoolThreadWait implements ForkJoinPool.ManagedBlocker {
 
 		private final CountDownLatch done = new CountDownLatch(1);

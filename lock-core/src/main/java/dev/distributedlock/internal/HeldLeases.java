@@ -6,7 +6,7 @@ import java.util.List;
 import dev.distributedlock.LockLease;
 
 /**
- * The leases that a call holds while it waits for a further lock. They are listed only if
+ * The leases that a call holds while it waits for another lock. They are listed only if
  * the wait lasts long enough to be a deadlock, so that the cost of a call does not grow
  * with their number.
  */

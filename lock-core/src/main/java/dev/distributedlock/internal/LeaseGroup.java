@@ -17,7 +17,7 @@ import dev.distributedlock.LockLostException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link LockLeases} of one call, with the ways to release them that only the library
+ * The {@link LockLeases} of one call, with the release operations that only the library
  * uses.
  */
 public final class LeaseGroup implements LockLeases {
@@ -29,8 +29,8 @@ public final class LeaseGroup implements LockLeases {
 	private final LockTransactions.Release release;
 
 	/**
-	 * Creates leases.
-	 * @param leases the leases, to which the caller may add until it passes this on
+	 * Creates a group.
+	 * @param leases the leases, to which the caller may add until it hands over the group
 	 */
 	public LeaseGroup(List<LockLease> leases) {
 		this(Collections.unmodifiableList(leases), LockTransactions.Release.AT_ONCE);
@@ -70,7 +70,7 @@ public final class LeaseGroup implements LockLeases {
 	}
 
 	/**
-	 * Returns the same leases with another way to release them.
+	 * Returns the same leases with a different release strategy.
 	 * @param release how to release each of them
 	 * @return the leases
 	 */
@@ -88,7 +88,7 @@ public final class LeaseGroup implements LockLeases {
 			try {
 				lease.ensureValid();
 			}
-			// The latter if a listener has closed it.
+			// IllegalStateException is thrown if a listener has closed the lease.
 			catch (LockLostException | IllegalStateException ex) {
 				return new LockBusyException(
 						"Lock '" + lease.name()
@@ -151,8 +151,8 @@ public final class LeaseGroup implements LockLeases {
 			return (this.leases.size() > 1) ? CommandGroup.send(() -> endTogether(used)) : endTogether(used);
 		}
 		catch (Error ex) {
-			// There may be no memory for the futures. A lease needs none to note that it
-			// is closed, and its registry then releases the lock.
+			// Creating the futures may run out of memory. A lease can mark itself as closed without
+			// allocating, and its registry then releases the lock.
 			for (int i = 0; i < this.leases.size(); i++) {
 				endQuietly(this.leases.get(i), used);
 			}
@@ -165,11 +165,11 @@ public final class LeaseGroup implements LockLeases {
 			var ignored = end(lease, used);
 		}
 		catch (Error ex) {
-			// The caller gets the first one.
+			// The caller gets the first failure.
 		}
 	}
 
-	// Releases run concurrently, and each ends within the timeout of one command, so all
+	// Releases run concurrently, and each ends within one command timeout, so all
 	// of them do.
 	private CompletionStage<Void> endTogether(boolean used) {
 		List<CompletableFuture<Void>> ends = innermostFirst().stream().map((lease) -> end(lease, used)).toList();
@@ -185,7 +185,8 @@ public final class LeaseGroup implements LockLeases {
 					first = firstWithOthers(ends);
 				}
 				finally {
-					// Also if there is no memory for the others: the caller waits for it.
+					// Completes the result even if adding the other failures runs out of memory, because the
+					// caller waits for it.
 					result.completeExceptionally(first);
 				}
 			}
@@ -225,7 +226,7 @@ public final class LeaseGroup implements LockLeases {
 		});
 	}
 
-	/** Waits uninterruptibly. An interrupt stays pending. */
+	/** Waits uninterruptibly. The interrupt flag is preserved. */
 	private static void await(CompletionStage<Void> end) {
 		try {
 			Futures.join(end.toCompletableFuture());

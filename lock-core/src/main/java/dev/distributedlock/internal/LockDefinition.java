@@ -4,7 +4,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 
 /**
- * A lock declared in the application, as used by start-up reports, meters and the
+ * A lock declared in the application, as used by startup reports, meters and the
  * endpoint.
  *
  * @param name the name of the lock
@@ -32,7 +32,7 @@ public record LockDefinition(String name, String location, String key, LockOptio
 	 *
 	 * @param maxHolders how many may hold the lock at the same time, as in a
 	 * {@link LockRequest}
-	 * @param fair whether calls are served in the order of the cluster
+	 * @param fair whether calls are served in order of arrival across the cluster
 	 * @param whenBusy how to handle a call that does not acquire the lock
 	 */
 	public record Behavior(int maxHolders, boolean fair, String whenBusy) {

@@ -50,10 +50,7 @@ public final class LockSequence {
 	private static final Comparator<LockKey> BYTES = (one, other) -> Arrays
 		.compareUnsigned(one.value().getBytes(StandardCharsets.UTF_8), other.value().getBytes(StandardCharsets.UTF_8));
 
-	/**
-	 * How long free locks are still acquired after the longest wait time: as long as the
-	 * slowest stores may take for one answer.
-	 */
+	/** How long uncontended locks are still acquired after the longest wait time has elapsed: the time that the slowest stores may take for one response. */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
 	private static final LockBatches.Factory NO_BATCHES = (sequence, held) -> LockBatches.NONE;
@@ -76,7 +73,7 @@ public final class LockSequence {
 
 	private final long start;
 
-	/** Whether a lock was requested. Further requests have the rest of its wait time. */
+	/** Whether a lock was requested. Further requests get the rest of its wait time. */
 	private boolean begun;
 
 	private LockTracer tracer = LockTracer.NONE;
@@ -215,7 +212,7 @@ public final class LockSequence {
 	private LeaseGroup acquireValid() {
 		while (true) {
 			LeaseGroup held = acquireOnce();
-			// The first lease may have ended by the time the last lock is granted.
+			// The first lease may have expired by the time the last lock is granted.
 			LockBusyException lost = lostBeforeUse(held);
 			if (lost == null) {
 				return held;
@@ -240,7 +237,7 @@ public final class LockSequence {
 
 	private LeaseGroup acquireOnce() {
 		List<LockLease> leases = new ArrayList<>(this.requests.size());
-		// Created now, because there may be no memory for it after a grant.
+		// Created now, because an allocation after a grant could run out of memory.
 		LeaseGroup held = new LeaseGroup(leases);
 		try {
 			LockBatches batches = batches((key) -> !CallContext.leasesOf(key).isEmpty());
@@ -264,10 +261,10 @@ public final class LockSequence {
 	/**
 	 * Acquires all locks without blocking a thread. Re-enters leases that were attached
 	 * to the current thread, but not those that it has acquired.
-	 * @return a future with the outcome of {@link #acquire()}; cancelling it ends the
+	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the
 	 * wait and releases the locks that were already granted
 	 */
-	// The same future must be returned, because cancelling it ends the wait.
+	// The same future must be returned, because canceling it ends the wait.
 	@SuppressWarnings("unchecked")
 	public CompletableFuture<LockLeases> acquireAsync() {
 		CompletableFuture<? extends LockLeases> result = new AsyncLockSequence(this, CallContext::isAttached,
@@ -282,7 +279,7 @@ public final class LockSequence {
 	 * thread.
 	 * @param user completes the future, and so runs the code that uses the locks; they
 	 * are valid at that moment
-	 * @return a future with the outcome of {@link #acquire()}; cancelling it ends the
+	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the
 	 * wait and releases the locks that were already granted
 	 */
 	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
@@ -304,7 +301,7 @@ public final class LockSequence {
 
 	/**
 	 * Returns whether enough wait time is left to acquire all locks again.
-	 * @return {@code true} if the wait times are known and none of them has passed
+	 * @return {@code true} if the wait times are known and none of them has elapsed
 	 */
 	public boolean isTimeLeft() {
 		return this.requests.stream().allMatch((request) -> {
@@ -336,7 +333,7 @@ public final class LockSequence {
 	/**
 	 * Returns the wait time for the next request of a lock, or {@code null} if its full
 	 * wait time applies, as for the first request of a single lock.
-	 * @throws LockBusyException if the time for all locks is over
+	 * @throws LockBusyException if the time for all locks has elapsed
 	 */
 	@Nullable Duration nextWaitTime(LockRequest request) {
 		boolean full = this.requests.size() == 1 && !this.begun;
@@ -357,7 +354,7 @@ public final class LockSequence {
 	}
 
 	/**
-	 * Returns the rest of the wait time of a lock.
+	 * Returns the remaining wait time of a lock.
 	 * @param request one of the requests
 	 * @return the time, or {@code null} if the wait times are not known
 	 */

@@ -25,9 +25,9 @@ public interface LockTransactions {
 
 	/**
 	 * Called before a call on the current thread acquires locks.
-	 * @param call what is called, for messages
+	 * @param call a description of the call, for messages
 	 * @param requests the locks that it will acquire
-	 * @param arguments what the call was given, which may be older than its locks
+	 * @param arguments the arguments of the call, which may have been read before the locks were acquired
 	 * @throws RuntimeException if the active transaction does not allow this
 	 */
 	default void beforeAcquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {

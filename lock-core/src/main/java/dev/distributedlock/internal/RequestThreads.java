@@ -30,7 +30,7 @@ public final class RequestThreads {
 
 	private final Map<String, Integer> waitersByName = new HashMap<>();
 
-	/** The number of waiters by the key that another thread of the server holds. */
+	/** The number of waiters per key, for keys that another request thread holds. */
 	private final Map<LockKey, Integer> waitersByHolder = new HashMap<>();
 
 	private int waiters;
@@ -68,8 +68,7 @@ public final class RequestThreads {
 	}
 
 	/**
-	 * Counts a thread of this pool that holds a lock for which each caller asks the
-	 * store.
+	 * Counts a thread of this pool that holds a lock for which each caller sends its own request to the store.
 	 * @return the action to run once when the lock is released
 	 */
 	public Runnable hold() {

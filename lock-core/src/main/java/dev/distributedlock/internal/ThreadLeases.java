@@ -28,11 +28,11 @@ import org.slf4j.MDC;
  */
 final class ThreadLeases {
 
-	/** Up to this number, following the links is cheaper than an index. */
+	/** Up to this number of leases, following the links is cheaper than an index. */
 	private static final int FEW = 8;
 
-	// A thread without leases has null, which takes less time than to remove the value
-	// with each lock.
+	// Set to null when a thread has no leases, which is faster than removing the value after each
+	// lock.
 	private static final ThreadLocal<@Nullable ThreadLeases> CURRENT = new ThreadLocal<>();
 
 	private volatile @Nullable Entry innermost;

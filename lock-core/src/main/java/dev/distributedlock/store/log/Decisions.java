@@ -14,8 +14,8 @@ import dev.distributedlock.store.log.LogCommand.Numbered;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of applying a record: the answers for its sender and the messages for other
- * instances. Empty for a record without effect.
+ * The result of applying an entry: the responses for its sender and the messages for other
+ * instances. Empty for an entry without effect.
  */
 final class Decisions {
 
@@ -45,7 +45,7 @@ final class Decisions {
 		this.lost.add(loss);
 	}
 
-	/** Removes the message about a grant that the answer to its owner already reports. */
+	/** Removes the message about a grant that the response to its owner already reports. */
 	void withoutGrantTo(LockKey key, String owner) {
 		this.granted.removeIf((grant) -> grant.key().equals(key) && grant.owner().equals(owner));
 	}
@@ -59,7 +59,7 @@ final class Decisions {
 		return this.command;
 	}
 
-	/** Returns one answer for each part of the command, in order. */
+	/** Returns one response for each part of the command, in order. */
 	List<Answer> answers() {
 		return this.answers;
 	}
@@ -72,7 +72,7 @@ final class Decisions {
 		return this.lost;
 	}
 
-	/** Returns whether the session that sent the record must store a snapshot. */
+	/** Returns whether the session that sent the entry must store a snapshot. */
 	boolean isSnapshotDue() {
 		return this.snapshotDue;
 	}
@@ -84,7 +84,7 @@ final class Decisions {
 	}
 
 	/**
-	 * An answer.
+	 * A response.
 	 *
 	 * @param done whether the renewal, release, revocation or agreement succeeded
 	 * @param result the outcome of an attempt
@@ -118,7 +118,7 @@ final class Decisions {
 	/**
 	 * A grant that ended without being released by its owner.
 	 *
-	 * @param revoked whether an operator has ended it
+	 * @param revoked whether an operator has revoked it
 	 */
 	record Lost(UUID session, LockKey key, String owner, long token, boolean revoked) {
 	}

@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends records in order on a separate thread, because clients of logs sometimes block
+ * Sends entries in order on a separate thread, because log clients sometimes block
  * their callers, which {@link ReplicatedLog#append} must not do. Thread-safe.
  *
- * @param <T> the type of the client's records
+ * @param <T> the type of the client's entries
  */
 public final class EntrySender<T> implements AutoCloseable {
 
@@ -54,22 +54,22 @@ public final class EntrySender<T> implements AutoCloseable {
 	/**
 	 * Creates a sender. It sends nothing until it is {@linkplain #open opened}.
 	 * @param log the name of the technology, for messages
-	 * @param client sends the records; closed together with this sender
+	 * @param client sends the entries; closed together with this sender
 	 * @param ticker the clock
-	 * @param answerTimeout how long callers wait for the answer to a record
+	 * @param answerTimeout how long callers wait for the answer to an entry
 	 */
 	public EntrySender(String log, Client<T> client, Ticker ticker, Duration answerTimeout) {
 		this.log = log;
 		this.client = client;
 		this.ticker = ticker;
-		// Shorter, because the failure of an unsent record is more specific.
+		// Shorter, because the failure of an unsent entry is more specific.
 		this.timeoutNanos = answerTimeout.multipliedBy(4).dividedBy(5).toNanos();
 		this.thread = new Thread(this::run, "distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-sender");
 		this.thread.setDaemon(true);
 		this.thread.start();
 	}
 
-	/** Starts to send records. */
+	/** Starts to send entries. */
 	public void open() {
 		this.refusal = null;
 		this.open = true;
@@ -77,8 +77,8 @@ public final class EntrySender<T> implements AutoCloseable {
 	}
 
 	/**
-	 * Stops sending records because the log is not usable.
-	 * @param refusal the failure for all records
+	 * Stops sending entries because the log is not usable.
+	 * @param refusal the exception that fails all entries
 	 */
 	public void refuse(LockStoreException refusal) {
 		this.refusal = refusal;
@@ -86,9 +86,9 @@ public final class EntrySender<T> implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a record after all earlier ones. Never blocks.
-	 * @param message the record
-	 * @return a stage that completes when the log has accepted the record
+	 * Sends an entry after all earlier ones. Never blocks.
+	 * @param message the entry
+	 * @return a stage that completes when the log has accepted the entry
 	 */
 	public CompletionStage<?> send(T message) {
 		CompletableFuture<Object> sent = new CompletableFuture<>();
@@ -110,13 +110,13 @@ public final class EntrySender<T> implements AutoCloseable {
 					sendNext();
 				}
 				catch (Error ex) {
-					// A lack of memory, for example, costs only this record its answer.
+					// An OutOfMemoryError, for example, affects only the response to this entry.
 					logger.warn("A record for {} was not sent", this.log, ex);
 				}
 			}
 		}
 		catch (InterruptedException ex) {
-			// The sender was closed, and the time for the remaining records has passed.
+			// The sender was closed, and the time for the remaining entries has passed.
 		}
 		finally {
 			this.closed = true;
@@ -143,7 +143,7 @@ public final class EntrySender<T> implements AutoCloseable {
 				}
 			});
 		}
-		// Also an undeclared checked one, as from code in Kotlin that the client calls.
+		// Includes undeclared checked exceptions, such as those from Kotlin code that the client calls.
 		catch (Exception ex) {
 			next.fail(ex);
 		}
@@ -154,8 +154,8 @@ public final class EntrySender<T> implements AutoCloseable {
 	}
 
 	/**
-	 * Waits until the sender is open and returns whether to send a record. Fails the
-	 * record if it has waited too long.
+	 * Waits until the sender is open and returns whether to send an entry. Fails the
+	 * entry if it has waited too long.
 	 */
 	private boolean awaitOpen(Outgoing<T> next) throws InterruptedException {
 		while (!this.open && !this.closed && !isLate(next) && this.refusal == null) {
@@ -178,7 +178,7 @@ public final class EntrySender<T> implements AutoCloseable {
 		return new LockStoreException(message, null, /* retryable= */ true);
 	}
 
-	/** Sends the remaining records, if this does not take long, and closes the client. */
+	/** Sends the remaining entries, if this does not take long, and closes the client. */
 	@Override
 	public void close() {
 		this.closed = true;
@@ -196,21 +196,21 @@ public final class EntrySender<T> implements AutoCloseable {
 	}
 
 	/**
-	 * Sends the records. Used only by the thread of the sender.
+	 * Sends the entries. Used only by the sender thread.
 	 *
-	 * @param <T> the type of the records
+	 * @param <T> the type of the entries
 	 */
 	public interface Client<T> extends AutoCloseable {
 
 		/**
-		 * Sends a record. May block for some time.
-		 * @param message the record
-		 * @return a stage that completes when the log has accepted the record, or fails
+		 * Sends an entry. May block for some time.
+		 * @param message the entry
+		 * @return a stage that completes when the log has accepted the entry, or fails
 		 * with a {@link LockStoreException}
 		 */
 		CompletionStage<?> send(T message);
 
-		/** Closes the client promptly and abandons records that are still under way. */
+		/** Closes the client promptly and abandons entries that are still in flight. */
 		@Override
 		void close();
 

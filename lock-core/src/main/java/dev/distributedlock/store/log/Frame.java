@@ -4,23 +4,23 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * The frame around each record and each snapshot: a mark, the version of the content, and
- * a checksum. Whatever else is in a log is foreign or damaged.
+ * The frame around each entry and each snapshot: a magic number, the version of the content, and
+ * a checksum. Anything else in a log is foreign or corrupt data.
  */
 enum Frame {
 
-	/** A record of the log. */
+	/** An entry of the log. */
 	RECORD(0x8E_44_4C_52),
 
 	/** A snapshot of a partition. */
 	SNAPSHOT(0x8E_44_4C_53);
 
-	/** What {@link #version} returns for foreign and damaged bytes. */
+	/** What {@link #version} returns for foreign or corrupt bytes. */
 	static final int NONE = 0;
 
 	private static final int HEAD_BYTES = Integer.BYTES + 1;
 
-	/** No text in UTF-8 begins with the first byte of a mark. */
+	/** The magic number. No UTF-8 string begins with its first byte. */
 	private final int mark;
 
 	Frame(int mark) {

@@ -12,13 +12,13 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.record.LockRecord;
 
 /**
- * An index of the earliest end of a lease for each lock. It contains no state of its own.
+ * An index of the earliest lease expiry of each lock. It contains no state of its own.
  * Not thread-safe.
  */
 final class LeaseEnds {
 
 	/*-
-	 * Leases that a record ends together are processed in the order (end, key). Tokens
+	 * Leases that an entry ends together are processed in the order (end, key). Tokens
 	 * are assigned in that order, so it must follow from the state alone. With a heap of
 	 * lazy entries, it would depend on the replica's history, and a restored replica
 	 * would assign different tokens.
@@ -29,7 +29,7 @@ final class LeaseEnds {
 	private final NavigableSet<End> order = new TreeSet<>(
 			Comparator.comparingLong(End::micros).thenComparing((end) -> end.key().value()));
 
-	/** Updates the earliest end of a lease of a lock. */
+	/** Updates the earliest lease expiry of a lock. */
 	void set(LockKey key, LockRecord lock) {
 		End end = lock.holders()
 			.stream()

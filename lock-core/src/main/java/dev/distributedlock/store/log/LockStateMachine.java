@@ -36,9 +36,9 @@ import dev.distributedlock.store.record.RecordHolder;
 import dev.distributedlock.store.record.RecordTime;
 
 /**
- * Decides about the locks of a partition. The result is a function of the log's records
+ * Makes all decisions for the locks of a partition. The result is a function of the log's entries
  * and therefore the same in every instance. It does not read a clock or call other
- * components, and it only iterates in an order that is determined by the records. Not
+ * components, and it only iterates in an order that is determined by the entries. Not
  * thread-safe.
  */
 final class LockStateMachine {
@@ -47,18 +47,18 @@ final class LockStateMachine {
 	 * Why two instances never consider themselves the holder at the same time: an owner
 	 * considers its lease valid until s + lease - margin, where s is the time at which it
 	 * sent the last attempt or renewal that it has read back as accepted. The leader's
-	 * timestamp of that record is later than s. A conflicting grant requires a record
+	 * timestamp of that entry is later than s. A conflicting grant requires an entry
 	 * whose time is later than that timestamp by the lease, and the log's time does not
 	 * run faster than a leader's clock (LogTime). The conflicting grant was therefore
 	 * made after s + lease, minus the clock drift during a lease, which the margin
 	 * covers.
 	 *
 	 * Why a grant from the queue is equally safe: its owner counts the lease from its
-	 * last denial, which contains the partition's last token at that record. Only a later
+	 * last denial, which contains the partition's last token at that entry. Only a later
 	 * grant has a larger token.
 	 *
-	 * Why no owner waits for a free lock: the record that frees a lock also grants it to
-	 * the next waiter. If a lease expires without a record, the next record ends it,
+	 * Why no owner waits for a free lock: the entry that frees a lock also grants it to
+	 * the next waiter. If a lease expires without an entry, the next entry ends it,
 	 * whatever its key is, and a denied owner asks again when the holder's lease ends.
 	 */
 
@@ -80,7 +80,7 @@ final class LockStateMachine {
 
 	private int partitions;
 
-	/** Starts before the first record. */
+	/** Starts before the first entry. */
 	LockStateMachine() {
 		this.time = new LogTime();
 		this.sessions = new Sessions();
@@ -124,9 +124,8 @@ final class LockStateMachine {
 	}
 
 	/**
-	 * Applies the next record. A record that was already applied has no effect.
-	 * @throws LockStoreException if the record is of a later version that all other
-	 * instances read
+	 * Applies the next entry. An entry that was already applied has no effect.
+	 * @throws LockStoreException if the entry is of a later version that all other instances support
 	 */
 	Decisions apply(long position, long epoch, long millis, byte[] record) {
 		Decisions decisions = new Decisions();
@@ -140,7 +139,7 @@ final class LockStateMachine {
 		Numbered numbered = (version == LogCodec.VERSION) ? LogCodec.decode(record) : null;
 		this.position = position;
 		this.time.advance(epoch, millis);
-		// Every record advances the time of all locks.
+		// Every entry advances the time of all locks.
 		this.ends.due(micros())
 			.forEach((key) -> end(key, decisions, LockRecord::expire).holders()
 				.forEach((holder) -> decisions.add(lost(key, holder, /* revoked= */ false))));
@@ -209,7 +208,7 @@ final class LockStateMachine {
 		LockRecord lock = this.locks.computeIfAbsent(key, (unknown) -> new LockRecord());
 		RecordDecision decision = decide.apply(lock, time());
 		decided(key, lock, decision.granted(), decisions);
-		// The lease that the owner had waited for may have ended with this record.
+		// The lease that the owner had waited for may have ended with this entry.
 		decisions.withoutGrantTo(key, owner);
 		AcquireResult result = (decision.result() instanceof Denied denied)
 				? new Denied(denied.holder(), this.lastToken) : decision.result();
@@ -279,7 +278,7 @@ final class LockStateMachine {
 		List<StoredLock> found = new ArrayList<>();
 		this.locks.forEach((key, lock) -> {
 			if ((within == null || key.isWithin(within)) && found.size() < command.limit()) {
-				// A description removes waiters, which must not happen in one replica
+				// Describing a lock removes waiters, which must not happen in one replica
 				// only.
 				LockRecord copy = new LockRecord(lock.holders(), lock.waiters(), lock.lastToken());
 				if (!copy.isFree(micros())) {

@@ -23,24 +23,24 @@ import dev.distributedlock.store.log.LogCommand.Shorten;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts log records to and from bytes.
+ * Converts log entries to and from bytes.
  */
 final class LogCodec {
 
 	/*-
 	 * The version also covers the decisions. A change to how the state machine processes
-	 * a record must raise the version and keep the old behavior for records of the old
+	 * an entry must raise the version and keep the old behavior for entries of the old
 	 * version.
 	 *
-	 * Each record tells which version its sender reads. A record of a later version has no
+	 * Each entry tells which version its sender reads. An entry of a later version has no
 	 * effect in any instance while a session reads only earlier ones (Sessions#allRead).
 	 * So a new version may be written as soon as all instances have been upgraded, and
-	 * neither an instance that is upgraded first nor a forged record can stop the others.
+	 * neither an instance that is upgraded first nor a forged entry can stop the others.
 	 * An instance that starts after that and does not know the version must stop, because
 	 * its decisions would differ from those of the others.
 	 */
 
-	/** The latest version that this instance reads, and the one that it writes. */
+	/** The latest version that this instance can read, and the one that it writes. */
 	static final int VERSION = 1;
 
 	/** A longer lease is stored as this one, so that times cannot overflow. */
@@ -120,15 +120,15 @@ final class LogCodec {
 			.put(attempt.maxHolders());
 	}
 
-	/** Writes milliseconds, rounded up, because the owner relies on the whole lease. */
+	/** Writes the lease in milliseconds, rounded up, because the owner relies on the whole lease. */
 	private static BytesOut put(BytesOut out, Duration lease) {
 		Duration bounded = (lease.compareTo(MAX_LEASE) < 0) ? lease : MAX_LEASE;
 		return out.put(bounded.plusNanos(999_999).toMillis());
 	}
 
 	/**
-	 * Reads a record of this version.
-	 * @return the command, {@code null} if no instance sends such a record
+	 * Reads an entry of this version.
+	 * @return the command, {@code null} if no instance sends such an entry
 	 */
 	static @Nullable Numbered decode(byte[] record) {
 		try {

@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 sealed interface LogCommand {
 
 	/**
-	 * One or more attempts. A new attempt is sent alone; repeated attempts of waiters are
-	 * sent together.
+	 * One or more attempts. A new attempt is sent alone; the retries of waiters are batched.
 	 */
 	record Attempts(List<AcquireCommand> attempts) implements LogCommand {
 
@@ -64,17 +63,17 @@ sealed interface LogCommand {
 
 	}
 
-	/** Ends the grant of any instance to which a token belongs. */
+	/** Revokes the grant of any instance to which a token belongs. */
 	record Revoke(LockKey key, long token) implements LogCommand {
 	}
 
 	/**
-	 * The first record of a session, with the setting that all instances must agree on.
+	 * The first entry of a session, with the setting that all instances must agree on.
 	 */
 	record Hello(int partitions) implements LogCommand {
 	}
 
-	/** The last record of a session. */
+	/** The last entry of a session. */
 	record Bye() implements LogCommand {
 	}
 
@@ -82,8 +81,8 @@ sealed interface LogCommand {
 	 * A command as stored in the log.
 	 *
 	 * @param session the sender, which is one run of an instance
-	 * @param reads the latest version of records that the sender reads
-	 * @param number rises with each record of a session in a partition
+	 * @param reads the latest version of entries that the sender reads
+	 * @param number increases with each entry of a session in a partition
 	 * @param command the command
 	 */
 	record Numbered(UUID session, int reads, long number, LogCommand command) {

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 public class LogLockStore implements LockStore {
 
-	/** The default time to wait for an answer. */
+	/** The default response timeout. */
 	public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final int RENEWALS_PER_RECORD = 500;
@@ -78,7 +78,7 @@ public class LogLockStore implements LockStore {
 	 * Creates a store and starts to follow the log.
 	 * @param name the name of this kind of store
 	 * @param log the log
-	 * @param answerTimeout how long to wait for an answer
+	 * @param answerTimeout how long to wait for a response
 	 */
 	public LogLockStore(String name, ReplicatedLog log, Duration answerTimeout) {
 		this.name = Objects.requireNonNull(name, "'name' must not be null");
@@ -178,8 +178,8 @@ public class LogLockStore implements LockStore {
 	}
 
 	/**
-	 * {@inheritDoc} Reads this instance's replica after a record has passed through each
-	 * partition, so that the answer includes all earlier changes.
+	 * {@inheritDoc} Reads this instance's replica after an entry has passed through each
+	 * partition, so that the result includes all earlier changes.
 	 */
 	@Override
 	public final CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
@@ -215,7 +215,7 @@ public class LogLockStore implements LockStore {
 	}
 
 	/**
-	 * {@inheritDoc} Sends a record through each partition, because nothing less proves
+	 * {@inheritDoc} Sends an entry through each partition, because nothing less proves
 	 * that the log works.
 	 */
 	@Override
@@ -283,8 +283,8 @@ public class LogLockStore implements LockStore {
 	 * compute the same number.
 	 */
 	private int partitionOf(LockKey key) {
-		// Before anything has happened, because a stack that overflows later could cost
-		// other commands their answers.
+		// Computed before any state changes, because a later stack overflow could make other commands
+		// lose their responses.
 		CRC32 hash = new CRC32();
 		hash.update(key.value().getBytes(StandardCharsets.UTF_8));
 		return (int) (hash.getValue() % this.partitions.size());

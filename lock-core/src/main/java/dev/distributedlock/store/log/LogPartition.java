@@ -24,14 +24,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This instance's replica of a partition. Sends commands, applies the records of the log,
+ * This instance's replica of a partition. Sends commands, applies the entries of the log,
  * and matches the results to the commands. Thread-safe.
  */
 final class LogPartition implements ReplicatedLog.Follower {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogPartition.class);
 
-	/** Less than a session is remembered for, see {@link Sessions#FORGET_MILLIS}. */
+	/** Keeps the idle time below the time for which a session is remembered; see {@link Sessions#FORGET_MILLIS}. */
 	static final int MAX_IDLE = 100;
 
 	private final int number;
@@ -50,7 +50,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Guards the numbering of records, so that their numbers have the same order as in
+	 * Guards the numbering of entries, so that their numbers have the same order as in
 	 * the log.
 	 */
 	private final Object order = new Object();
@@ -58,42 +58,41 @@ final class LogPartition implements ReplicatedLog.Follower {
 	@GuardedBy("order")
 	private long lastNumber;
 
-	/** How often nothing was sent between two calls of {@link #writeIfNeeded()}. */
+	/** How many times nothing was sent between two calls of {@link #writeIfNeeded()}. */
 	@GuardedBy("order")
 	private int idle;
 
-	/** Used only by the thread that applies records. */
+	/** Used only by the thread that applies entries. */
 	private LockStateMachine machine = new LockStateMachine();
 
 	/**
-	 * Grants of this session that the restored state lacks. The records after it may
-	 * contain them, so their loss is certain only when a record has been read back that
-	 * was sent later. Changed only by the thread that applies records.
+	 * Grants of this session that are missing from the restored state. Later entries may
+	 * contain them, so their loss is certain only when an entry sent after the restore has been read back. Changed only by the thread that applies entries.
 	 */
 	private final Set<Lost> doubtful = ConcurrentHashMap.newKeySet();
 
 	private long doubtfulUntil;
 
 	/**
-	 * Why a record was applied only in part: the state machine must not be used until it
-	 * is restored. Used only by the thread that applies records.
+	 * The failure that left an entry partially applied: the state machine must not be used until it
+	 * is restored. Used only by the thread that applies entries.
 	 */
 	private @Nullable Throwable torn;
 
 	private volatile int size;
 
-	/** Whether no record was applied since the last {@link #writeIfNeeded()}. */
+	/** Whether no entry was applied since the last {@link #writeIfNeeded()}. */
 	private volatile boolean silent;
 
 	private volatile @Nullable LockStoreException failure;
 
 	/**
-	 * The failure because of a later version. It ends with the next state that can be
-	 * read. Used only by the thread that applies records.
+	 * The failure caused by a later version. It is cleared by the next state that can be
+	 * read. Used only by the thread that applies entries.
 	 */
 	private @Nullable LockStoreException unreadable;
 
-	/** How many snapshots in a row were not stored. Used only by the messages' thread. */
+	/** The number of consecutive snapshots that could not be stored. Used only by the message thread. */
 	private int unkept;
 
 	LogPartition(int number, UUID session, ReplicatedLog log, Messages messages, PendingResponses pending,
@@ -107,7 +106,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	/**
-	 * Sends a command. The answers are available when this instance has read the record
+	 * Sends a command. The responses are available when this instance has read the entry
 	 * back.
 	 */
 	CompletionStage<List<Answer>> send(LogCommand command) {
@@ -149,14 +148,13 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	/**
-	 * Returns whether an owner is known to be in the queue, so that its attempt is a
-	 * repeated one.
+	 * Returns whether an owner is known to be in the queue, so that its attempt is a retry.
 	 */
 	boolean isWaiting(String owner) {
 		return this.waiting.contains(owner);
 	}
 
-	/** Records that an owner is no longer waiting. */
+	/** Notes that an owner is no longer waiting. */
 	void forget(String owner) {
 		this.waiting.remove(owner);
 	}
@@ -165,7 +163,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		return this.number;
 	}
 
-	/** Returns whether it serves no locks any more. */
+	/** Returns whether this partition has stopped serving locks. */
 	boolean isStopped() {
 		return this.failure != null;
 	}
@@ -176,10 +174,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	/**
-	 * Writes a record if grants are in doubt, or if there are locks and no record was
-	 * applied since the last call. Leases only end with a record, and the time between
-	 * the last one of a leader and the first one of the next does not count. Also writes
-	 * one now and then, so that the others know this session and which version it reads.
+	 * Writes an entry if grants are in doubt, or if there are locks and no entry was
+	 * applied since the last call. Leases expire only when an entry is applied, and the time between one leader's last entry and the next leader's first entry does not count. Also writes an entry periodically, so that the other instances know this session and the version that it supports.
 	 */
 	void writeIfNeeded() {
 		boolean idle;
@@ -209,7 +205,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 			return;
 		}
 		catch (RuntimeException | Error ex) {
-			// First, because there may be no memory to stop now.
+			// Set first, because there may not be enough memory to stop the partition now.
 			this.torn = ex;
 			stopIfTorn();
 			return;
@@ -223,13 +219,13 @@ final class LogPartition implements ReplicatedLog.Follower {
 			}
 		}
 		catch (RuntimeException | Error ex) {
-			// The state is complete: owners ask again if an answer or a message is
+			// The state is complete: owners retry if a response or a message is
 			// missing, and the next snapshot replaces this one.
 			logger.warn("An answer, a message or a snapshot of partition {} was lost", this.number, ex);
 		}
 	}
 
-	/** One snapshot may fail, and the next one replaces it. */
+	/** A single failed snapshot is tolerated, because the next one replaces it. */
 	private void kept(@Nullable Throwable failure) {
 		if (failure != null && ++this.unkept == 2) {
 			logger.warn("Snapshots of partition {} cannot be stored, so the log of locks grows, or loses records that "
@@ -258,8 +254,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		decisions.lost().stream().filter((loss) -> !wasTold(loss)).forEach(this::tell);
 		decisions.granted().stream().filter((grant) -> grant.session().equals(this.session)).forEach((granted) -> {
 			forget(granted.owner());
-			// Before all partitions have agreed, the owner learns of the grant by
-			// repeating its attempt.
+			// Before all partitions have agreed, the owner detects the grant by retrying its attempt.
 			if (this.greeting.isAccepted()) {
 				Grant grant = new Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease());
 				this.messages.tell((listener) -> listener.granted(grant));
@@ -313,7 +308,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 			}
 		}
 		else if (command instanceof Release release) {
-			// Its attempt may have been applied after the engine had given it up.
+			// Its attempt may have been applied after the engine had abandoned it.
 			forget(release.owner());
 		}
 	}

@@ -41,7 +41,7 @@ public final class LogReader implements AutoCloseable {
 	/**
 	 * Creates a reader.
 	 * @param log the name of the technology, for messages
-	 * @param sender sends records while the log can be read
+	 * @param sender sends entries while the log can be read
 	 * @param source reads the log
 	 */
 	public LogReader(String log, EntrySender<?> sender, Source source) {
@@ -68,8 +68,7 @@ public final class LogReader implements AutoCloseable {
 					throw ex;
 				}
 				catch (Throwable ex) {
-					// A lack of memory, for example, or an undeclared exception, as in
-					// Kotlin, must not end this thread: the store would be unusable until
+					// An OutOfMemoryError or an undeclared checked exception, as thrown by Kotlin code, must not end this thread: the store would be unusable until
 					// the next restart.
 					logger.warn("Reading the log of locks in {} failed and starts over", this.log, ex);
 				}

@@ -1,13 +1,13 @@
 package dev.distributedlock.store.log;
 
 /**
- * The time of a partition, computed from the timestamps of its records. Not thread-safe.
+ * The time of a partition, computed from the timestamps of its entries. Not thread-safe.
  */
 final class LogTime {
 
 	/*-
 	 * Time advances only by differences measured on the clock of a single leader. It does
-	 * not advance at the first record of a new leader, however much the clocks differ and
+	 * not advance at the first entry of a new leader, however much the clocks differ and
 	 * however long the election took:
 	 *
 	 *   - within an epoch a lease of n ms ends when one clock has counted n ms;
@@ -30,11 +30,11 @@ final class LogTime {
 
 	private long shift;
 
-	/** Starts before the first record. */
+	/** Starts before the first entry. */
 	LogTime() {
 	}
 
-	/** Restores a time from a snapshot. */
+	/** Restores the time from a snapshot. */
 	LogTime(BytesIn in) {
 		this.epoch = in.integer64();
 		this.now = in.integer64();

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers answers and messages on a separate thread, in the order of the decisions.
+ * Delivers responses and messages on a separate thread, in the order of the decisions.
  * Thread-safe.
  */
 final class Messages implements AutoCloseable {
 
 	/*-
 	 * A receiver may send its next command immediately, and a log may block senders. On
-	 * the thread that applies the records, this would be a deadlock: a prototype stopped
+	 * the thread that applies the entries, this would be a deadlock: a prototype stopped
 	 * permanently with 128 commands in flight.
 	 *
 	 * The thread stays as long as the store. If another one could not be created, the
@@ -36,7 +36,7 @@ final class Messages implements AutoCloseable {
 
 	Messages(String name) {
 		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			// Listeners must not run as the user whose call has created the store.
+			// Listeners must not run with the thread-locals of the user whose call created the store.
 			Thread thread = new Thread(null, task, name, /* stackSize= */ 0,
 					/* inheritThreadLocals= */ false);
 			// Otherwise, newer JDKs set the system class loader.
@@ -67,7 +67,7 @@ final class Messages implements AutoCloseable {
 		}
 	}
 
-	/** Stops the thread after all pending answers and messages have been delivered. */
+	/** Stops the thread after all pending responses and messages have been delivered. */
 	@Override
 	public void close() {
 		this.thread.shutdown();

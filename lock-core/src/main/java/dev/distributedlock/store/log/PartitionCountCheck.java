@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ensures that all instances use the same number of partitions. Otherwise, two instances
- * would look for the same lock in different partitions. Answers to commands are delayed
- * until this is confirmed. Renewals and releases do not need it, because they only
+ * would look for the same lock in different partitions. Responses to commands are delayed
+ * until this is confirmed. Renewals and releases do not need the confirmation, because they only
  * concern grants that this instance already has, and a partition without a leader must
  * not affect those in the others. Thread-safe.
  */
@@ -28,7 +28,7 @@ final class PartitionCountCheck {
 	private @Nullable CompletableFuture<Void> current;
 
 	/**
-	 * Distinguishes requests, so that answers from before the last {@link #forget()} are
+	 * Distinguishes requests, so that responses from before the last {@link #forget()} are
 	 * ignored.
 	 */
 	@GuardedBy("guard")
@@ -42,7 +42,7 @@ final class PartitionCountCheck {
 		return this.accepted;
 	}
 
-	/** Delays an answer until all partitions have agreed. */
+	/** Delays a response until all partitions have agreed. */
 	<T> CompletionStage<T> before(CompletionStage<T> answer) {
 		return this.accepted ? answer : ask().thenCombine(answer, (agreed, result) -> result);
 	}
@@ -68,8 +68,8 @@ final class PartitionCountCheck {
 					.map(this::ask)
 					.toArray(CompletableFuture<?>[]::new);
 				long mine = ++this.round;
-				// Before any caller has its answer, as a grant or the end of this
-				// instance may be next.
+				// Runs before any caller gets its response, because a grant or the shutdown of this instance
+				// may follow immediately.
 				this.current = CompletableFuture.allOf(answers).thenRun(() -> accept(mine));
 			}
 			return this.current;

@@ -11,8 +11,8 @@ import dev.distributedlock.store.log.Decisions.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that this session has sent but not read back yet. Each is answered or fails
- * after a timeout, because a log can accept a record and then lose it. Thread-safe.
+ * The entries that this session has sent but not read back yet. Each gets a response or fails
+ * after a timeout, because a log can accept an entry and then lose it. Thread-safe.
  */
 final class PendingResponses {
 
@@ -30,10 +30,10 @@ final class PendingResponses {
 		this.timeout = timeout;
 	}
 
-	/** Registers a record that is about to be sent. */
+	/** Registers an entry that is about to be sent. */
 	CompletableFuture<List<Answer>> expect(long number) {
 		CompletableFuture<List<Answer>> answer = new CompletableFuture<>();
-		// First, because after a pause of the process the timer may run immediately.
+		// First, because after a process pause the timer may run immediately.
 		this.pending.put(number, new Pending(answer, Timeline.NO_TASK));
 		Runnable timer = this.timeline.after(this.timeout.toNanos(), () -> fail(number, noAnswer()));
 		this.pending.replace(number, new Pending(answer, timer));
@@ -41,7 +41,7 @@ final class PendingResponses {
 	}
 
 	/**
-	 * Answers a record that was read back. Earlier ones that are still pending fail,
+	 * Completes the response to an entry that was read back. Earlier ones that are still pending fail,
 	 * because the state machine no longer accepts them, see {@link Sessions#accept}.
 	 */
 	void answer(long number, List<Answer> answers) {

@@ -15,8 +15,8 @@ import dev.distributedlock.store.log.LogCommand.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects repeated attempts of waiters for a short time, so that they share a record.
- * Every waiter asks again about once a second, and every instance reads every record.
+ * Batches the retries of waiters for a short time, so that they share an entry.
+ * Every waiter retries about once a second, and every instance reads every entry.
  * Thread-safe.
  */
 final class RetryBatcher {
@@ -27,7 +27,7 @@ final class RetryBatcher {
 	 * and the engine would count the lease from that denial.
 	 */
 
-	/** How long an attempt waits for others. A take-over may be delayed by this time. */
+	/** How long an attempt waits for others. A takeover may be delayed by this time. */
 	static final Duration WINDOW = Duration.ofMillis(50);
 
 	private static final int MOST = 1_000;
@@ -41,10 +41,7 @@ final class RetryBatcher {
 	@GuardedBy("guard")
 	private List<Repeat> collected = new ArrayList<>();
 
-	/**
-	 * Takes the place of the collected attempts when they are sent. If there were no
-	 * memory for it then, they would stay, and no timer would be set for them again.
-	 */
+	/** The preallocated list that replaces the collected attempts when they are sent. If allocating it failed at that point, the attempts would remain, and no timer would be scheduled for them again. */
 	@GuardedBy("guard")
 	private List<Repeat> next = new ArrayList<>();
 

@@ -7,11 +7,11 @@ import java.util.UUID;
 import dev.distributedlock.store.log.LogCommand.Numbered;
 
 /**
- * Tracks the applied records of each session. Not thread-safe.
+ * Tracks the applied entries of each session. Not thread-safe.
  */
 final class Sessions {
 
-	/** The time without a record after which a session is removed. */
+	/** The time without an entry after which a session is removed. */
 	static final long FORGET_MILLIS = 600_000;
 
 	private static final long ENDED = Long.MAX_VALUE;
@@ -19,8 +19,8 @@ final class Sessions {
 	private final Map<UUID, Session> sessions = new TreeMap<>();
 
 	/**
-	 * Accepts a record unless it was already applied.
-	 * @return {@code false} if this record or a later one of its session was already
+	 * Accepts an entry unless it was already applied.
+	 * @return {@code false} if this entry or a later one of its session was already
 	 * applied
 	 */
 	boolean accept(Numbered record, long now) {
@@ -31,13 +31,13 @@ final class Sessions {
 		return accepted;
 	}
 
-	/** Ends a session, whose later records are not accepted. */
+	/** Ends a session, whose later entries are not accepted. */
 	void end(UUID id, long now) {
 		this.sessions.computeIfPresent(id, (same, session) -> new Session(ENDED, now, session.reads()));
 	}
 
 	/**
-	 * Returns whether all sessions read a version of records. This includes those that
+	 * Returns whether all sessions can read an entry format version. This includes those that
 	 * ended a short time ago, because their instances may have been restarted.
 	 */
 	boolean allRead(int version) {

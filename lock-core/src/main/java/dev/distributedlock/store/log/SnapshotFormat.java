@@ -9,7 +9,7 @@ import dev.distributedlock.store.record.RecordWaiter;
 
 /**
  * The parts of a snapshot that are not written by their own types. The version must be
- * raised whenever the format of the state changes.
+ * incremented whenever the format of the state changes.
  */
 final class SnapshotFormat {
 

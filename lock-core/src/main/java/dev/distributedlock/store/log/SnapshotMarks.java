@@ -1,22 +1,22 @@
 package dev.distributedlock.store.log;
 
 /**
- * Determines the records after which a snapshot is due. This is part of the replicated
+ * Determines the entries after which a snapshot is due. This is part of the replicated
  * state, so that exactly one session creates each snapshot. Not thread-safe.
  */
 final class SnapshotMarks {
 
-	/** The number of records after which a snapshot is due. */
+	/** The number of entries after which a snapshot is due. */
 	static final long RECORDS = 10_000;
 
-	/** The time after which the next record makes a snapshot due. */
+	/** The time after which the next entry makes a snapshot due. */
 	static final long MILLIS = 60_000;
 
 	private long position = -1;
 
 	private long millis;
 
-	/** Starts before the first record. */
+	/** Starts before the first entry. */
 	SnapshotMarks() {
 	}
 
@@ -25,7 +25,7 @@ final class SnapshotMarks {
 		this.millis = in.integer64();
 	}
 
-	/** Processes a record and returns whether a snapshot is due after it. */
+	/** Processes an entry and returns whether a snapshot is due after it. */
 	boolean pass(long position, long now) {
 		boolean due = position - this.position >= RECORDS || now - this.millis >= MILLIS;
 		if (due) {

@@ -1,40 +1,39 @@
 /**
  * Shared logic for stores based on a replicated log. Every instance reads the same
- * records in the same order and makes the same decisions, so the instances only have to
+ * entries in the same order and makes the same decisions, so the instances only have to
  * agree on the log. A transport implements
  * {@link dev.distributedlock.store.log.ReplicatedLog} and contains no lock logic.
  * <ul>
- * <li><b>Exclusion</b>: a deterministic state machine over the log decides about grants.
- * An instance has a grant when it has read back its own record and its replica has
+ * <li><b>Exclusion</b>: a deterministic state machine over the log decides on grants.
+ * An instance has a grant when it has read back its own entry and its replica has
  * decided so. No command is answered from local state alone.</li>
- * <li><b>Expiry</b>: leases end by the log's time, based on the timestamps that the log's
- * leader adds to records when it accepts them. The time does not advance at a change of
- * leader, so neither clock differences nor the duration of an election can end a lease.
- * Each record ends all expired leases of its partition.</li>
+ * <li><b>Expiry</b>: leases expire by the log's time, based on the timestamps that the log's
+ * leader adds to entries when it accepts them. The time does not advance during a leader change, so neither clock differences nor the duration of an election can end a lease.
+ * Each entry ends all expired leases of its partition.</li>
  * <li><b>Token</b>: {@code max(last + 1, stamp in µs)} for each partition, stored in its
- * state. Tokens keep rising after the log was lost, unless the clock was set back by more
+ * state. Tokens keep increasing after the log was lost, unless the clock was set back by more
  * than the time that has passed since.</li>
- * <li><b>Exactly once</b>: a record contains the session of its instance and a number. It
+ * <li><b>Exactly once</b>: an entry contains the session of its instance and a number. It
  * has no effect unless its number is larger than the last one of its session. An attempt
  * that is resent by a client can therefore not take effect after a release that was sent
  * later.</li>
- * <li><b>Queue</b>: first come, first served. The record that frees a lock also grants it
- * to the next waiter. Instances learn about their grants, losses and revocations from the
+ * <li><b>Queue</b>: first come, first served. The entry that frees a lock also grants it
+ * to the next waiter. Instances read their grants, losses and revocations from the
  * log, without separate messages.</li>
  * </ul>
- * <b>Versions:</b> a record contains the latest version that its sender reads, and one of
+ * <b>Versions:</b> an entry contains the latest version that its sender reads, and one of
  * a later version has an effect only when all instances read it. So instances can be
- * upgraded one after the other.
+ * upgraded one at a time (rolling upgrade).
  * <p>
- * <b>Not guaranteed:</b> if a log loses confirmed records (an unclean election, a deleted
+ * <b>Not guaranteed:</b> if a log loses confirmed entries (an unclean election, a deleted
  * topic), grants are lost, too. There are then two holders until the first one notices,
  * and only the token distinguishes them. If the leader's clock is set forward while it
  * leads, leases end early, as with every store that measures time by one clock.
  * <p>
- * <b>Cost:</b> every instance reads every record. An uncontended lock costs two records.
- * Renewals of one instance share a record, and so do the repeated attempts of its
- * waiters. While a lock is held or requested, there is a record every few seconds, and
- * otherwise one of each instance every few minutes.
+ * <b>Cost:</b> every instance reads every entry. An uncontended lock costs two entries.
+ * Renewals of one instance share an entry, and so do the repeated attempts of its
+ * waiters. While a lock is held or requested, there is an entry every few seconds, and
+ * otherwise one per instance every few minutes.
  */
 @Internal
 @NullMarked

@@ -4,7 +4,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when this instance pauses before it writes a record, so that all instances get
+ * Decides when this instance backs off before it writes a record, so that all instances get
  * their writes through. Times are in nanoseconds.
  */
 final class Contention {
@@ -48,7 +48,7 @@ final class Contention {
 		return (this.answeredAt - this.streakSince < streak) ? 0 : this.answeredAt + gap() - now;
 	}
 
-	/** Returns the pause of attempts whose write was refused, zero for none. */
+	/** Returns the pause for attempts whose write was rejected, zero for none. */
 	long pauseAfter(int refusals) {
 		return (refusals < EAGER_WRITES) ? 0 : 1 + ThreadLocalRandom.current().nextLong(1 + gap());
 	}

@@ -16,10 +16,7 @@ import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.Timeline;
 
-/**
- * Finds grants where the store cannot send messages between instances, with one query at
- * a time for all locks that this instance waits for.
- */
+/** Polls for grants when the store cannot send messages between instances. One query at a time covers all locks that this instance waits for. */
 @Internal
 public final class GrantPoll {
 
@@ -43,15 +40,14 @@ public final class GrantPoll {
 	private volatile long nextNanos;
 
 	/**
-	 * Creates a poll, which has not started yet.
+	 * Creates a poller that is not started yet.
+	 *
 	 * @param subscribers the waiting owners, and the listeners to notify
 	 * @param timeline the clock of the store
 	 * @param interval the time between two queries
-	 * @param growth by which factor that time grows from query to query until an owner
-	 * asks for its lock, which each does about once a second; 1 for a constant time
-	 * @param needed whether grants do not arrive as messages at present
-	 * @param query reads the records of several locks; those without a record are missing
-	 * in the result
+	 * @param growth the factor by which the interval grows from query to query until an owner retries its attempt, which each does about once a second; 1 for a constant interval
+	 * @param needed whether polling is needed because grants do not currently arrive as messages
+	 * @param query reads the records of several locks; locks without a record are absent from the result
 	 */
 	public GrantPoll(Subscribers subscribers, Timeline timeline, Duration interval, double growth,
 			BooleanSupplier needed, Function<Set<LockKey>, CompletionStage<Map<LockKey, Observed>>> query) {
@@ -104,7 +100,7 @@ public final class GrantPoll {
 		}
 	}
 
-	/** After an Error, the next denial of a waiter starts the polls again. */
+	/** After an Error, the next denial of a waiter restarts the polling. */
 	private void endUnless(boolean begun) {
 		if (!begun) {
 			this.scheduled.set(false);
@@ -117,7 +113,7 @@ public final class GrantPoll {
 			if (lease > 0 && this.subscribers.waitsNoLonger(holder.owner())) {
 				Acquired acquired = new Acquired(holder.first(), holder.last(), observed.lock().waiting() > 0);
 				Duration left = Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(lease));
-				// The grant was valid when the store answered, so its lease counts from
+				// The grant was valid when the store responded, so its lease counts from
 				// when the query was sent.
 				this.subscribers.granted(key, holder.owner(), acquired, left, sentAt);
 			}

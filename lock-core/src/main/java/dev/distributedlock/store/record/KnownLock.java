@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class KnownLock {
 
 	/**
-	 * The next caller may wait soon, and beginning a watch costs more than keeping it.
+	 * The next caller may wait soon, and starting a watch costs more than keeping it.
 	 */
 	private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -52,7 +52,7 @@ final class KnownLock {
 
 	private Runnable endOfLinger = Timeline.NO_TASK;
 
-	/** Whether it was used or seen since locks were last forgotten. */
+	/** Whether it was used or seen since the last eviction of unused locks. */
 	boolean recent;
 
 	/** The last pass of the {@link Sweeper} that has listed it. */
@@ -74,7 +74,7 @@ final class KnownLock {
 		return this.writer.isIdle() && this.watch == null;
 	}
 
-	/** Returns whether a holder because of which a caller was denied is still there. */
+	/** Returns whether a holder that caused a caller's denial still holds the lock. */
 	boolean isFollowed() {
 		return this.deniedToken != 0 && this.writer.seen().hasHolderUpTo(this.deniedToken);
 	}
@@ -102,7 +102,7 @@ final class KnownLock {
 		return send(command).thenApply(Decided::result).whenComplete((released, failure) -> leave(owner));
 	}
 
-	/** Returns the answer to an attempt, and watches for the grant after a denial. */
+	/** Returns the result of an attempt, and watches for the grant after a denial. */
 	AcquireResult answer(AcquireCommand attempt, Decided<RecordDecision> decided) {
 		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.version());
 		if (result instanceof Denied denied) {
@@ -155,7 +155,7 @@ final class KnownLock {
 			long left = holder.until() - this.calls.now().micros();
 			if (left > 0 && this.waiting.containsKey(holder.owner())) {
 				leave(holder.owner());
-				// Without a time: it counts from the last denial, as the grant is later.
+				// No timestamp: the lease counts from the last denial, which precedes the grant.
 				Grant grant = new Grant(this.key, holder.owner(),
 						new Acquired(holder.first(), holder.last(), lock.waiting() > 0),
 						Duration.of(left, ChronoUnit.MICROS));

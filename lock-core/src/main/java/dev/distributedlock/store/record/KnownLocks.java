@@ -27,19 +27,18 @@ import dev.distributedlock.store.record.RecordWriter.Round;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that this instance has recently used or seen, and everything that concerns
- * several of them. Thread-safe: its methods continue on the thread of the
+ * The locks that this instance has recently used or seen, and the operations that involve several of them. Thread-safe: its methods continue on the thread of the
  * {@link RecordCalls}.
  */
 final class KnownLocks {
 
-	/** A lock is forgotten when it has not been used for one to two of these periods. */
+	/** A lock is evicted when it has not been used for one to two of these periods. */
 	private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	/** Limits the unused locks that are remembered for the {@link Sweeper}. */
 	private static final int MAX_OBSERVED = 10_000;
 
-	/** The limit of a transaction of Consul, the lowest of all servers. */
+	/** Consul's limit of operations per transaction, the lowest of all servers. */
 	private static final int WRITTEN_TOGETHER = 64;
 
 	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
@@ -47,8 +46,7 @@ final class KnownLocks {
 	private final Map<LockKey, KnownLock> locks = new HashMap<>();
 
 	/**
-	 * The locks that were freed last, oldest first. A caller that takes a lock again as
-	 * soon as it has freed it must leave gaps for other instances, too.
+	 * The locks that were released most recently, oldest first. A caller that reacquires a lock immediately after releasing it must leave gaps for other instances, too.
 	 */
 	private final Map<LockKey, Contention> freed = new LinkedHashMap<>();
 
@@ -86,7 +84,7 @@ final class KnownLocks {
 		return new LockStoreException("The store was closed", null, /* retryable= */ true);
 	}
 
-	/** Calls a lock, and forgets it afterwards if it is free. */
+	/** Runs a call on a lock, and evicts the lock afterwards if it is free. */
 	<T> CompletionStage<T> use(LockKey key, Function<KnownLock, CompletionStage<T>> call) {
 		return whileOpen(() -> {
 			KnownLock lock = get(key);
@@ -103,7 +101,7 @@ final class KnownLocks {
 
 	private void forgetIfFree(LockKey key, KnownLock lock) {
 		if (this.closed.get()) {
-			// A denial that was under way has begun it.
+			// A denial that was in flight has started the watch.
 			lock.endWatch();
 		}
 		if (lock.isIdle() && !lock.writer.knowsRecord() && this.locks.remove(key, lock)) {
@@ -125,7 +123,7 @@ final class KnownLocks {
 			List<Swap> swaps = new ArrayList<>();
 			for (Map.Entry<LockKey, RecordCommand<?>> command : commands) {
 				Round round = get(command.getKey()).writer.add(command.getValue());
-				// One contested lock would make the whole request fail.
+				// One contended lock would make the whole request fail.
 				Swap swap = (round != null && round.isUncontested()) ? round.decide() : null;
 				if (round != null && swap != null && swap.next() != null && round.isPlainWrite()) {
 					rounds.add(round);
@@ -185,7 +183,7 @@ final class KnownLocks {
 		if (within == null) {
 			return this.calls.send((store) -> store.list("", limit));
 		}
-		// Not all keys that start with 'orders', which 'orders2' does, too.
+		// A plain prefix match is not enough: 'orders2' also starts with 'orders'.
 		return this.calls.send((store) -> store.list(within.value() + ':', limit))
 			.thenCombine(this.calls.send((store) -> store.read(within)), (longer, itself) -> {
 				Map<String, Stored> all = new HashMap<>(longer);
@@ -202,7 +200,7 @@ final class KnownLocks {
 				found.put(key, observe(key, stored));
 			}
 			catch (LockStoreException | InvalidLockKeyException ex) {
-				// What another program or version has written hides no other lock.
+				// A value written by another program or version must not hide the other locks.
 			}
 		});
 		return found;
@@ -227,7 +225,7 @@ final class KnownLocks {
 				this.locks.values().forEach(KnownLock::endWatch);
 				this.calls.store().close();
 			});
-			// Not closed, because calls that are under way still need their answers.
+			// Not closed, because in-flight calls still need their responses.
 			if (this.calls.timeline() instanceof TimerThread thread) {
 				thread.retire();
 			}

@@ -20,7 +20,7 @@ import dev.distributedlock.store.record.RecordDecision.Granted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one lock and all decisions about it: its holders, the next one, and their
+ * The state of one lock and all decisions about it: its holders, its waiters, and their
  * tokens. Decisions depend only on the state and the arguments, without a clock,
  * randomness or I/O, so all stores that keep records or a log of commands make the same
  * decisions. Not thread-safe: a store must use a copy or a mutex.
@@ -60,7 +60,7 @@ public final class LockRecord {
 	 * Creates a record from its stored content.
 	 * @param holders the holders of the lock
 	 * @param waiters the waiters, in the order of the queue
-	 * @param lastToken the last token that was given
+	 * @param lastToken the last token that was issued
 	 */
 	public LockRecord(Collection<RecordHolder> holders, Collection<RecordWaiter> waiters, long lastToken) {
 		this.holders = new RecordHolders(holders);
@@ -105,7 +105,7 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Returns the last token that was given.
+	 * Returns the last token that was issued.
 	 * @return the token, 0 for none
 	 */
 	public long lastToken() {
@@ -133,9 +133,9 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about an attempt.
+	 * Processes an attempt.
 	 * @param command the attempt
-	 * @param address identifies its instance, and is where to send messages to it
+	 * @param address identifies its instance, and is the address for messages to it
 	 * @param time the time
 	 * @return the decision, which releases nothing
 	 */
@@ -145,11 +145,11 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about a release followed by an attempt.
+	 * Processes a release followed by an attempt.
 	 * @param previous the owner whose grant ends
 	 * @param token the first token of that grant, or any
 	 * @param next the attempt
-	 * @param address identifies its instance, and is where to send messages to it
+	 * @param address identifies its instance, and is the address for messages to it
 	 * @param time the time
 	 * @return the decision
 	 */
@@ -167,7 +167,7 @@ public final class LockRecord {
 			this.queue.enlist(asking);
 		}
 		List<Granted> granted = grantQueued(time);
-		// The answer to the attempt already reports this grant.
+		// The result of the attempt already reports this grant.
 		granted.removeIf((grant) -> grant.holder().owner().equals(command.owner()));
 		boolean contested = this.queue.first(time.now()) != null;
 		if (this.holders.find(command.owner()) == null && !contested && admits(asking)) {
@@ -181,7 +181,7 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about a renewal.
+	 * Processes a renewal.
 	 * @param owner the owner
 	 * @param token the first token of the grant, or any
 	 * @param lease the lease
@@ -194,7 +194,7 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about shortening a lease that its owner no longer relies on.
+	 * Shortens a lease that its owner no longer relies on.
 	 * @param owner the owner
 	 * @param rest the time after which the lease ends at the latest
 	 * @param time the time
@@ -211,7 +211,7 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about a release. A waiting owner is removed from the queue.
+	 * Processes a release. A waiting owner is removed from the queue.
 	 * @param owner the owner
 	 * @param token the first token of the grant, or any
 	 * @param time the time
@@ -228,7 +228,7 @@ public final class LockRecord {
 	}
 
 	/**
-	 * Decides about the revocation of a grant.
+	 * Processes the revocation of a grant.
 	 * @param token one of its tokens
 	 * @param time the time
 	 * @return the decision
@@ -272,7 +272,7 @@ public final class LockRecord {
 	}
 
 	private LockHolder describe(RecordHolder holder, long now) {
-		// The clock of this instance may be behind that of the holder.
+		// The clock of this instance may be behind the holder's clock.
 		long at = Math.max(now, holder.since());
 		return new LockHolder(holder.instance(), holder.first(), duration(at - holder.since()),
 				duration(holder.until() - at), this.holders.count() - 1);

@@ -20,16 +20,16 @@ import dev.distributedlock.store.record.WaitingRoom.Ticket;
  */
 final class OwnTickets {
 
-	/** A ticket is: instance, address, tokens and lease. */
+	/** A ticket consists of instance, address, tokens and lease. */
 	private static final Pattern FORMAT = Pattern.compile("\\S* \\w+ [1-9]\\d{0,8} \\d{1,18}");
 
-	/** How often an instance shows that it is alive. Waiters ask up to twice a second. */
+	/** The heartbeat interval of an instance. Waiters retry up to twice a second. */
 	private static final long HEARTBEAT = TimeUnit.MILLISECONDS.toMicros(400);
 
-	/** How often each ticket is written, which restores one that was removed. */
+	/** How often each ticket is rewritten, which restores one that was removed. */
 	private static final long REWRITE = RecordQueue.FORGET_AFTER / 2;
 
-	/** A transaction of Consul has 64 operations, for tickets and everything else. */
+	/** A Consul transaction is limited to 64 operations, for tickets and everything else. */
 	private static final int MAX_IN_REQUEST = 16;
 
 	private final Map<String, Entry> entries = new LinkedHashMap<>();
@@ -72,7 +72,7 @@ final class OwnTickets {
 	}
 
 	/**
-	 * Records which owners the record names. Their admission has removed their tickets.
+	 * Notes which owners appear in the record. Their admission has removed their tickets.
 	 */
 	void admitted(SeenRecord seen) {
 		for (String owner : seen.owners()) {
@@ -115,7 +115,7 @@ final class OwnTickets {
 		return this.obsolete.stream().limit(MAX_IN_REQUEST).map(StoredNames::escape).collect(Collectors.toSet());
 	}
 
-	/** Returns the waiters that the record does not name. */
+	/** Returns the waiters that do not appear in the record. */
 	List<RecordWaiter> outside(Set<String> named) {
 		return this.entries.values()
 			.stream()
@@ -133,7 +133,7 @@ final class OwnTickets {
 	/**
 	 * Returns the tickets to write in a visit. A round has one such visit, so that a
 	 * burst of waiters does not delay renewals and releases.
-	 * @param quiet whether waiters need not show that they are alive
+	 * @param quiet whether waiters need not send heartbeats
 	 */
 	Map<String, String> due(Set<String> named, boolean quiet, long now) {
 		if (this.hasWritten) {
@@ -210,7 +210,7 @@ final class OwnTickets {
 
 		NONE,
 
-		/** Its write has had no response, and may be later than its admission. */
+		/** The ticket's write got no response, and may take effect after the waiter's admission. */
 		UNKNOWN,
 
 		WRITTEN
@@ -223,10 +223,7 @@ final class OwnTickets {
 
 		private State state = State.NONE;
 
-		/**
-		 * Whether it has asked since it was last known to have a place. Only then is its
-		 * ticket written, because that shows other instances that it is alive.
-		 */
+		/** Whether the waiter has retried since it was last known to be queued. Only then is its ticket written, because the write tells other instances that the waiter is alive. */
 		private boolean asked;
 
 		private long writtenAt;

@@ -9,8 +9,8 @@ import dev.distributedlock.internal.Internal;
 /**
  * Decides when waiters count as alive without writing. Times are in microseconds.
  * <p>
- * Waiters show that they are alive by writing about once a second, which is wasted while
- * a holder keeps the lock for long, as a leader does. A lock is <em>quiet</em> from when
+ * Waiters write a heartbeat about once a second, which is wasted while
+ * a holder keeps the lock for a long time, as a leader does. A lock is <em>quiet</em> from when
  * each holder has held it for two seconds until a lease is about to end. Waiters that
  * have died in the meantime are detected when the lock changes hands.
  */
@@ -21,7 +21,7 @@ public final class QuietLocks {
 
 	private static final long QUIET_AFTER = TimeUnit.SECONDS.toMicros(2);
 
-	/** Enough time to see that a lease is ending, and then which waiters stay silent. */
+	/** Enough time to detect that a lease is ending, and then which waiters send no heartbeat. */
 	private static final long MARGIN = TimeUnit.MILLISECONDS.toMicros(4_500);
 
 	/** Limits the dead waiters that a record collects during a long leadership. */
@@ -31,7 +31,7 @@ public final class QuietLocks {
 	}
 
 	/**
-	 * Returns a lock whose waiters were alive for as long as it was quiet.
+	 * Returns the lock with its waiters treated as alive for as long as it was quiet.
 	 * @param lock the lock as it is stored, without the lengths of its leases
 	 * @param now the time
 	 * @return the lock on which to decide

@@ -30,10 +30,10 @@ final class ReaderGroups {
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
 	 */
 
-	/** Fewer readers are stored individually, so that operators can see each of them. */
+	/** Below this number, readers are stored individually, so that operators can see each of them. */
 	private static final int MIN_MEMBERS = 8;
 
-	/** For how long a write without a response is expected to reach the store. */
+	/** How long a write that got no response may still take to reach the store. */
 	private static final long LATEST_ARRIVAL = TimeUnit.MINUTES.toMicros(1);
 
 	private final String address;
@@ -188,7 +188,7 @@ final class ReaderGroups {
 				members.add(new RecordHolder(member.owner(), member.instance(), member.address(), member.first() + by,
 						member.last() + by, member.since(), member.until(), member.maxHolders()));
 			}
-			// Another instance has granted the lock to the group, with a token for each.
+			// Another instance has granted the lock to the group, with a token for each member.
 			long token = stored.first();
 			for (RecordWaiter member : this.waiters) {
 				members.add(new RecordHolder(member.owner(), member.instance(), member.address(), token,

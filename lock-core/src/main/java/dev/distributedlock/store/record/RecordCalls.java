@@ -26,11 +26,11 @@ import dev.distributedlock.store.record.WaitingRoom.View;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
 
 /**
- * Calls a store with a time limit, and delivers its answers on the thread of a timeline.
+ * Calls a store with a timeout, and delivers its responses on the thread of a timeline.
  * Everything that an instance knows about records is confined to that thread.
  *
  * @param store the store
- * @param timeout how long to wait for an answer
+ * @param timeout how long to wait for a response
  * @param timeline the clock and the thread
  * @param wall the wall clock
  * @param clocks compares the wall clock with those of other instances

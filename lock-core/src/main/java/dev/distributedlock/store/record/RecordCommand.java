@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command that is decided again until the store confirms the record on which it was
+ * A command that is re-evaluated until the store confirms the record on which it was
  * decided.
  *
  * @param <T> the type of its result
@@ -40,7 +40,7 @@ final class RecordCommand<T> {
 		this.result = this.decision.apply(lock, time);
 	}
 
-	/** Answers with the last decision. */
+	/** Completes the command with the last decision. */
 	void confirm(long version) {
 		this.answer.complete(new Decided<>(Objects.requireNonNull(this.result), version));
 	}
@@ -51,19 +51,19 @@ final class RecordCommand<T> {
 
 	enum Kind {
 
-		/** Asks for a lock, and yields to the writes of others. */
+		/** Requests a lock, and yields to the writes of other instances. */
 		ATTEMPT,
 
-		/** Keeps or frees a lock, which others may wait for. */
+		/** Renews or releases a lock that others may be waiting for. */
 		URGENT,
 
-		/** Leaves a lock to the store after its last section. */
+		/** Shortens the lease after the last section, so that the store lets the lock expire. */
 		SHORTENING
 
 	}
 
 	/**
-	 * The answer to a command.
+	 * The response to a command.
 	 *
 	 * @param <T> the type of the result
 	 * @param result the decision

@@ -28,7 +28,7 @@ public record RecordDecision(boolean released, AcquireResult result, List<Grante
 
 		/**
 		 * Returns the tokens.
-		 * @return the tokens, as in the answer to a repeated attempt
+		 * @return the tokens, as in the result of a repeated attempt
 		 */
 		public Acquired acquired() {
 			return new Acquired(this.holder.first(), this.holder.last(), this.contested);
@@ -48,7 +48,7 @@ public record RecordDecision(boolean released, AcquireResult result, List<Grante
 		public static final Ended NOTHING = new Ended(List.of(), List.of());
 
 		/**
-		 * Returns whether the lock was held by a grant that was to end.
+		 * Returns whether the grant to be ended still held the lock.
 		 * @return whether a grant ended
 		 */
 		public boolean released() {

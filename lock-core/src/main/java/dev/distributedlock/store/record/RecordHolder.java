@@ -14,7 +14,7 @@ import dev.distributedlock.store.LockStore;
  * @param since when it was granted
  * @param until when the lease ends
  * @param maxHolders how many may hold the lock at the same time, including this owner
- * @param count the number of readers that it stands for, otherwise 1
+ * @param count the number of readers that it represents, otherwise 1
  */
 @Internal
 public record RecordHolder(String owner, String instance, String address, long first, long last, long since, long until,
@@ -53,7 +53,7 @@ public record RecordHolder(String owner, String instance, String address, long f
 		return this.first <= token && token <= ((this.count == 1) ? this.last : this.first);
 	}
 
-	/** Extends the lease. It is never shortened, because the owner relies on it. */
+	/** Extends the lease. The lease is never shortened, because the owner relies on it. */
 	RecordHolder lastingUntil(long candidate) {
 		return (candidate <= this.until) ? this : endingAt(candidate);
 	}

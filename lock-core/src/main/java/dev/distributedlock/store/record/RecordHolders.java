@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The holders of a lock, in the order of their grants. Times are in microseconds.
  * <p>
- * The command of a reader takes constant time. Hundreds of them are decided again after
- * each refused write, and an instance that is slow to decide is refused again.
+ * A reader's command takes constant time. Hundreds of them are re-evaluated after each rejected write, and an instance that is slow to do so has its next write rejected as well.
  */
 final class RecordHolders {
 

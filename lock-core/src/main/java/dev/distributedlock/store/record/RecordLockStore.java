@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps locks in a {@link RecordStore}, with a queue, readers, permits and
- * administration. A free lock has no record, so it is acquired with one write and
+ * administration. A lock that is not held has no record, so an uncontended lock is acquired with one write and
  * released with another.
  * <p>
- * An instance counts a lease from when it first saw it, so wall clocks may differ by 15
+ * An instance counts a lease from when it first saw it, so wall clocks may differ by up to 15
  * minutes. A holder detects a revocation at its next renewal. In the background, the
  * instance observes the records of other instances, removes those of dead ones, and logs
  * a warning if their clocks disagree with its own.
@@ -44,8 +44,7 @@ import org.jspecify.annotations.Nullable;
 public class RecordLockStore implements LockStore {
 
 	/**
-	 * A short default lease, which limits how long a crash blocks a lock. Renewals share
-	 * requests, so it costs little.
+	 * A short default lease, which limits how long a crash blocks a lock. Renewals are batched, so the overhead is small.
 	 */
 	public static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
 
@@ -65,22 +64,22 @@ public class RecordLockStore implements LockStore {
 	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
 	/**
-	 * Creates a store with a default lease of 10 s, and 2 s for an answer. Does not call
-	 * the store.
-	 * @param name the name of the kind of store, in lower case
-	 * @param store the store, which is closed with this store
+	 * Creates a lock store with a default lease of 10 s and a command timeout of 2 s. Does not contact the server.
+	 *
+	 * @param name the name of the store type, in lower case
+	 * @param store the record store, which is closed together with this lock store
 	 */
 	public RecordLockStore(String name, RecordStore store) {
 		this(name, store, StoreTraits.builder().defaultLease(DEFAULT_LEASE), 0);
 	}
 
 	/**
-	 * Creates a store. Does not call the store.
-	 * @param name the name of the kind of store, in lower case
-	 * @param store the store, which is closed with this store
-	 * @param traits the limits of the store, to which the features of records are added
-	 * @param tokenOffset the number to add to each fencing token, so that tokens keep
-	 * rising after a move from another store
+	 * Creates a lock store. Does not contact the server.
+	 *
+	 * @param name the name of the store type, in lower case
+	 * @param store the record store, which is closed together with this lock store
+	 * @param traits the limits of the store, to which the features of record-based stores are added
+	 * @param tokenOffset the number to add to each fencing token, so that tokens keep increasing after a migration from another store
 	 */
 	public RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
 		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),

@@ -17,8 +17,8 @@ import dev.distributedlock.store.record.RecordStore.Stored;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches values of a server that sends no messages, with one query at a time for all of
- * them. The pause between two queries grows from 10 to 100 ms until a value changes. Has
+ * Watches values by polling a server that has no change notifications, with one query at a time for all of
+ * them. The polling interval grows from 10 to 100 ms until a value changes. Has
  * a thread only while there are watches. Thread-safe.
  */
 public final class RecordPoll {
@@ -38,9 +38,9 @@ public final class RecordPoll {
 	private long pause;
 
 	/**
-	 * Creates a poll.
+	 * Creates a poller.
 	 * @param query reads the values of several {@linkplain LockKey#value() keys} without
-	 * blocking; keys without a value may be missing in its result. Its stage must
+	 * blocking; keys without a value may be absent from its result. Its stage must
 	 * complete
 	 */
 	public RecordPoll(Function<Set<String>, CompletionStage<Map<String, Stored>>> query) {

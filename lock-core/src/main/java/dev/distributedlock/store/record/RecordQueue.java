@@ -23,10 +23,10 @@ final class RecordQueue {
 	 * Waiters behind the first one are not checked: there may be thousands.
 	 */
 
-	/** The time after which an instance that does not ask again is considered dead. */
+	/** The time after which an instance that does not retry is considered dead. */
 	private static final long SILENT_AFTER = LockRecord.CLAIM;
 
-	/** The time after which a waiter that does not ask again is removed. */
+	/** The time after which a waiter that does not retry is removed. */
 	static final long FORGET_AFTER = TimeUnit.SECONDS.toMicros(10);
 
 	private final Map<String, RecordWaiter> waiters = new LinkedHashMap<>();
@@ -38,9 +38,7 @@ final class RecordQueue {
 	}
 
 	/**
-	 * Adds a waiter at the end. One that asks again keeps its place. This need only be
-	 * written if its instance would be considered dead otherwise, or the waiter would be
-	 * forgotten.
+	 * Adds a waiter at the end. A waiter that retries keeps its place. A retry has to be written only if the instance would otherwise be considered dead, or the waiter would be removed.
 	 */
 	void enlist(RecordWaiter waiter) {
 		long now = waiter.seen();
@@ -52,7 +50,7 @@ final class RecordQueue {
 		this.changed |= !heard || known == null || now - known.seen() > FORGET_AFTER / 2;
 	}
 
-	/** Returns the first waiter, after removing those in front that no longer ask. */
+	/** Returns the first waiter, after removing those in front that have stopped retrying. */
 	@Nullable RecordWaiter first(long now) {
 		while (!this.waiters.isEmpty()) {
 			RecordWaiter first = this.waiters.values().iterator().next();
@@ -96,7 +94,7 @@ final class RecordQueue {
 	}
 
 	/**
-	 * Removes all waiters that have not asked for some time, regardless of their place.
+	 * Removes all waiters that have not retried for some time, regardless of their place.
 	 */
 	void purge(long now) {
 		this.changed |= this.waiters.values().removeIf((waiter) -> isForgotten(waiter, now));

@@ -13,19 +13,18 @@ import dev.distributedlock.store.LockStore.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Small values that are replaced by compare-and-set: all that {@link RecordLockStore}
- * needs of a server. The store does not interpret the values, which are ASCII text, and
+ * A store of small values that are replaced by compare-and-set, which is all that {@link RecordLockStore} needs from a server. The store does not interpret the values, which are ASCII text, and
  * does not need to expire them.
  * <p>
  * <strong>Versions.</strong> Each write of a key has a larger version than all earlier
- * ones, also after its value was removed. Fencing tokens are 1024 times a version, which
- * must therefore stay below 2<sup>51</sup>. A revision of the whole server is a good
- * version; a counter that begins anew with each value is not.
+ * ones, even after its value was removed. Fencing tokens are 1024 times a version, which
+ * must therefore stay below 2<sup>51</sup>. A server-wide revision is a good
+ * version; a counter that restarts with each value is not.
  * <p>
  * <strong>Calls.</strong> One thread calls all methods, so none may block;
  * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may
  * complete on any thread, and fail with {@link dev.distributedlock.LockStoreException}.
- * The caller limits the time for each answer.
+ * The caller applies a timeout to each call.
  */
 public interface RecordStore extends AutoCloseable {
 
@@ -33,8 +32,8 @@ public interface RecordStore extends AutoCloseable {
 	 * Creates, replaces or removes a value, provided that it is still the one that was
 	 * seen. A confirmed write must survive whatever the store promises to survive.
 	 * <p>
-	 * A refusal means that this call has written nothing. If a reply is lost, the stage
-	 * must fail: a driver that repeats the write is refused because of its first attempt,
+	 * A rejection means that this call has written nothing. If a response is lost, the stage
+	 * must fail: a driver that retries the write is rejected because of its first attempt,
 	 * and a released lock would be reported as lost.
 	 * @param swap what to write
 	 * @return whether it was written, and what is stored
@@ -42,7 +41,7 @@ public interface RecordStore extends AutoCloseable {
 	CompletionStage<Outcome> swap(Swap swap);
 
 	/**
-	 * Reads a value. The answer must include every write that was confirmed before.
+	 * Reads a value. The result must reflect every previously confirmed write.
 	 * @param key the lock
 	 * @return what is stored
 	 */
@@ -52,29 +51,29 @@ public interface RecordStore extends AutoCloseable {
 	 * Reports what is stored for a key, and then its changes. Reports may be late or
 	 * repeated, and may skip values, but must not show a write that can still be undone.
 	 * Without them, a waiter finds its grant up to a second later. {@link RecordPoll}
-	 * does this for a server that sends no messages.
-	 * @param key the lock, which is watched once at a time
+	 * implements this for a server without change notifications.
+	 * @param key the lock, which has at most one watch at a time
 	 * @param changed receives what is stored, on any thread
-	 * @return the subscription, whose end stops the reports
+	 * @return the subscription, which stops the reports when it is closed
 	 */
 	Subscription watch(LockKey key, Consumer<Stored> changed);
 
 	/**
-	 * Lists values, for operators and to remove what dead instances have left.
+	 * Lists values, for operators and to remove what dead instances have left behind.
 	 * @param start the first characters of the {@linkplain LockKey#value() keys}, empty
 	 * for all
 	 * @param limit the maximum number of values
-	 * @return the values by the text of their keys
+	 * @return the values by key string
 	 */
 	CompletionStage<Map<String, Stored>> list(String start, int limit);
 
 	/**
 	 * Lists one page of values, in the order of their keys, so that all of them are
-	 * observed in turn. The default cuts the page out of up to 100 000 values of
-	 * {@link #list}; override it if the server can do that.
+	 * observed in turn. The default extracts the page from up to 100 000 values returned by
+	 * {@link #list}; override it if the server supports pagination.
 	 * @param after the key after which the page begins, empty for the first page
 	 * @param limit the size of a page; a smaller page is the last one
-	 * @return the values by the text of their keys
+	 * @return the values by key string
 	 */
 	default CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
 		int most = 100_000;
@@ -106,9 +105,9 @@ public interface RecordStore extends AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the server removes a value by itself, more than a day after its
+	 * Returns whether the server removes a value automatically, more than a day after its
 	 * last write. Otherwise, each instance {@linkplain #listAfter lists} values every 5
-	 * to 60 seconds, and removes what dead instances have left.
+	 * to 60 seconds, and removes what dead instances have left behind.
 	 * @return whether values expire; {@code false} by default
 	 */
 	default boolean expiresValues() {
@@ -125,7 +124,7 @@ public interface RecordStore extends AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** Releases the resources of the store. A client of the application stays open. */
+	/** Releases the resources of the store. A client supplied by the application stays open. */
 	@Override
 	default void close() {
 	}
@@ -139,11 +138,11 @@ public interface RecordStore extends AutoCloseable {
 	 */
 	record Stored(long version, @Nullable String value, String tag) {
 
-		/** There is no value. */
+		/** The absence of a value. */
 		public static final Stored NONE = new Stored(0, null);
 
 		/**
-		 * Creates a value of a server that compares versions.
+		 * Creates a value for a server that compares versions.
 		 * @param version the version of the write
 		 * @param value the value
 		 */
@@ -168,7 +167,7 @@ public interface RecordStore extends AutoCloseable {
 	 * @param seen what must still be stored; {@link Stored#NONE} to create the value
 	 * @param next the new value; {@code null} to remove the one that was seen
 	 * @param name the name of the lock, for display; empty if this instance has not
-	 * recently asked for the lock
+	 * recently requested the lock
 	 */
 	record Swap(LockKey key, Stored seen, @Nullable String next, String name) {
 

@@ -8,7 +8,7 @@ import dev.distributedlock.internal.Internal;
  * @param now the time for the expiry of leases, in microseconds since an origin that all
  * readers of the record share
  * @param leastToken the minimum value of the next fencing token, derived from the wall
- * clock so that tokens keep rising after a record was removed
+ * clock so that tokens keep increasing after a record was removed
  */
 @Internal
 public record RecordTime(long now, long leastToken) {

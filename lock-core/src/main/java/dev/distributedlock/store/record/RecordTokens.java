@@ -34,7 +34,7 @@ record RecordTokens(long offset) {
 		}
 	}
 
-	/** Returns the least token of a grant that replaces what is stored. */
+	/** Returns the minimum token of a grant that replaces what is stored. */
 	long least(Stored stored, LockRecord lock) {
 		return (!stored.exists() || allowRemoval(stored, lock)) ? this.offset + PROVISIONAL : ofNextVersion(stored);
 	}

@@ -61,7 +61,7 @@ final class RecordWriter {
 
 	/**
 	 * Whether a round with groups of readers has failed, and no response has arrived
-	 * since. The record is then read before the next decision: only that shows which of
+	 * since. The record is then read before the next decision: only a read shows which of
 	 * the groups are stored, and a long outage would make this instance forget them.
 	 */
 	private boolean inDoubt;
@@ -81,7 +81,7 @@ final class RecordWriter {
 		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
 	}
 
-	/** Returns whether forgetting the writer would lose nothing. */
+	/** Returns whether discarding the writer would lose nothing. */
 	boolean isIdle() {
 		return !this.busy && this.readers.isIdle(this.calls.now().micros());
 	}
@@ -94,7 +94,7 @@ final class RecordWriter {
 		return this.seen;
 	}
 
-	/** Records that there was no value at a time, which bounds the age of its stamps. */
+	/** Records that there was no value at the given time, which bounds the age of its stamps. */
 	void wasAbsentAt(long micros) {
 		if (!knowsRecord()) {
 			this.seen = SeenRecord.absentAt(micros);
@@ -142,7 +142,7 @@ final class RecordWriter {
 
 	/**
 	 * Adds a command.
-	 * @return a round to begin, {@code null} if the command goes with a later one
+	 * @return a round to begin, {@code null} if the command joins a later round
 	 */
 	@Nullable Round add(RecordCommand<?> command) {
 		this.arrived.add(command);
@@ -175,7 +175,7 @@ final class RecordWriter {
 			RecordWriter.this.tickets.join();
 		}
 
-		/** Returns whether the record is small, and other instances leave it alone. */
+		/** Returns whether the record is small, and other instances do not write to it. */
 		boolean isUncontested() {
 			LockRecord lock = RecordWriter.this.seen.lock();
 			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom()
@@ -268,13 +268,14 @@ final class RecordWriter {
 				RecordWriter.this.tickets.visited(visit, view, RecordWriter.this.seen, micros());
 				if (!endIfUnchanged()) {
 					requireTime();
-					// With later commands, steady departures would never let it end.
+					// If later commands could join, a steady stream of departures would keep the round from ever
+					// ending.
 					proceed();
 				}
 			});
 		}
 
-		/** Continues with an answer of the store. If either fails, the round fails. */
+		/** Continues with a response from the store. If the call or the continuation fails, the round fails. */
 		<T> void await(CompletionStage<T> answer, Consumer<T> next) {
 			this.sentAt = nanos();
 			CompletionStage<?> ignored = answer.thenAccept(next).exceptionally((failure) -> {
@@ -302,7 +303,7 @@ final class RecordWriter {
 			}
 		}
 
-		/** Takes what a response shows, even if a later version was seen before. */
+		/** Adopts the value in a response, even if a later version was seen before. */
 		private void take(Stored stored) {
 			RecordWriter.this.inDoubt = false;
 			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
@@ -331,7 +332,7 @@ final class RecordWriter {
 			requireTime();
 			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
-				// What is known now would lose again after the pause.
+				// The record known now would be stale after the pause, so the write would be rejected again.
 				RecordWriter.this.calls.timeline().after(pause, this::read);
 			}
 			else {
@@ -339,7 +340,7 @@ final class RecordWriter {
 			}
 		}
 
-		/** A few refusals are normal: what was seen last is often outdated. */
+		/** A few rejected writes are normal: the last known record is often stale. */
 		private String describeTimeout() {
 			return (this.refusals >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
 					: "The store is too slow: its last response took "

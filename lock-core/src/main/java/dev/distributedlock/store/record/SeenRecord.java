@@ -15,7 +15,7 @@ import dev.distributedlock.store.record.RecordCommand.Kind;
 import dev.distributedlock.store.record.RecordStore.Stored;
 
 /**
- * The stored text of a lock, and its times by the clock of this instance. Immutable.
+ * The stored value of a lock, and its times by the clock of this instance. Immutable.
  */
 final class SeenRecord {
 
@@ -44,23 +44,23 @@ final class SeenRecord {
 
 	static final SeenRecord NONE = absentAt(UNKNOWN);
 
-	/** By how much the wall clocks of instances may differ. */
+	/** The maximum tolerated clock skew between instances. */
 	private static final long SKEW = TimeUnit.MINUTES.toMicros(15);
 
-	/** More than any wrong time zone causes. */
+	/** Longer than the offset that any misconfigured time zone can cause. */
 	private static final long LONG_AGO = TimeUnit.HOURS.toMicros(27);
 
 	/** How long a lease that ended long ago is observed before its record is removed. */
 	private static final long MIN_OBSERVATION = TimeUnit.MINUTES.toMicros(10);
 
-	/** Ends the stamp of a lease that only serves a minimum hold time. */
+	/** The stamp suffix for a lease that only serves a minimum hold time. */
 	private static final String UNUSED = "/unused";
 
 	private static final String FORMAT = "lock/1";
 
 	private static final String OPEN_ROOM = "room";
 
-	/** The time in which each waiter that is alive has asked again. */
+	/** The time within which every live waiter retries. */
 	static final long ASKED_WITHIN = TimeUnit.SECONDS.toMicros(2);
 
 	private final Stored stored;
@@ -75,7 +75,7 @@ final class SeenRecord {
 
 	private boolean openRoom;
 
-	/** The time at which the store showed it, by the monotonic clock. */
+	/** The time at which the store returned the record, by the monotonic clock. */
 	private final long readAt;
 
 	private SeenRecord(Stored stored, long readAt) {
@@ -91,7 +91,7 @@ final class SeenRecord {
 		return this.readAt;
 	}
 
-	/** Returns for how long the latest stamp had been known when it was last read. */
+	/** Returns how long the latest stamp had been known when it was last read. */
 	long unchangedFor() {
 		return this.stamps.values().stream().mapToLong((stamp) -> this.readAt - stamp.seenAt()).min().orElse(0);
 	}
@@ -100,14 +100,14 @@ final class SeenRecord {
 		return this.holders.stream().anyMatch((holder) -> holder.first() <= token);
 	}
 
-	/** Returns whether its leases only serve minimum hold times that are not over. */
+	/** Returns whether its leases only serve minimum hold times that have not elapsed. */
 	boolean isOnlyKept(Now now) {
 		return !this.holders.isEmpty() && this.holders.stream()
 			.allMatch((holder) -> stamp(holder.owner()).text().endsWith(UNUSED) && !holder.isOver(now.micros()));
 	}
 
 	/**
-	 * Returns whether an instance that did not ask for the lock may remove the record:
+	 * Returns whether an instance that did not request the lock may remove the record:
 	 * whether each lease has been observed to its end, whatever the wall clocks say.
 	 */
 	boolean isAbandoned(Now now, WallClocks clocks) {
@@ -130,12 +130,12 @@ final class SeenRecord {
 		return this.stored;
 	}
 
-	/** Returns a copy of the lock, on which to decide. */
+	/** Returns a copy of the lock, to make decisions on. */
 	LockRecord lock() {
 		return new LockRecord(this.holders, this.waiters, this.lastToken);
 	}
 
-	/** Returns a copy of the lock in which waiters were alive while it was quiet. */
+	/** Returns a copy of the lock in which waiters count as alive while it was quiet. */
 	LockRecord lock(long now) {
 		return new LockRecord(this.holders, waiters(now), this.lastToken);
 	}
@@ -144,7 +144,7 @@ final class SeenRecord {
 		return this.waiters.isEmpty() ? this.waiters : QuietLocks.aliveAt(lastQuietTime(now), this.waiters);
 	}
 
-	/** Returns whether waiters need not show that they are alive. */
+	/** Returns whether waiters need not send heartbeats. */
 	boolean isQuiet(long now) {
 		return lastQuietTime(now) == now;
 	}
@@ -155,8 +155,7 @@ final class SeenRecord {
 	}
 
 	/**
-	 * Returns the version in which an expired lease was first seen, if all waiters that
-	 * are alive have asked since; otherwise 0.
+	 * Returns the version in which an expired lease was first seen, if all live waiters have retried since; otherwise 0.
 	 */
 	long versionOfExpiredLease(long now) {
 		return this.holders.stream()
@@ -178,7 +177,7 @@ final class SeenRecord {
 	}
 
 	/**
-	 * Returns what is known after the store has shown a value.
+	 * Returns the state after the store has returned a value.
 	 * @throws LockStoreException if the value has another format
 	 */
 	SeenRecord then(Stored next, Now now, WallClocks clocks) {
@@ -194,7 +193,7 @@ final class SeenRecord {
 			return seen;
 		}
 		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
-			// Without the cause, which may quote what a stranger has stored.
+			// Without the cause, which may quote data that another client has stored.
 			throw new LockStoreException(
 					"The record of the lock does not have the format " + FORMAT
 							+ ": it was written by a later version of this library, or by another program",
@@ -222,7 +221,7 @@ final class SeenRecord {
 		}
 	}
 
-	/** Returns the instances of the holders in a stored text. */
+	/** Returns the instances of the holders in a stored value. */
 	static List<String> holdingInstances(String text) {
 		return text.lines()
 			.filter((line) -> line.startsWith("holder "))
@@ -260,7 +259,7 @@ final class SeenRecord {
 			elapsed = stamp.age();
 		}
 		else if (clocks.skew(now) == null) {
-			// A holder gives its lease up a hundredth early, which covers some skew.
+			// A holder gives up its lease 1% early, which covers some skew.
 			elapsed = stamp.age() - Math.max(0, SKEW - lease / 100);
 		}
 		long at = stamp.seenAt() - Math.max(0, elapsed);
@@ -276,7 +275,7 @@ final class SeenRecord {
 	String write(LockRecord lock, boolean openRoom, Map<String, Kind> confirmed, Now now, WallClocks clocks) {
 		Stamp fresh = new Stamp(clocks.stamp(now), now.micros(), now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
-		// New stamps for silent waiters are only right for as long as the lock is quiet.
+		// New stamps for silent waiters are only valid for as long as the lock is quiet.
 		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));
 		StringJoiner text = new StringJoiner("\n")
 			.add(FORMAT + ' ' + lock.lastToken() + (openRoom ? ' ' + OPEN_ROOM : ""));

@@ -17,10 +17,9 @@ public final class StoredNames {
 	}
 
 	/**
-	 * Escapes a text. ASCII letters and digits and {@code _ : -} are kept; every other
+	 * Escapes a string. ASCII letters and digits and {@code _ : -} are kept; every other
 	 * byte of its UTF-8 form becomes {@code %} and two hexadecimal digits.
-	 * @param text the text
-	 * @return the name, which is unique for the text
+	 * @param text xreturn the name, which is unique for the string
 	 */
 	public static String escape(String text) {
 		StringBuilder name = new StringBuilder(text.length() + 16);
@@ -36,9 +35,9 @@ public final class StoredNames {
 	}
 
 	/**
-	 * Returns the original text of an escaped name.
+	 * Returns the original string of an escaped name.
 	 * @param name the name
-	 * @return the text; the name itself if it cannot be one of {@link #escape}
+	 * @return the string; the name itself if it cannot be a result of {@link #escape}
 	 */
 	public static String unescape(String name) {
 		try {

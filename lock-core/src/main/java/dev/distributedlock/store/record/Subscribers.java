@@ -24,7 +24,7 @@ public final class Subscribers {
 
 	private final ConcurrentMap<String, LockKey> waiting = new ConcurrentHashMap<>();
 
-	/** If its lock is lost later, nobody releases it. */
+	/** Removes an owner once it is granted the lock: if the lock is lost later, no release would remove it. */
 	private final StoreListener granted = new StoreListener() {
 
 		@Override
@@ -46,7 +46,7 @@ public final class Subscribers {
 	 * Adds a listener.
 	 * @param listener the listener
 	 * @param ticker the clock of the listener
-	 * @return the subscription, whose end removes it
+	 * @return the subscription, which removes the listener when it is closed
 	 */
 	public Subscription add(StoreListener listener, Ticker ticker) {
 		return this.listeners.add(listener, ticker);

@@ -22,7 +22,7 @@ import dev.distributedlock.store.record.SeenRecord.Now;
 
 /**
  * Observes the records of other instances in the background, and removes those of dead
- * ones. Has one request in flight at most. Confined to the thread of its
+ * ones. Has at most one request in flight. Confined to the thread of its
  * {@link RecordCalls}.
  */
 final class Sweeper {
@@ -77,13 +77,13 @@ final class Sweeper {
 		this.locks = locks;
 	}
 
-	/** Returns whether forgetting a lock would restart the count of its leases. */
+	/** Returns whether evicting a lock would restart the timing of its leases. */
 	boolean needs(KnownLock lock) {
 		return (lock.listedInPass >= this.pass - 1 || lock.isFollowed())
 				&& !lock.writer.seen().isOnlyKept(this.calls.now());
 	}
 
-	/** Runs once in each {@link #PERIOD}. */
+	/** Runs once per {@link #PERIOD}. */
 	void sweep(Collection<KnownLock> known) {
 		if (this.busy) {
 			return;
@@ -146,7 +146,7 @@ final class Sweeper {
 			}
 		}
 		catch (LockStoreException | InvalidLockKeyException ex) {
-			// What another program or version has written hides no other lock.
+			// A value written by another program or version must not hide the other locks.
 		}
 	}
 
@@ -193,7 +193,7 @@ final class Sweeper {
 			lock.writer.observe(stored);
 		}
 		catch (LockStoreException ex) {
-			// A record in another format must not end every sweep.
+			// A record in another format must not abort every sweep.
 			lock.writer.observe(Stored.NONE);
 		}
 	}

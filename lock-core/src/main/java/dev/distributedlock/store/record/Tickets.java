@@ -74,7 +74,7 @@ final class Tickets {
 	/** The tag of the last view, if that view showed all tickets. */
 	private @Nullable String completeView;
 
-	/** The last token when tickets were last read, which is once for each grant. */
+	/** The last token when tickets were last read, which is once per grant. */
 	private long readFor;
 
 	/** Whether the last decision cannot be written without reading the first tickets. */
@@ -126,8 +126,8 @@ final class Tickets {
 	}
 
 	/**
-	 * Takes note of a record.
-	 * @param current whether it is the response to a request, and not a possibly outdated
+	 * Processes a record.
+	 * @param current whether it is the response to a request, and not a possibly stale
 	 * notification
 	 */
 	void observe(SeenRecord seen, boolean current) {
@@ -150,9 +150,7 @@ final class Tickets {
 		this.completeView = null;
 	}
 
-	/**
-	 * Returns a lock whose queue continues with the known tickets, on which to decide.
-	 */
+	/** Returns the lock to make decisions on, with the known tickets appended to its queue. */
 	LockRecord extend(LockRecord lock, SeenRecord seen, long now) {
 		this.viewNeeded = false;
 		this.own.forgetAbandoned(now);
@@ -185,7 +183,7 @@ final class Tickets {
 
 	/**
 	 * Returns a version after which each live instance has written a ticket, if a lease
-	 * has expired; otherwise 0. A short lease expires before all of them have.
+	 * has expired; otherwise 0. A short lease expires before all of them have done so.
 	 */
 	private long versionOfLiveTickets(SeenRecord seen, long now) {
 		long version = seen.versionOfExpiredLease(now);
@@ -265,7 +263,7 @@ final class Tickets {
 		return isOpen(seen) && (this.own.hasObsolete() || this.own.isAnyMissing(seen.owners()) || isLookaheadDue(seen));
 	}
 
-	/** Returns whether this instance lacks tickets to admit with its next release. */
+	/** Returns whether this instance needs to read more tickets to admit with its next release. */
 	private boolean isLookaheadDue(SeenRecord seen) {
 		LockRecord lock = seen.lock();
 		if (lock.lastToken() == this.readFor) {
@@ -280,7 +278,7 @@ final class Tickets {
 	}
 
 	/**
-	 * Returns the visit that must precede the write, or the answer to the commands.
+	 * Returns the visit that must precede the write, or the response to the commands.
 	 * @param writes whether the last decision changes the record
 	 * @return the visit, {@code null} for none
 	 */

@@ -24,7 +24,7 @@ import dev.distributedlock.store.record.RecordStore.Swap;
  * removes the room, with all of its tickets.
  * <p>
  * Tickets only determine the order of waiters. Mutual exclusion depends on
- * {@link RecordStore#swap} alone. The rules of {@link RecordStore} for threads and errors
+ * {@link RecordStore#swap} alone. The threading and error rules of {@link RecordStore}
  * apply. Owners and addresses are {@linkplain StoredNames#escape escaped}.
  */
 public interface WaitingRoom {
@@ -33,13 +33,13 @@ public interface WaitingRoom {
 	 * Writes and removes tickets, and then reads the value and the first tickets. Writes
 	 * no ticket if the room is closed.
 	 * @param visit what to write and read
-	 * @return what is stored, including every write that was confirmed before
+	 * @return what is stored, including every previously confirmed write
 	 */
 	CompletionStage<View> visit(Visit visit);
 
 	/**
 	 * Writes a value as {@link RecordStore#swap} does, and changes the room in the same
-	 * atomic operation. The write is also refused if a condition of the change is not
+	 * atomic operation. The write is also rejected if a condition of the change is not
 	 * met.
 	 * @param swap what to write
 	 * @param change what to do in the room
@@ -54,7 +54,7 @@ public interface WaitingRoom {
 	 * @param key the lock
 	 * @param address identifies the instance
 	 * @param changed receives what is stored, on any thread
-	 * @return the subscription, whose end stops the reports
+	 * @return the subscription, which stops the reports when it is closed
 	 */
 	Subscription watch(LockKey key, String address, Consumer<Stored> changed);
 
@@ -97,7 +97,7 @@ public interface WaitingRoom {
 	 *
 	 * @param transition whether it opens or closes the room
 	 * @param viewTag the tag of the view on which closing is based, otherwise empty
-	 * @param admitted the tickets to remove; the write is refused if one is missing
+	 * @param admitted the tickets to remove; the write is rejected if one is missing
 	 * @param added the values of new tickets by their owners
 	 * @param notified the addresses of the instances to which the write is reported
 	 */
@@ -119,8 +119,8 @@ public interface WaitingRoom {
 		OPEN,
 
 		/**
-		 * The room is closed. The write is refused if a ticket that was not in the view
-		 * would be lost, and may be refused if any ticket was written since.
+		 * The room is closed. The write is rejected if a ticket that was not in the view
+		 * would be lost, and may be rejected if any ticket was written since.
 		 */
 		CLOSE
 

@@ -63,7 +63,7 @@ final class WallClocks {
 
 	private void report(String found, Now now) {
 		if (skew(now) == null) {
-			// This thread also sends renewals, so it must not wait for the log.
+			// This thread also sends renewals, so it must not block on logging.
 			new DaemonThreads("distributed-lock-clock-skew")
 				.newThread(() -> logger.warn("The clock of this instance is {}. Locks with a minimum hold time and "
 						+ "scheduled jobs may end early, and beyond 15 min a lock can have two holders. "
