@@ -86,7 +86,7 @@ final class KeyPart {
 		}
 		if (value instanceof Class<?> type && (type.isHidden() || Proxy.isProxyClass(type))) {
 			throw new InvalidLockKeyException("A part of a lock key must not be the class of a proxy or a lambda "
-					+ "expression, whose name differs between instances: use a name of your own");
+					+ "expression, whose name differs between instances: use an explicit name");
 		}
 		KeyPartType type = KeyPartType.of(value.getClass());
 		String refusal = type.refusalOfInstances();
@@ -124,7 +124,7 @@ final class KeyPart {
 
 	private static String identifying(String text, Object value) {
 		if (IdentityHash.isIn(text, value)) {
-			throw new InvalidLockKeyException("The text of a " + value.getClass().getTypeName()
+			throw new InvalidLockKeyException("The string form of a " + value.getClass().getTypeName()
 					+ " must not contain the identity hash of an object (Type@1b2c3d), which differs for each object: "
 					+ "use a property that identifies it, such as its id");
 		}

@@ -59,7 +59,7 @@ final class KeyPartType {
 	/** Returns the reason why instances of exactly this class cannot be key parts. */
 	@Nullable String refusalOfInstances() {
 		return (this.refusal == null && this.unboxing == null && !hasOwnText(this.type))
-				? "A part of a lock key must have its own text, but " + this.type.getTypeName()
+				? "A part of a lock key must have a meaningful string form, but " + this.type.getTypeName()
 						+ " does not override toString(): use a property that identifies it, such as its id"
 				: this.refusal;
 	}

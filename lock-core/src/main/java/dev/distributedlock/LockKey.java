@@ -78,7 +78,7 @@ public final class LockKey {
 	public static LockKey parse(String value) {
 		Objects.requireNonNull(value, "'value' must not be null");
 		if (value.isBlank() || value.chars().anyMatch((c) -> c == '{' || c == '}' || Character.isISOControl(c))) {
-			throw new InvalidLockKeyException("A text of " + value.length()
+			throw new InvalidLockKeyException("A string of " + value.length()
 					+ " characters is not a lock key: it must not be blank or contain braces or control characters");
 		}
 		return checked(wellFormed(value));
@@ -175,7 +175,7 @@ public final class LockKey {
 		int bytes = (value.length() > MAX_BYTES / 3) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
 		if (bytes > MAX_BYTES) {
 			throw new InvalidLockKeyException("A lock key of " + bytes + " bytes in UTF-8 is too long: the limit is "
-					+ MAX_BYTES + ". LockKey.digest shortens a part");
+					+ MAX_BYTES + ". Use LockKey.digest to shorten a part");
 		}
 		return new LockKey(value);
 	}

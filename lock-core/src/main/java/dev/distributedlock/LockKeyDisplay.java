@@ -40,7 +40,7 @@ public enum LockKeyDisplay {
 	 */
 	public static void useSecret(@Nullable String text) {
 		if (text != null && text.isBlank()) {
-			throw new IllegalArgumentException("The secret of fingerprints must not be blank");
+			throw new IllegalArgumentException("The fingerprint secret must not be blank");
 		}
 		secret = (text != null) ? Sha256.keyed(text) : null;
 	}

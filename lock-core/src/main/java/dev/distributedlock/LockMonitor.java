@@ -83,7 +83,7 @@ public interface LockMonitor {
 	 * @throws UnsupportedOperationException if the store cannot revoke grants
 	 */
 	default boolean revokeGrant(LockKey key, long token) {
-		throw new UnsupportedOperationException("Grants of other instances cannot be ended");
+		throw new UnsupportedOperationException("Grants of other instances cannot be revoked");
 	}
 
 	/**

@@ -41,12 +41,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnstableKeyTypes {
 
-	private static final String OF_ZONE = "its text depends on the time zone of the instance. Use its toInstant(), "
+	private static final String OF_ZONE = "its string form depends on the time zone of the instance. Use its toInstant(), "
 			+ "or the toLocalDate() of a java.sql.Date";
 
-	private static final String OF_OFFSET = "one moment has several texts. Use its toInstant()";
+	private static final String OF_OFFSET = "the same instant has several string forms. Use its toInstant()";
 
-	private static final String OF_RESOLUTION = "its text depends on how it was resolved. Use its getHostAddress() or "
+	private static final String OF_RESOLUTION = "its string form depends on how it was resolved. Use its getHostAddress() or "
 			+ "getHostString()";
 
 	private static final String WORK = "it is a task, not a value. Use what identifies the task, such as an id";
@@ -60,13 +60,13 @@ final class UnstableKeyTypes {
 		UNFIT.put(Calendar.class, OF_ZONE);
 		UNFIT.put(OffsetDateTime.class, OF_OFFSET);
 		UNFIT.put(ZonedDateTime.class, OF_OFFSET);
-		UNFIT.put(TimeZone.class, "its text depends on the version of Java. Use its getID()");
+		UNFIT.put(TimeZone.class, "its string form depends on the Java version. Use its getID()");
 		UNFIT.put(InetAddress.class, OF_RESOLUTION);
 		UNFIT.put(InetSocketAddress.class, OF_RESOLUTION);
 		UNFIT.put(Thread.class, WORK);
 		UNFIT.put(Future.class, WORK);
 		UNFIT.put(CompletionStage.class, WORK);
-		UNFIT.put(Buffer.class, "its text shows only its size. Use its array or its text");
+		UNFIT.put(Buffer.class, "its string form shows only its size. Use its content as an array or a string");
 		UNFIT.put(BaseStream.class, SEVERAL);
 		UNFIT.put(Iterator.class, SEVERAL);
 		UNFIT.put(Map.class, SEVERAL);
@@ -75,8 +75,8 @@ final class UnstableKeyTypes {
 
 	/** Listed by name, because these types may be absent from the classpath. */
 	private static final Map<String, String> UNFIT_BY_NAME = Map.of("org.springframework.messaging.Message",
-			"its text contains a new id each time. Use a header or a property of its payload",
-			"org.springframework.security.core.Authentication", "its text depends on the session. Use its name");
+			"its string form contains a new id each time. Use a header or a property of its payload",
+			"org.springframework.security.core.Authentication", "its string form depends on the session. Use its name");
 
 	/** Annotations, by name for the same reason. */
 	private static final Set<String> ENTITIES = Set.of("jakarta.persistence.Entity",
@@ -122,7 +122,7 @@ final class UnstableKeyTypes {
 		if (type == null || type == Object.class) {
 			return null;
 		}
-		String reason = isEntity(type) ? "it is an entity, whose text changes with its properties. Use its id"
+		String reason = isEntity(type) ? "it is an entity, whose string form changes with its properties. Use its id"
 				: UNFIT_BY_NAME.get(type.getName());
 		for (Class<?> contract : type.getInterfaces()) {
 			reason = (reason != null) ? reason : reasonByName(contract);
@@ -152,7 +152,7 @@ final class UnstableKeyTypes {
 			for (RecordComponent component : type.getRecordComponents()) {
 				String reason = reasonOfComponent(component.getGenericType(), records);
 				if (reason != null) {
-					return "its text contains its component '" + component.getName() + "' of type "
+					return "its string form contains its component '" + component.getName() + "' of type "
 							+ component.getType().getTypeName() + ": " + reason;
 				}
 			}
@@ -166,7 +166,7 @@ final class UnstableKeyTypes {
 	private static @Nullable String reasonOfComponent(Type declared, Deque<Class<?>> records) {
 		Class<?> type = raw(declared);
 		if (declared instanceof GenericArrayType || (type != null && type.isArray())) {
-			return "an array has no text of its own. Use a property that identifies the record";
+			return "an array has no meaningful string form. Use a property that identifies the record";
 		}
 		if (type == null) {
 			return null;
@@ -179,7 +179,7 @@ final class UnstableKeyTypes {
 			return "1.0 and 1.00 would be different keys. Use a property that identifies the record";
 		}
 		if (type == double.class || type == float.class || type == Double.class || type == Float.class) {
-			return "its text depends on the version of Java. Use a property that identifies the record";
+			return "its string form depends on the Java version. Use a property that identifies the record";
 		}
 		if (type == Optional.class) {
 			return reasonOfArguments(declared, records);

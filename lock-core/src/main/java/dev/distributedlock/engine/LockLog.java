@@ -121,7 +121,7 @@ final class LockLog implements LockListener {
 			logger.warn("Lock '{}' was acquired by thread '{}' and its lease closed by thread '{}', without "
 					+ "LockLease.detach(). It is released, but until then another acquisition of the same key by "
 					+ "thread '{}' would have been nested. Call detach() on the lease before handing it to another "
-					+ "thread. Logged once for each lock", lease.name(), acquirer, closer, acquirer);
+					+ "thread. Logged once per lock", lease.name(), acquirer, closer, acquirer);
 		}
 	}
 

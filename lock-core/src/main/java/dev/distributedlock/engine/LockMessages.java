@@ -73,7 +73,7 @@ final class LockMessages {
 	/** Returns the exception for a holder that has lost its lock. */
 	static LockLostException lostException(Section section, long now) {
 		return new LockLostException(loss(section, now)
-				+ ". Another holder may have been active; resources that check the fencing token refuse writes with "
+				+ ". Another holder may have been active; resources that check the fencing token reject writes with "
 				+ section.token + " once they have seen a larger one.", null, section.request().name());
 	}
 
@@ -82,7 +82,7 @@ final class LockMessages {
 		return LockLosses.notBegun(
 				"Lock " + describe(section) + " was not acquired again by a nested call, because it was lost: "
 						+ why(section, now)
-						+ ". The nested call did not run. Let the outer call end, and check what it has done.",
+						+ ". The nested call did not run. Let the outer call finish, and verify its outcome.",
 				section.request().name());
 	}
 
@@ -103,7 +103,7 @@ final class LockMessages {
 			return "the store reports that it is no longer held";
 		}
 		if (reason == Reason.REVOKED) {
-			return "an operator has taken it away";
+			return "an operator revoked it";
 		}
 		if (reason == Reason.SHUTDOWN) {
 			return "its registry was closed";
@@ -141,7 +141,7 @@ final class LockMessages {
 
 	static void renewalFailed(Section section, LockStoreException failure, long now) {
 		logger.info(LockLog.RENEWAL_FAILED,
-				"Renewing lock {} failed, its lease is valid for another {}: {}. Retrying until then",
+				"Renewing lock {} failed; its lease is valid for another {}: {}. Retrying until then",
 				describe(section), duration(section.validFor(now)), failure.getMessage());
 	}
 

@@ -104,7 +104,7 @@ final class Rejections {
 	LockDeadlockException upgrade(LockRequest request) {
 		return new LockDeadlockException(lock(request) + " is shared by this caller, which now requests it "
 				+ ((request.maxHolders() == 1) ? "exclusively" : "with at most " + request.maxHolders() + " holders")
-				+ ": it would wait for itself. Acquire it that way from the start, or release the shared lock first");
+				+ ": it would wait for itself. Acquire it in that mode in the first place, or release the shared lock first");
 	}
 
 	/** Returns the rejection for the caller that is chosen to break a deadlock. */
@@ -118,7 +118,7 @@ final class Rejections {
 	Refused poolDeadlock(LockRequest request, HeldPool pool) {
 		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
 				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
-				+ " connections belong to it or to callers that wait for it. This call fails to free one. "
+				+ " connections belong to it or to callers that wait for it. This call is rejected so that its connection is freed. "
 				+ PoolWatch.REMEDY));
 	}
 
@@ -142,7 +142,7 @@ final class Rejections {
 	/** Returns the exception for an extension beyond the store's maximum lease time. */
 	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
 		return new IllegalArgumentException("'leaseTime' must be at most " + LockMessages.duration(longest)
-				+ ", the longest lease of the store '" + this.store + "', but was " + LockMessages.duration(lease));
+				+ ", the maximum lease time of the store '" + this.store + "', but was " + LockMessages.duration(lease));
 	}
 
 	/** Returns the rejection if the registry is closed. */

@@ -271,7 +271,7 @@ final class AsyncLockSequence {
 		if (failure instanceof CompletionException && failure.getCause() != null) {
 			return failure.getCause();
 		}
-		return (failure != null) ? failure : new IllegalStateException("Neither granted nor refused");
+		return (failure != null) ? failure : new IllegalStateException("Neither granted nor rejected");
 	}
 
 }

@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * All wait times count from the start of the sequence, so the caller waits for holders no
  * longer than the longest of them. A lock whose wait time has passed before its turn comes
- * is tried once, unless the longest wait time was over some time ago: with many locks, a
- * slow store could otherwise keep the first ones taken for minutes.
+ * is tried once, unless the longest wait time elapsed some time ago: with many locks, a
+ * slow store could otherwise keep the first ones held for minutes.
  */
 public final class LockSequence {
 

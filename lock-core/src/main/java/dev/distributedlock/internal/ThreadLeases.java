@@ -24,7 +24,7 @@ import org.slf4j.MDC;
  * ones, so a reader that has reached it still finds all that are open.
  *
  * The index is dropped during each change. If the change fails for lack of memory or stack
- * space, the next search builds the index again instead of trusting half a change.
+ * space, the next search rebuilds the index instead of trusting a partial update.
  */
 final class ThreadLeases {
 

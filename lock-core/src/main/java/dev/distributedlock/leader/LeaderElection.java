@@ -40,9 +40,7 @@ import org.slf4j.LoggerFactory;
 public final class LeaderElection implements AutoCloseable {
 
 	/*-
-	 * A single thread changes the state. It looks once a second which step is due: to take
-	 * the answer to an attempt, to tell listeners, to resign, to try again. Events only make
-	 * it look earlier, so the election continues after an Error in any of these steps.
+	 * A single thread changes the state. Once a second, it checks which step is due: processing the result of an attempt, notifying listeners, resigning, or retrying. Events only trigger an earlier check, so the election continues after an Error in any of these steps.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderElection.class);
@@ -275,7 +273,7 @@ public final class LeaderElection implements AutoCloseable {
 		// With a configured wait time, an instance retries while another one leads.
 		boolean failed = this.candidate && !(cause instanceof LockBusyException);
 		if (failed && !this.failing) {
-			logger.warn("This instance cannot take part in election '{}' and tries again every second: {}", name(),
+			logger.warn("This instance cannot take part in election '{}' and retries every second: {}", name(),
 					String.valueOf(cause));
 		}
 		this.failing = failed;
@@ -332,7 +330,7 @@ public final class LeaderElection implements AutoCloseable {
 			boolean returns = listening == null || !DaemonThreads.isExiting(listening);
 			if (returns && !this.thread.await(held.released(), CLOSE_NANOS) && this.telling != null) {
 				logger.warn(
-						"A listener of election '{}' still works {} s after the end of this leadership:"
+						"A listener of election '{}' is still running {} s after the end of this leadership:"
 								+ " the lock is released, and another instance may lead",
 						name(), TimeUnit.NANOSECONDS.toSeconds(CLOSE_NANOS));
 			}

@@ -161,7 +161,7 @@ public interface LockStore extends AutoCloseable {
 	 * @return {@code false} if the owner does not, or no longer, hold the lock
 	 */
 	default CompletionStage<Boolean> raiseTokens(LockKey key, String owner, long token) {
-		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' has no token floor"));
+		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' does not support a token floor"));
 	}
 
 	/**
@@ -199,7 +199,7 @@ public interface LockStore extends AutoCloseable {
 	 * @return the locks
 	 */
 	default CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
-		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' lists no locks"));
+		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' cannot list locks"));
 	}
 
 	/**
@@ -212,7 +212,7 @@ public interface LockStore extends AutoCloseable {
 	 * @return {@code false} if the lock is not held by a grant with that token
 	 */
 	default CompletionStage<Boolean> revoke(LockKey key, long token) {
-		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' revokes no grants"));
+		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' cannot revoke grants"));
 	}
 
 	/**

@@ -29,7 +29,7 @@ public final class PrefixedLockStore extends DelegatingLockStore {
 	public PrefixedLockStore(LockStore store, String prefix) {
 		super(store);
 		if (prefix.isBlank()) {
-			throw new IllegalArgumentException("The prefix of keys must not be blank");
+			throw new IllegalArgumentException("The key prefix must not be blank");
 		}
 		// No part of a key is empty, so no key without a prefix starts like this.
 		this.prefix = LockKey.parse(':' + LockKey.of(prefix).value());

@@ -30,8 +30,8 @@ public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duratio
 	public StoreTraits {
 		features = features.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(features));
 		if (minLease.isNegative() || minLease.isZero() || minLease.compareTo(maxLease) > 0) {
-			throw new IllegalArgumentException("The shortest lease must be positive and at most the longest but was "
-					+ minLease + " with a longest lease of " + maxLease);
+			throw new IllegalArgumentException("The minimum lease must be positive and at most the maximum but was "
+					+ minLease + " with a maximum lease of " + maxLease);
 		}
 		if (commandTimeout != null && (commandTimeout.isNegative() || commandTimeout.isZero())) {
 			throw new IllegalArgumentException("'commandTimeout' must be positive but was " + commandTimeout);

@@ -227,7 +227,7 @@ public final class LockAdapter implements Lock {
 	 */
 	@Override
 	public Condition newCondition() {
-		throw new UnsupportedOperationException("A distributed lock has no conditions");
+		throw new UnsupportedOperationException("A distributed lock does not support conditions");
 	}
 
 	/** Identifies a lock that a thread holds, regardless of which adapter instance it used. */

@@ -96,7 +96,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void listenerThatIsAddedWhileThisInstanceLeadsIsTold() {
+	void listenerAddedWhileThisInstanceLeadsIsNotified() {
 		LeaderElection first = leader();
 		List<Boolean> told = new CopyOnWriteArrayList<>();
 		first.onChange((event) -> told.add(event.leads()));
@@ -124,7 +124,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void leaderThatHasLostItsLockHearsOfItAndStandsAgain() {
+	void leaderThatLosesItsLockIsNotifiedAndRejoinsTheElection() {
 		LeaderElection first = leader();
 		long term = first.term().orElseThrow();
 		this.memory.clear();
@@ -203,7 +203,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void workThatOutlivesTheTermIsToldOfTheLoss() {
+	void workThatOutlivesTheTermIsNotifiedOfTheLoss() {
 		LeaderElection first = leader();
 		CompletableFuture<LockLostEvent> before = new CompletableFuture<>();
 		CompletableFuture<LockLostEvent> after = new CompletableFuture<>();
@@ -285,7 +285,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
-	void leaderIsToldOfItsLossWhileAListenerWorks() {
+	void leaderIsNotifiedOfItsLossWhileAListenerIsRunning() {
 		LeaderElection election = this.elections.get(0);
 		CompletableFuture<LockLostEvent> loss = new CompletableFuture<>();
 		CompletableFuture<Void> work = new CompletableFuture<>();
@@ -307,7 +307,7 @@ class LeaderElectionTests {
 	@Test
 	@Tag("proof")
 	@ExtendWith(OutputCaptureExtension.class)
-	void listenerThatNeverReturnsKeepsNobodyFromLeading(CapturedOutput output) {
+	void listenerThatNeverReturnsDoesNotBlockTheNextLeader(CapturedOutput output) {
 		LeaderElection election = this.elections.get(0);
 		CompletableFuture<Void> work = new CompletableFuture<>();
 		election.onChange((event) -> work.join());
@@ -317,12 +317,12 @@ class LeaderElectionTests {
 		LeaderElection next = this.elections.get(1);
 		next.start();
 		Awaitility.await("the next leader").until(next::isLeader);
-		assertThat(output).containsOnlyOnce("still works 10 s after the end");
+		assertThat(output).containsOnlyOnce("is still running 10 s after the end");
 		work.complete(null);
 	}
 
 	@Test
-	void failuresOfListenersDoNotKeepOthersFromLeading() {
+	void listenerFailuresDoNotKeepOthersFromLeading() {
 		LeaderElection first = leader();
 		first.onChange((event) -> {
 			throw new NoClassDefFoundError("planned by test");
@@ -416,7 +416,7 @@ class LeaderElectionTests {
 	/** Its lease outlasts a pause of this JVM, and the test must outlast the lease. */
 	@Test
 	@Tag("proof")
-	void defaultsOfCriticalSectionsEndNoLeadership() {
+	void criticalSectionDefaultsDoNotEndLeadership() {
 		LockOptions defaults = LockOptions.builder()
 			.leaseTime(Duration.ofSeconds(9))
 			.renew(false)

@@ -56,7 +56,7 @@ public final class EntrySender<T> implements AutoCloseable {
 	 * @param log the name of the technology, for messages
 	 * @param client sends the entries; closed together with this sender
 	 * @param ticker the clock
-	 * @param answerTimeout how long callers wait for the answer to an entry
+	 * @param answerTimeout how long callers wait for the response to an entry
 	 */
 	public EntrySender(String log, Client<T> client, Ticker ticker, Duration answerTimeout) {
 		this.log = log;
@@ -98,7 +98,7 @@ public final class EntrySender<T> implements AutoCloseable {
 		}
 		else if (this.closed || !this.queue.offer(new Outgoing<>(message, sent, this.ticker.nanos()))) {
 			sent.completeExceptionally(
-					failure(this.closed ? "The store was closed" : MOST + " records are waiting for " + this.log));
+					failure(this.closed ? "The store was closed" : MOST + " entries are waiting for " + this.log));
 		}
 		return sent;
 	}
@@ -111,7 +111,7 @@ public final class EntrySender<T> implements AutoCloseable {
 				}
 				catch (Error ex) {
 					// An OutOfMemoryError, for example, affects only the response to this entry.
-					logger.warn("A record for {} was not sent", this.log, ex);
+					logger.warn("An entry for {} was not sent", this.log, ex);
 				}
 			}
 		}

@@ -59,7 +59,7 @@ final class LockStateMachine {
 	 *
 	 * Why no owner waits for a free lock: the entry that frees a lock also grants it to
 	 * the next waiter. If a lease expires without an entry, the next entry ends it,
-	 * whatever its key is, and a denied owner asks again when the holder's lease ends.
+	 * whatever its key is, and a denied owner retries when the holder's lease ends.
 	 */
 
 	private static final long MICROS = 1_000;

@@ -32,7 +32,7 @@ final class LogCodec {
 	 * an entry must raise the version and keep the old behavior for entries of the old
 	 * version.
 	 *
-	 * Each entry tells which version its sender reads. An entry of a later version has no
+	 * Each entry states which version its sender can read. An entry of a later version has no
 	 * effect in any instance while a session reads only earlier ones (Sessions#allRead).
 	 * So a new version may be written as soon as all instances have been upgraded, and
 	 * neither an instance that is upgraded first nor a forged entry can stop the others.

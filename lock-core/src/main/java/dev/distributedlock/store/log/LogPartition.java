@@ -143,7 +143,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		Throwable cause = (failed instanceof CompletionException && failed.getCause() != null) ? failed.getCause()
 				: failed;
 		return (cause instanceof LockStoreException known) ? known
-				: new LockStoreException("The log did not confirm a record: " + cause.getMessage(), cause,
+				: new LockStoreException("The log did not confirm an entry: " + cause.getMessage(), cause,
 						/* retryable= */ true);
 	}
 
@@ -221,19 +221,19 @@ final class LogPartition implements ReplicatedLog.Follower {
 		catch (RuntimeException | Error ex) {
 			// The state is complete: owners retry if a response or a message is
 			// missing, and the next snapshot replaces this one.
-			logger.warn("An answer, a message or a snapshot of partition {} was lost", this.number, ex);
+			logger.warn("A response, a message or a snapshot of partition {} was lost", this.number, ex);
 		}
 	}
 
 	/** A single failed snapshot is tolerated, because the next one replaces it. */
 	private void kept(@Nullable Throwable failure) {
 		if (failure != null && ++this.unkept == 2) {
-			logger.warn("Snapshots of partition {} cannot be stored, so the log of locks grows, or loses records that "
+			logger.warn("Snapshots of partition {} cannot be stored, so the lock log grows, or loses entries that "
 					+ "new instances need", this.number, failure);
 		}
 		else if (failure == null && this.unkept > 0) {
 			if (this.unkept > 1) {
-				logger.info("Snapshots of partition {} are stored again", this.number);
+				logger.info("Snapshots of partition {} can be stored again", this.number);
 			}
 			this.unkept = 0;
 		}
@@ -241,7 +241,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private void stopIfTorn() {
 		if (this.torn != null && this.failure == null) {
-			stop(new LockStoreException("The replica of this instance could not apply a record of partition "
+			stop(new LockStoreException("The replica of this instance could not apply an entry of partition "
 					+ this.number + ". Restart the instance", this.torn, /* retryable= */ false));
 		}
 	}

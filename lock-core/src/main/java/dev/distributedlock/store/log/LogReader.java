@@ -70,7 +70,7 @@ public final class LogReader implements AutoCloseable {
 				catch (Throwable ex) {
 					// An OutOfMemoryError or an undeclared checked exception, as thrown by Kotlin code, must not end this thread: the store would be unusable until
 					// the next restart.
-					logger.warn("Reading the log of locks in {} failed and starts over", this.log, ex);
+					logger.warn("Reading the lock log in {} failed, restarting the reader", this.log, ex);
 				}
 				if (pause > 0 && this.closed.await(pause, TimeUnit.MILLISECONDS)) {
 					return;
@@ -103,7 +103,7 @@ public final class LogReader implements AutoCloseable {
 		// be known to all servers yet.
 		if ((!failure.isRetryable() || this.failures > 2) && !message.equals(this.lastFailure)) {
 			this.lastFailure = message;
-			logger.warn("Cannot read the log of locks in {}, retrying: {}", this.log, message);
+			logger.warn("Cannot read the lock log in {}, retrying: {}", this.log, message);
 		}
 		return failure.isRetryable() ? PAUSE_MILLIS : REFUSED_PAUSE_MILLIS;
 	}
@@ -114,13 +114,13 @@ public final class LogReader implements AutoCloseable {
 		this.failures = 0;
 		if (this.lastFailure != null) {
 			this.lastFailure = null;
-			logger.info("The log of locks in {} can be read again", this.log);
+			logger.info("The lock log in {} can be read again", this.log);
 		}
 	}
 
 	/** Called by the source when its log has been replaced. */
 	public void replaced() {
-		logger.warn("The log of locks in {} was created again or has lost records: locks are lost", this.log);
+		logger.warn("The lock log in {} was recreated or has lost entries: locks are lost", this.log);
 	}
 
 	/**

@@ -16,7 +16,7 @@ final class LogTime {
 	 *
 	 * With only a running maximum of the timestamps, leases would end early whenever a
 	 * leader with a fast clock takes over: in a simulation with clocks 2 s apart, this
-	 * affected 4,905 of 130,000 grants, by up to 1.99 s. Tokens only have to rise, so
+	 * affected 4,905 of 130,000 grants, by up to 1.99 s. Tokens only have to increase, so
 	 * they use the raw maximum, which makes them comparable with those of other stores.
 	 */
 

@@ -24,8 +24,7 @@ final class Messages implements AutoCloseable {
 	 * the thread that applies the entries, this would be a deadlock: a prototype stopped
 	 * permanently with 128 commands in flight.
 	 *
-	 * The thread stays as long as the store. If another one could not be created, the
-	 * answer for which it is needed would be lost.
+	 * The thread lives as long as the store. If it were created on demand and that failed, the response that needs it would be lost.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(Messages.class);
@@ -63,7 +62,7 @@ final class Messages implements AutoCloseable {
 			this.thread.execute(task);
 		}
 		catch (RejectedExecutionException ex) {
-			logger.trace("There are no listeners any longer", ex);
+			logger.trace("There are no listeners anymore", ex);
 		}
 	}
 

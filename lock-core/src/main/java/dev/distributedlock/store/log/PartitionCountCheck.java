@@ -87,7 +87,7 @@ final class PartitionCountCheck {
 		return partition.send(new Hello(expected)).thenAccept((answers) -> {
 			if (!answers.get(0).done()) {
 				LockStoreException refusal = new LockStoreException("This instance is configured for " + expected
-						+ " partitions of the log of locks, but the others use a different number. The number is fixed "
+						+ " partitions of the lock log, but the others use a different number. The number is fixed "
 						+ "as long as the log exists. Configure the same number everywhere", null,
 						/* retryable= */ false);
 				this.partitions.forEach((each) -> each.stop(refusal));

@@ -73,12 +73,12 @@ final class PendingResponses {
 
 	private LockStoreException noAnswer() {
 		return new LockStoreException(
-				"A sent record did not appear in the log within " + this.timeout.toMillis() + " ms", null,
+				"A sent entry did not appear in the log within " + this.timeout.toMillis() + " ms", null,
 				/* retryable= */ true);
 	}
 
 	private static LockStoreException overtaken() {
-		return new LockStoreException("A sent record was lost: the log contains a later one", null,
+		return new LockStoreException("A sent entry was lost: the log contains a later one", null,
 				/* retryable= */ true);
 	}
 

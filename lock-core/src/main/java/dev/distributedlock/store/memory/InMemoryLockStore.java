@@ -39,7 +39,7 @@ public final class InMemoryLockStore implements LockStore {
 	/*-
 	 * Each lock that is held or waited for has a LockRecord, which makes the decisions.
 	 * One mutex guards all records, and no listener is called while it is held. It is a
-	 * monitor, because a caller whose stack is full could leave a ReentrantLock locked,
+	 * monitor, because a caller whose stack overflows could leave a ReentrantLock locked,
 	 * and then no lock would work any more. The record of a free lock is removed when its
 	 * key is next used, or by a sweep when the map has doubled in size. Records can be
 	 * removed because all keys share one token counter.

@@ -12,11 +12,11 @@ final class Contention {
 	/*-
 	 * The last writer knows the new version first, so it wins again. An instance that keeps
 	 * a lock busy would shut out the renewals and attempts of all others. After a streak of
-	 * writes, it therefore leaves a gap in which another one can read and write. Refused writes
+	 * writes, it therefore leaves a gap in which another one can read and write. Rejected writes
 	 * count, too: two instances that take turns would otherwise shut out a third.
 	 *
-	 * Losers must not all try again together. A holder repeats a refused write immediately,
-	 * because the others wait for it. An attempt does so twice, and then pauses for a random
+	 * Losers must not all retry at once. A holder retries a rejected write immediately,
+	 * because the others wait for it. An attempt does so twice, and then backs off for a random
 	 * time.
 	 */
 

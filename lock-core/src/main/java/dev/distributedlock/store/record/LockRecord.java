@@ -36,9 +36,9 @@ public final class LockRecord {
 	 * first owner is granted the lock, so no owner overtakes another.
 	 *
 	 * A grant to a waiter initially has a short lease (CLAIM), because the waiter may
-	 * have died. RecordQueue removes those that have.
+	 * have died. RecordQueue removes dead waiters.
 	 *
-	 * Tokens only rise: the first token of a grant is larger than all earlier ones and
+	 * Tokens only increase: the first token of a grant is larger than all earlier ones and
 	 * not below the clock, so the record of a free lock can be removed.
 	 */
 

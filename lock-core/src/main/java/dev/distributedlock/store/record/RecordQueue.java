@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 final class RecordQueue {
 
 	/*-
-	 * Each waiter asks about once a second. Two kinds of waiters lose their places:
+	 * Each waiter retries about once a second. Two kinds of waiters lose their places:
 	 *
-	 *   - all waiters of an instance that no longer asks while another one does. It has
+	 *   - all waiters of an instance that no longer retries while another one does. It has
 	 *     died, and each of its waiters would keep the lock idle for the time of a claim.
-	 *     If no instance asks, the store may have stood still, and the order remains;
-	 *   - a waiter that has not asked for longer, although its instance is alive.
+	 *     If no instance retries, the store may have been paused, so the order is kept;
+	 *   - a waiter that has not retried for a longer time, although its instance is alive.
 	 *
 	 * Waiters behind the first one are not checked: there may be thousands.
 	 */

@@ -27,11 +27,10 @@ import org.jspecify.annotations.Nullable;
 final class RecordWriter {
 
 	/*-
-	 * Commands are decided on the record that was seen last, which may be old: the write
-	 * fails then, and its answer shows what to decide on. All commands that arrive during a
+	 * Commands are decided on the record that was seen last, which may be stale. In that case the write fails, and its response contains the current record. All commands that arrive during a
 	 * round share the write of the next one.
 	 *
-	 * A command that changes nothing is answered only after the store has shown the record.
+	 * A command that changes nothing is answered only after the store has returned the record.
 	 * A lease is confirmed only by a write, even if it seems long enough: other instances
 	 * may have seen its stamp earlier, and would end it earlier.
 	 */

@@ -24,7 +24,7 @@ final class SeenRecord {
 	 * its times count from that stamp. A reader places a stamp at the moment when it first
 	 * saw it, so a lease ends for others no earlier than for its holder. A renewal writes a
 	 * new stamp. All other writes keep it, or waiters would extend the lease of a dead
-	 * holder. The lock client of DynamoDB counts leases in the same way.
+	 * holder. The DynamoDB lock client counts leases in the same way.
 	 *
 	 * An instance that has just started would thus wait a day for the lock of yesterday's
 	 * job, and a process that tries once would never get that of a dead holder. So a lease

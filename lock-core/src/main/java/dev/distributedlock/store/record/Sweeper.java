@@ -31,11 +31,11 @@ final class Sweeper {
 	 * A lease counts from when an instance first sees its stamp. If only callers saw stamps,
 	 * the first one after a crash would wait for a whole lease even days later, and a job would
 	 * lose its next run. The sweep therefore lists all records, page by page. It also reads the
-	 * record of a holder because of which a caller was denied, until that holder is gone. This
+	 * record of a holder that caused a caller's denial, until that holder is gone. This
 	 * is all that it does in a store that cannot be listed cheaply.
 	 *
 	 * A record is removed by one conditional write of the version that was observed, and is
-	 * not decided again if it has changed. See SeenRecord.isAbandoned for the rule.
+	 * not re-evaluated if it has changed. See SeenRecord.isAbandoned for the rule.
 	 */
 
 	static final long PERIOD = TimeUnit.SECONDS.toNanos(5);

@@ -33,11 +33,10 @@ final class Tickets {
 	 *
 	 * Admission. A write that passes the lock on refills the places from the first tickets that
 	 * the writer knows. The first waiter reads them in advance, so that its own release needs a
-	 * single round trip. A write that admits a ticket is refused if that ticket is gone.
+	 * single round trip. A write that admits a ticket is rejected if that ticket is gone.
 	 *
 	 * Order. While the room is open, the record names an exclusive holder or waiter, which will
-	 * admit the next ticket. A write after which it would name none must close the room, and is
-	 * refused if that would lose a ticket. No exclusive caller can therefore overtake a ticket.
+	 * admit the next ticket. A write after which it would name none must close the room, and is rejected if that would lose a ticket. No exclusive caller can therefore overtake a ticket.
 	 *
 	 * Dead instances. Their tickets are admitted like any other, and the first one blocks the
 	 * lock until its claim expires. Live instances rewrite a ticket in the meantime, so the
