@@ -65,7 +65,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void oneThatIsBusyLeavesNothingLocked() {
+	void busyLockLeavesNothingLocked() {
 		try (LockLease other = byOthers(B)) {
 			List<LockRequest> wanted = List.of(A, B.waitTime(Duration.ZERO));
 			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.locks.acquireAll(wanted));
@@ -78,7 +78,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void oneThatAListenerClosesLeavesNothingLocked() {
+	void leaseClosedByAListenerLeavesNothingLocked() {
 		DefaultLockRegistry closing = DefaultLockRegistry.builder(new InMemoryLockStore()).listener(new LockListener() {
 
 			@Override
@@ -107,7 +107,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void limitHoldsWhateverIsConfigured() {
+	void waitLimitAppliesRegardlessOfConfiguration() {
 		try (LockLease other = byOthers(C)) {
 			assertThatExceptionOfType(LockBusyException.class)
 				.isThrownBy(() -> this.locks.acquire(C, Duration.ofMillis(20)));
@@ -117,7 +117,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void callWithTooManyLocksIsRefusedBeforeItAcquiresAny() {
+	void callWithTooManyLocksIsRejectedBeforeItAcquiresAny() {
 		List<LockRequest> requests = IntStream.rangeClosed(0, 100).mapToObj((i) -> LockRequest.of("stock", i)).toList();
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> this.locks.acquireAll(requests))
 			.withMessageContaining("101")
@@ -127,7 +127,7 @@ class AcquireAllTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 6", "5, 12" })
-	void slowStoreDoesNotKeepTheFirstLocksTakenForLong(int waitTime, int expected) {
+	void slowStoreDoesNotKeepTheFirstLocksHeldForLong(int waitTime, int expected) {
 		AtomicLong nanos = new AtomicLong();
 		LockSettings settings = new LockSettings(LockOptions.builder().waitTime(Duration.ofSeconds(waitTime)).build(),
 				Map.of());
@@ -148,7 +148,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void cancellationGivesBackWhatWasGranted() throws Exception {
+	void cancellationReleasesGrantedLocks() throws Exception {
 		try (LockLease other = byOthers(B)) {
 			CompletableFuture<LockLeases> call = this.locks.acquireAllAsync(List.of(A, B)).toCompletableFuture();
 			Awaitility.await("the first").until(() -> this.locks.held().size() == 2);
@@ -160,7 +160,7 @@ class AcquireAllTests {
 	}
 
 	@Test
-	void callerMayChangeItsListMeanwhile() {
+	void callerMayModifyItsListDuringAcquisition() {
 		List<LockRequest> requests = new ArrayList<>(List.of(A));
 		LockLease other = byOthers(A);
 		CompletableFuture<LockLeases> call = this.locks.acquireAllAsync(requests).toCompletableFuture();

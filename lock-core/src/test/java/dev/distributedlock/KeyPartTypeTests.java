@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class KeyPartTypeTests {
 
 	@Test
-	void classesOfTheJdkDoNotKeepThoseOfAnUndeployedApplication() throws Exception {
+	void jdkClassesDoNotLeakTheClassLoaderOfAnUndeployedApplication() throws Exception {
 		WeakReference<ClassLoader> application = createKeyInApplication();
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> {
 			System.gc();

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 class LockContextScopeTests {
 
 	@Test
-	void scopeThatIsClosedTwiceEndsItselfOnly() {
+	void closingAScopeTwiceDoesNotAffectOtherScopes() {
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			try (LockLease lease = registry.acquire(LockRequest.of("orders", 42))) {
 				LockContext.Scope scope = LockContext.attach(lease);
@@ -45,7 +45,7 @@ class LockContextScopeTests {
 	}
 
 	@Test
-	void endOfAllLeasesLeavesTheOneOutsideOfThemInTheMdc() {
+	void closingAllLeasesRestoresTheEnclosingLeaseInTheMdc() {
 		try (DefaultLockRegistry shown = DefaultLockRegistry.builder(new InMemoryLockStore()).mdc(true).build();
 				DefaultLockRegistry hidden = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
 			LockLease middle = shown.acquire(LockRequest.of("orders", 42)).detach();

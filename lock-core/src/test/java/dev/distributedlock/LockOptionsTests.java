@@ -41,7 +41,7 @@ class LockOptionsTests {
 	}
 
 	@Test
-	void leaseThatWouldEndAtOnceOrNeverIsRefused() {
+	void leaseTimeOutOfRangeIsRejected() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> LockOptions.builder().leaseTime(Duration.ofNanos(500_000)).build())
 			.withMessage("'leaseTime' must be between 10ms and 24h but was PT0.0005S");
@@ -51,7 +51,7 @@ class LockOptionsTests {
 	}
 
 	@Test
-	void negativeWaitIsRefusedAndAnEndlessOneIsNot() {
+	void negativeWaitIsRejectedAndUnboundedWaitIsAccepted() {
 		assertThatIllegalArgumentException().isThrownBy(() -> LockOptions.builder().waitTime(SECOND.negated()).build())
 			.withMessage("'waitTime' must not be negative but was -1s");
 		assertThat(LockRequest.of("orders").waitTime(Duration.ofSeconds(Long.MAX_VALUE)).options().waitTime())

@@ -28,7 +28,7 @@ class BlockingCallsTests {
 	}
 
 	@Test
-	void callRunsOnAThreadOfItsOwnAndTellsItsResult() throws Exception {
+	void callRunsOnASeparateThreadAndReturnsItsResult() throws Exception {
 		Thread thread = get(this.calls.call(Thread::currentThread));
 		assertThat(thread).isNotSameAs(Thread.currentThread());
 		assertThat(thread.getName()).startsWith("store-test-");
@@ -58,7 +58,7 @@ class BlockingCallsTests {
 	}
 
 	@Test
-	void storeThatHangsCollectsNoMoreCallsThanThereArePlaces() {
+	void hangingStoreQueuesNoMoreCallsThanTheCapacity() {
 		for (int i = 0; i < 5; i++) {
 			assertThat(this.calls.call(this::blocks).toCompletableFuture()).isNotDone();
 		}
@@ -69,7 +69,7 @@ class BlockingCallsTests {
 	}
 
 	@Test
-	void whatTheDriverThrowsIsTranslated() {
+	void driverExceptionsAreTranslated() {
 		assertThatThrownBy(() -> get(this.calls.call(() -> {
 			throw new SQLException("no such table");
 		}))).cause().isInstanceOf(LockStoreException.class).hasMessage("The driver failed: no such table");
@@ -80,7 +80,7 @@ class BlockingCallsTests {
 	}
 
 	@Test
-	void closingEndsWhatRunsAndWhatWaits() {
+	void closingEndsRunningAndQueuedCalls() {
 		CompletableFuture<?>[] answers = new CompletableFuture<?>[5];
 		for (int i = 0; i < 5; i++) {
 			answers[i] = this.calls.call(this::blocks).toCompletableFuture();

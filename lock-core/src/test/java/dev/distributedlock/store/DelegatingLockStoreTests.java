@@ -24,7 +24,7 @@ class DelegatingLockStoreTests {
 
 	@ParameterizedTest
 	@MethodSource("methods")
-	void everyMethodReachesTheStoreAndItsAnswerComesBack(Method method) throws ReflectiveOperationException {
+	void everyMethodDelegatesToTheStoreAndReturnsItsResult(Method method) throws ReflectiveOperationException {
 		Recording store = new Recording();
 		Object[] arguments = Arrays.stream(method.getParameterTypes()).map(DelegatingLockStoreTests::any).toArray();
 		Object answer = method.invoke(new Plain(store.proxy()), arguments);
@@ -44,7 +44,7 @@ class DelegatingLockStoreTests {
 	}
 
 	@Test
-	void traitsOfAStoreAreThoseOfItsDecorator() {
+	void decoratorHasTheTraitsOfItsStore() {
 		StoreTraits traits = StoreTraits.builder()
 			.with(StoreFeature.values())
 			.leases(Duration.ofSeconds(1), Duration.ofHours(1))

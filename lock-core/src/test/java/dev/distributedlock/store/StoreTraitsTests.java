@@ -17,12 +17,12 @@ class StoreTraitsTests {
 	}
 
 	@Test
-	void storeWithoutAbilitiesIsPossible() {
+	void storeWithoutFeaturesIsAllowed() {
 		assertThat(StoreTraits.builder().build().features()).isEmpty();
 	}
 
 	@Test
-	void boundsThatMakeNoSenseAreRefused() {
+	void invalidBoundsAreRejected() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofSeconds(1)).build());
 		assertThatIllegalArgumentException()

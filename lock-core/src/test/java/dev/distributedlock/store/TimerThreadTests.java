@@ -106,7 +106,7 @@ class TimerThreadTests {
 	}
 
 	@Test
-	void threadOfAPoolRunsNoOtherTaskWhileItWaits() throws Exception {
+	void poolThreadRunsNoOtherTaskWhileItWaits() throws Exception {
 		ForkJoinPool pool = new ForkJoinPool(1);
 		CompletableFuture<Thread> other = new CompletableFuture<>() {
 
@@ -218,7 +218,7 @@ class TimerThreadTests {
 	}
 
 	@Test
-	void idleThreadEndsAndAnotherTaskHasAnotherThread() throws InterruptedException {
+	void idleThreadEndsAndTheNextTaskStartsANewOne() throws InterruptedException {
 		AtomicReference<Thread> thread = new AtomicReference<>();
 		this.timer.after(0, () -> thread.set(Thread.currentThread()));
 		await().until(() -> thread.get() != null);
@@ -262,7 +262,7 @@ class TimerThreadTests {
 	}
 
 	@Test
-	void waitEndsWithTheResultOrTheTime() throws InterruptedException {
+	void waitEndsWithTheResultOrATimeout() throws InterruptedException {
 		assertThat(this.timer.await(new CompletableFuture<>(), 1)).isFalse();
 		assertThat(this.timer.await(CompletableFuture.failedFuture(new IllegalStateException()), 1)).isTrue();
 	}

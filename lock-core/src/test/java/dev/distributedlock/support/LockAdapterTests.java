@@ -91,7 +91,7 @@ class LockAdapterTests {
 	}
 
 	@Test
-	void interruptEndsOnlyTheWaitThatSaysSo() throws Exception {
+	void interruptEndsOnlyInterruptibleWaits() throws Exception {
 		LockLease held = this.there.acquire(ORDER);
 		CompletableFuture<Void> interrupted = new CompletableFuture<>();
 		CompletableFuture<Boolean> patient = new CompletableFuture<>();
@@ -119,7 +119,7 @@ class LockAdapterTests {
 	}
 
 	@Test
-	void anyTimeIsOneToWait() throws InterruptedException {
+	void anyWaitTimeIsAccepted() throws InterruptedException {
 		for (TimeUnit unit : TimeUnit.values()) {
 			for (long time : new long[] { Long.MIN_VALUE, Long.MAX_VALUE }) {
 				assertThat(this.lock.tryLock(time, unit)).isTrue();
@@ -168,7 +168,7 @@ class LockAdapterTests {
 	}
 
 	@Test
-	void waitsForAStoreThatIsAway() {
+	void waitsForAnUnavailableStore() {
 		isPatient(DefaultLockRegistry.builder(awayAtFirst()).build());
 	}
 
@@ -205,7 +205,7 @@ class LockAdapterTests {
 	}
 
 	@Test
-	void lossIsToldWhenItIsUnlocked() {
+	void lossIsReportedOnUnlock() {
 		Lock brief = new LockAdapter(this.here, ORDER.leaseTime(Duration.ofMillis(50)).renew(false));
 		brief.lock();
 		Awaitility.await().until(() -> this.there.tryAcquire(ORDER.waitTime(Duration.ZERO)).map((lease) -> {
@@ -219,7 +219,7 @@ class LockAdapterTests {
 	}
 
 	@Test
-	void hasNoConditions() {
+	void doesNotSupportConditions() {
 		assertThatExceptionOfType(UnsupportedOperationException.class).isThrownBy(this.lock::newCondition);
 	}
 

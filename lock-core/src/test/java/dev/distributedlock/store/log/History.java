@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A random log: a few instances that compete for a few locks, leaders whose clocks differ
- * by up to two seconds, duplicate records, foreign records, and pauses.
+ * by up to two seconds, duplicate entries, foreign entries, and pauses.
  */
 final class History {
 
@@ -61,7 +61,7 @@ final class History {
 		}
 	}
 
-	/** Returns the next record. */
+	/** Returns the next entry. */
 	Entry next() {
 		pass();
 		if (chance(150)) {
@@ -87,7 +87,7 @@ final class History {
 	private void pass() {
 		this.real += chance(8) ? this.random.nextInt(3_000) : this.random.nextInt(30);
 		if (chance(400)) {
-			// Duplicates arrive within minutes: a session without records is forgotten
+			// Duplicates arrive within minutes: a session without entries is forgotten
 			// after ten.
 			this.real += this.random.nextLong(12 * PAUSE_MILLIS);
 			this.recent.clear();
@@ -176,7 +176,7 @@ final class History {
 	}
 
 	/**
-	 * A record with additional information: the real time and the command it contains.
+	 * An entry with additional information: the real time and the command it contains.
 	 */
 	record Entry(long position, long epoch, long millis, long real, @Nullable Numbered command, byte[] record) {
 	}

@@ -35,7 +35,7 @@ final class HistoryCheck {
 		return null;
 	}
 
-	/** Returns the number of records in the given number of histories. */
+	/** Returns the number of entries in the given number of histories. */
 	static long records(int histories) {
 		return (long) RECORDS * histories;
 	}
@@ -107,7 +107,7 @@ final class HistoryCheck {
 					"Decided " + decisions + " for " + decisions.command() + ", but " + what + ' ' + expected);
 		}
 
-		/** Checks that a repeated record changes nothing. */
+		/** Checks that a repeated entry changes nothing. */
 		private void checkRepetition(History.Entry entry) {
 			byte[] before = this.machine.snapshot();
 			Decisions none = this.machine.apply(entry.position(), entry.epoch() + 1, entry.millis() + 5_000,

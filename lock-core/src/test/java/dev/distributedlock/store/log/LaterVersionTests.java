@@ -29,7 +29,7 @@ class LaterVersionTests {
 	private long millis = 1_700_000_000_000L;
 
 	@Test
-	void recordOfALaterVersionHasNoEffectWhileAnInstanceDoesNotReadIt() {
+	void entryOfALaterVersionHasNoEffectWhileAnInstanceCannotReadIt() {
 		hello(OLD, LogCodec.VERSION);
 		hello(UPGRADED, LATER);
 		assertThat(apply(later()).command()).isNull();
@@ -37,12 +37,12 @@ class LaterVersionTests {
 	}
 
 	@Test
-	void recordOfALaterVersionInANewLogHasNoEffect() {
+	void entryOfALaterVersionInANewLogHasNoEffect() {
 		assertThat(apply(later()).command()).isNull();
 	}
 
 	@Test
-	void laterVersionThatAllOthersReadIsRefusedWithWhatToDo() {
+	void laterVersionThatAllOthersSupportIsRejectedWithARemedy() {
 		hello(UPGRADED, LATER);
 		assertThatThrownBy(() -> apply(later())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
@@ -66,7 +66,7 @@ class LaterVersionTests {
 	}
 
 	@Test
-	void snapshotOfALaterVersionIsRefusedWithWhatToDo() {
+	void snapshotOfALaterVersionIsRejectedWithARemedy() {
 		byte[] snapshot = Frame.end(Frame.SNAPSHOT.begin(9));
 		assertThatThrownBy(() -> LockStateMachine.restored(snapshot)).isInstanceOf(LockStoreException.class)
 			.hasMessageContaining("version 9")

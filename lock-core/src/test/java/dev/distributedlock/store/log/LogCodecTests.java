@@ -53,7 +53,7 @@ class LogCodecTests {
 
 	@ParameterizedTest
 	@MethodSource("commands")
-	void damagedRecordHasNoVersion(LogCommand command) {
+	void corruptEntryHasNoVersion(LogCommand command) {
 		byte[] record = LogCodec.encode(new Numbered(SESSION, 42, command));
 		assertThat(Frame.RECORD.version(record)).isEqualTo(LogCodec.VERSION);
 		for (int length = 0; length < record.length; length++) {
@@ -69,7 +69,7 @@ class LogCodecTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "L", "Lock", "Lücke", "L\nine items per page", "L\u0002", "{\"json\":1}" })
-	void textOfSomebodyElseHasNoVersion(String text) {
+	void foreignDataHasNoVersion(String text) {
 		assertThat(Frame.RECORD.version(text.getBytes(StandardCharsets.UTF_8))).isZero();
 	}
 
@@ -82,7 +82,7 @@ class LogCodecTests {
 	}
 
 	@Test
-	void bytesStayWhatTheyAreFromReleaseToRelease() {
+	void wireFormatIsStableAcrossReleases() {
 		byte[] release = LogCodec.encode(new Numbered(SESSION, 7, new Release(LockKey.of("k", "ä"), "o-1", 9)));
 		assertThat(HexFormat.of().formatHex(release))
 			.isEqualTo("8e444c5201" + "0102030405060708" + "1112131415161718" + "01" + "0000000000000007" + "04"
@@ -95,7 +95,7 @@ class LogCodecTests {
 	}
 
 	@Test
-	void snapshotOfNothingStaysWhatItIs() {
+	void emptySnapshotFormatIsStable() {
 		assertThat(HexFormat.of().formatHex(new LockStateMachine().snapshot()))
 			.isEqualTo("8e444c5301" + "ffffffffffffffff" + "ffffffffffffffff" + "0000000000000000".repeat(4)
 					+ "00000000" + "ffffffffffffffff" + "0000000000000000" + "00000000" + "00000000" + "b157eaf2");

@@ -21,7 +21,7 @@ class LogPartitionTests {
 
 	/** Otherwise, the others would write what it cannot read. */
 	@Test
-	void instanceWithoutLocksWritesNowAndThen() {
+	void instanceWithoutLocksWritesPeriodically() {
 		Written log = new Written();
 		try (Messages messages = new Messages("test")) {
 			LogPartition partition = partition(log, messages);
@@ -51,7 +51,7 @@ class LogPartitionTests {
 				new PendingResponses(messages, new Never(), Duration.ofSeconds(5)), new PartitionCountCheck(List.of()));
 	}
 
-	/** A log that only takes records. */
+	/** A log that only takes entries. */
 	private static final class Written implements ReplicatedLog {
 
 		private final List<byte[]> records = new ArrayList<>();

@@ -50,7 +50,7 @@ class LogReaderTests {
 	}
 
 	@Test
-	void recordsAfterAnErrorAreSent() {
+	void entriesAfterAnErrorAreSent() {
 		this.sender.open();
 		this.sender.send("bad");
 		assertThat(this.sender.send("good").toCompletableFuture()).succeedsWithin(PATIENCE);
@@ -58,7 +58,7 @@ class LogReaderTests {
 	}
 
 	@Test
-	void undeclaredExceptionCostsItsRecordOnly() {
+	void undeclaredExceptionAffectsOnlyItsEntry() {
 		this.sender.open();
 		assertThat(this.sender.send("undeclared").toCompletableFuture()).failsWithin(PATIENCE)
 			.withThrowableThat()

@@ -9,14 +9,14 @@ class LogTimeTests {
 	private final LogTime time = new LogTime();
 
 	@Test
-	void goesOnByTheClockOfOneLeader() {
+	void advancesWithTheClockOfOneLeader() {
 		this.time.advance(4, 1_000);
 		this.time.advance(4, 1_250);
 		assertThat(this.time.now()).isEqualTo(1_250);
 	}
 
 	@Test
-	void standsStillWhileALeadersClockIsSetBack() {
+	void pausesWhileALeadersClockIsSetBack() {
 		this.time.advance(4, 1_000);
 		this.time.advance(4, 400);
 		assertThat(this.time.now()).isEqualTo(1_000);

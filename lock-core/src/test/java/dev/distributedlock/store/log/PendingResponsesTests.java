@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PendingResponsesTests {
 
 	@Test
-	void timerThatRunsImmediatelyFailsTheRecord() {
+	void timerThatRunsImmediatelyFailsTheEntry() {
 		try (Messages messages = new Messages("test")) {
 			PendingResponses pending = new PendingResponses(messages, new LateTimeline(), Duration.ofSeconds(5));
 			assertThat(pending.expect(1)).failsWithin(Duration.ofSeconds(30));

@@ -32,7 +32,7 @@ import dev.distributedlock.store.log.LogCommand.Renewals;
 
 /**
  * A log of a simulated cluster, whose state machine answers at once. Its leaders have
- * different clocks, and now and then it continues from a snapshot.
+ * different clocks, and occasionally it continues from a snapshot.
  */
 public final class SimulatedLog implements LockStore {
 
@@ -74,8 +74,8 @@ public final class SimulatedLog implements LockStore {
 	}
 
 	/**
-	 * Deletes all records. The next leader's clock is not behind, because nothing else
-	 * makes tokens rise.
+	 * Deletes all entries. The next leader's clock is not behind, because nothing else
+	 * makes tokens increase.
 	 */
 	public void clear() {
 		this.machine = new LockStateMachine();
@@ -138,7 +138,7 @@ public final class SimulatedLog implements LockStore {
 		return CompletableFuture.completedStage(answer.result());
 	}
 
-	/** Appends a record of a process, which its owners begin with. */
+	/** Appends an entry of a process, which its owners begin with. */
 	private Answer send(String owner, LogCommand command) {
 		UUID session = UUID.nameUUIDFromBytes(owner.split("-", 2)[0].getBytes(StandardCharsets.UTF_8));
 		long number = this.numbers.merge(session, 1L, Long::sum);

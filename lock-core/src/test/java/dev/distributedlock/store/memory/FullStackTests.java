@@ -20,7 +20,7 @@ class FullStackTests {
 
 	// With -Xint, a store that is guarded by a ReentrantLock blocks the next caller.
 	@Test
-	void callerWhoseStackWasFullDoesNotBlockTheNextOne() throws InterruptedException {
+	void callerWhoseStackOverflowedDoesNotBlockTheNextOne() throws InterruptedException {
 		// A class that is initialized with a full stack would be unusable in all later
 		// tests.
 		this.store.acquire(COMMAND);

@@ -30,7 +30,7 @@ class LongQueueTests {
 
 	@Test
 	@Timeout(value = 10, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-	void askingAgainCostsTheSameHoweverManyWait() {
+	void retryCostDoesNotDependOnTheNumberOfWaiters() {
 		assertThat(ask("holder", false)).isInstanceOf(Acquired.class);
 		List<String> waiters = new ArrayList<>();
 		for (int i = 0; i < 20_000; i++) {
@@ -44,7 +44,7 @@ class LongQueueTests {
 	}
 
 	@Test
-	void oneThatIsNotSeenAnyMoreIsForgottenWhereverItStands() {
+	void silentWaiterIsRemovedRegardlessOfItsPosition() {
 		ask("holder", false);
 		ask("first", true);
 		ask("silent", true);

@@ -62,7 +62,7 @@ class GrantPollTests {
 	}
 
 	@Test
-	void grantIsToldOnceAndEndsThePolls() {
+	void grantIsReportedOnceAndStopsPolling() {
 		this.poll.start();
 		this.time.next();
 		assertThat(this.grants).isEmpty();
@@ -77,7 +77,7 @@ class GrantPollTests {
 	}
 
 	@Test
-	void queriesBecomeRarerUntilAnOwnerAsksAgain() {
+	void pollingBacksOffUntilAnOwnerRetries() {
 		this.poll.start();
 		this.time.next();
 		this.time.next();
@@ -97,7 +97,7 @@ class GrantPollTests {
 	}
 
 	@Test
-	void pollsStartAgainAfterALackOfMemory() {
+	void pollingRestartsAfterAnOutOfMemoryError() {
 		this.time.full = true;
 		assertThatThrownBy(this.poll::start).isInstanceOf(OutOfMemoryError.class);
 		this.time.full = false;
@@ -107,7 +107,7 @@ class GrantPollTests {
 	}
 
 	@Test
-	void ownerThatAMessageHasGrantedTheLockNeedsNoPolls() {
+	void ownerGrantedByAMessageNeedsNoPolling() {
 		Grant grant = new Grant(KEY, "owner", new Acquired(1, 1), INTERVAL);
 		this.subscribers.tell((listener) -> listener.granted(grant));
 		this.poll.start();

@@ -92,7 +92,7 @@ class LockRecordTests {
 		assertThat(this.record.holders()).extracting(RecordHolder::owner).containsExactly("first");
 	}
 
-	/** The database may have stood still, for example. */
+	/** The database may have been paused, for example. */
 	@Test
 	void orderStaysIfAllInstancesWereSilent() {
 		attempt("first", "one");
@@ -103,7 +103,7 @@ class LockRecordTests {
 	}
 
 	@Test
-	void waiterThatALivingInstanceHasForgottenIsRemoved() {
+	void waiterAbandonedByALiveInstanceIsRemoved() {
 		attempt("forgotten", "one");
 		for (int second = 0; second < 11; second++) {
 			attempt("next", "one");

@@ -246,7 +246,7 @@ class ManyWaitersTests {
 	/** The store client of the instance still reacts to notifications. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 500, 1_500 })
-	void waitersThatNoLongerAskHaveOneTurnAlthoughTheirInstanceIsAlive(int heldMillis) {
+	void waitersThatStopRetryingHaveOneTurnAlthoughTheirInstanceIsAlive(int heldMillis) {
 		List<Instance> instances = start(1, true, 2);
 		Caller holder = instances.get(0).call(1, SimulatedCallers.FOREVER);
 		this.world.advance(Duration.ofMillis(20));

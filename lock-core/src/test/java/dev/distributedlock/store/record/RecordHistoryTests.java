@@ -29,7 +29,7 @@ class RecordHistoryTests {
 	private static final LockKey KEY = LockKey.of("orders");
 
 	@Test
-	void leasesNeverOverlapAndTokensRise() {
+	void leasesNeverOverlapAndTokensIncrease() {
 		List<History> histories = LongStream.range(0, 40).mapToObj((seed) -> new History(seed, false)).toList();
 		assertThat(histories).allSatisfy((history) -> assertThat(history.violations).isEmpty());
 		assertThat(histories.stream().mapToInt((history) -> history.grants).sum()).isGreaterThan(800);

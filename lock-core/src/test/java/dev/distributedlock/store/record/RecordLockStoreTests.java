@@ -69,7 +69,7 @@ class RecordLockStoreTests {
 	}
 
 	@Test
-	void instanceThatTakesALockAgainAndAgainLeavesGapsAlthoughItsRecordIsDeleted() {
+	void instanceThatKeepsReacquiringALockLeavesGapsAlthoughItsRecordIsDeleted() {
 		this.world.delay = () -> Duration.ofMillis(50);
 		this.world.expires = true;
 		for (int i = 0; i < 20; i++) {
@@ -93,7 +93,7 @@ class RecordLockStoreTests {
 	}
 
 	@Test
-	void freeLockCostsOneRequestToAcquireAndOneToRelease() {
+	void uncontendedLockCostsOneRequestToAcquireAndOneToRelease() {
 		attempt(this.one, "holder", LEASE);
 		assertThat(this.world.await(this.one.release(KEY, "holder"))).isTrue();
 		assertThat(this.world.requests).isEqualTo(2);
@@ -101,7 +101,7 @@ class RecordLockStoreTests {
 	}
 
 	@Test
-	void renewalsShareRequestsAndALostLockCostsNoOtherItsRenewal() {
+	void renewalsAreBatchedAndALostLockDoesNotAffectTheOthers() {
 		List<RenewCommand> renewals = new ArrayList<>();
 		for (int i = 0; i < 640; i++) {
 			AcquireCommand attempt = new AcquireCommand(KEY.with(i), "owner-" + i, "shop", LEASE, false);
@@ -130,7 +130,7 @@ class RecordLockStoreTests {
 
 	/** As after a crash during the run of a nightly job. */
 	@Test
-	void instanceThatHasJustStartedFindsALeaseOfADayOverAMinuteAfterItsEnd() {
+	void newInstanceSeesAOneDayLeaseAsExpiredAMinuteAfterItsEnd() {
 		attempt(this.one, "job", Duration.ofDays(1));
 		this.one.close();
 		this.other.close();
@@ -146,7 +146,7 @@ class RecordLockStoreTests {
 	/** As after a deployment between two runs of a job. */
 	@ParameterizedTest
 	@ValueSource(ints = { 5, 300 })
-	void instanceThatHasJustStartedFindsAMinimumHoldTimeOverAtItsEnd(int seconds) {
+	void newInstanceSeesAMinimumHoldTimeAsElapsedAtItsEnd(int seconds) {
 		Duration rest = Duration.ofSeconds(seconds);
 		attempt(this.one, "job", rest.plus(LEASE));
 		this.world.await(this.one.shorten(KEY, "job", rest));
@@ -235,7 +235,7 @@ class RecordLockStoreTests {
 
 	/** A process that a scheduler of the system starts is too brief for a sweep. */
 	@Test
-	void instanceThatTriesOnceFindsTheShortLeaseOfADeadHolderOverAfterAQuarterOfAnHour() {
+	void singleAttemptSeesADeadHoldersShortLeaseAsExpiredAfterFifteenMinutes() {
 		attempt(this.one, "dead", LEASE);
 		this.one.close();
 		this.other.close();
@@ -315,7 +315,7 @@ class RecordLockStoreTests {
 	}
 
 	@Test
-	void closedStoreRefusesCommandsAndEndsItsWatches() {
+	void closedStoreRejectsCommandsAndEndsItsWatches() {
 		attempt(this.one, "holder", LEASE);
 		enlist(this.other, "waiter");
 		this.other.close();

@@ -56,7 +56,7 @@ final class SimulatedRecords implements Timeline {
 	/** Whether watches that begin now report nothing. */
 	boolean deaf;
 
-	/** Whether a refusal lacks the current value, so that the client has to read it. */
+	/** Whether a rejection lacks the current value, so that the client has to read it. */
 	boolean terse;
 
 	/** Whether the server expires values, so that instances do not list them. */

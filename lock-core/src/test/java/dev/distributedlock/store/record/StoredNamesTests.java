@@ -7,20 +7,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the texts written to a store: names, notes and tokens.
+ * Tests for the strings written to a store: names, notes and tokens.
  */
 class StoredNamesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a", "a/b", "a b", "ä", "a\u0308", "\uD83D\uDD12", "日本語", "%25", "a.b", "\r\n", "'\"`" })
-	void nameIsPlainAndLeadsBackToTheText(String text) {
+	void nameIsPlainAndRoundTrips(String text) {
 		String name = StoredNames.escape(text);
 		assertThat(name).matches("[A-Za-z0-9_:%-]+");
 		assertThat(StoredNames.unescape(name)).isEqualTo(text);
 	}
 
 	@Test
-	void differentTextsHaveDifferentNames() {
+	void differentStringsHaveDifferentNames() {
 		assertThat(StoredNames.escape("a/b")).isNotEqualTo(StoredNames.escape("a%2fb"));
 		assertThat(StoredNames.escape("a/b")).isEqualTo("a%2fb");
 	}

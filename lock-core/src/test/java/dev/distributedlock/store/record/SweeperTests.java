@@ -102,7 +102,7 @@ class SweeperTests {
 	}
 
 	@Test
-	void recordsBehindThousandsOfLivingOnesAreRemoved() {
+	void recordsBehindThousandsOfLiveOnesAreRemoved() {
 		LockStore survivor = this.world.instance(Duration.ZERO);
 		for (int i = 0; i < 3_100; i++) {
 			acquires(survivor, LockKey.of("mails", i), "living-" + i, Duration.ofDays(1));
