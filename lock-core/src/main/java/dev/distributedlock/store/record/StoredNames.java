@@ -19,7 +19,8 @@ public final class StoredNames {
 	/**
 	 * Escapes a string. ASCII letters and digits and {@code _ : -} are kept; every other
 	 * byte of its UTF-8 form becomes {@code %} and two hexadecimal digits.
-	 * @param text xreturn the name, which is unique for the string
+	 * @param text the string
+	 * @return the name, which is unique for the string
 	 */
 	public static String escape(String text) {
 		StringBuilder name = new StringBuilder(text.length() + 16);
