@@ -18,7 +18,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} cannot be acquired: the store is failing"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-fails
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-is-failing
 
       # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
@@ -29,7 +29,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-fails
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-is-failing
 
       - alert: DistributedLockRenewalsFail
         expr: sum by (job, lock_name) (increase(distributed_lock_renewals_total{outcome="failure"}[4m])) > 0
@@ -37,7 +37,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "Leases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not being renewed in time"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#renewals-fail
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#renewals-are-failing
 
       - alert: DistributedLockTimeouts
         expr: |
@@ -58,7 +58,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $value }} callers are waiting for lock {{ $labels.lock_name }} of {{ $labels.job }}, and the queue has been long for 5 minutes"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#many-callers-wait
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#many-callers-are-waiting
 
       - alert: DistributedLockReleasesUnconfirmed
         expr: sum by (job, lock_name) (increase(distributed_lock_hold_seconds_count{outcome="unconfirmed"}[10m])) > 0
@@ -80,4 +80,4 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No instance of {{ $labels.job }} is the leader of {{ $labels.lock_name }}"
-          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#no-instance-leads
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#no-instance-is-the-leader
