@@ -18,7 +18,7 @@
 	</module>
 	<module name="com.puppycrawl.tools.checkstyle.filters.SuppressionSingleFilter">
 		<property name="checks" value="Javadoc"/>
-		<property name="files" value="[\\/]lock-testsupport[\\/]"/>
+		<property name="files" value="[\\/](lock-testsupport|benchmarks)[\\/]"/>
 	</module>
 	<module name="com.puppycrawl.tools.checkstyle.TreeWalker">
 		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.MissingJavadocTypeCheck"/>

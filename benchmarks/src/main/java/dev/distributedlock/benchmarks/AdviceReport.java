@@ -22,15 +22,15 @@ import org.openjdk.jmh.runner.options.TimeValue;
  * machine affects all of them. The difference to the bare proxy is computed within a
  * round.
  */
-final class AdviceReport {
+public final class AdviceReport {
 
 	private final Report report;
 
-	AdviceReport(Report report) {
+	public AdviceReport(Report report) {
 		this.report = report;
 	}
 
-	void run() throws RunnerException {
+	public void run() throws RunnerException {
 		Map<Row, List<Sample>> samples = new LinkedHashMap<>();
 		int rounds = Integer.getInteger("forks", 3);
 		for (int round = 0; round < rounds; round++) {

@@ -10,18 +10,18 @@ import java.util.stream.Stream;
 /**
  * Shows what each {@link Library} does in the same situations.
  */
-final class BehaviorTable {
+public final class BehaviorTable {
 
 	private final Report report;
 
-	BehaviorTable(Report report) {
+	public BehaviorTable(Report report) {
 		this.report = report;
 	}
 
 	/**
 	 * Runs all cases on all libraries and prints a table of the faults and of the rest.
 	 */
-	void run() {
+	public void run() {
 		List<Library> libraries = List.of(Library.values());
 		List<Behavior> faults = List.of(FaultCase.values());
 		List<Behavior> contract = List.of(ContractCase.values());

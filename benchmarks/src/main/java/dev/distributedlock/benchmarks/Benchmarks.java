@@ -8,16 +8,16 @@ import java.util.List;
 public final class Benchmarks {
 
 	/** The argument of a child process that simulates distance to a server. */
-	static final String PROXY = "proxy";
+	public static final String PROXY = "proxy";
 
 	/** The argument of a child process that competes for a key. */
-	static final String CONTENDER = "contender";
+	public static final String CONTENDER = "contender";
 
 	/** The argument of a child process that holds a lock. */
-	static final String HOLDER = "holder";
+	public static final String HOLDER = "holder";
 
 	/** The argument of a child process that measures one store for {@code scale}. */
-	static final String STORE = "store";
+	public static final String STORE = "store";
 
 	private Benchmarks() {
 	}

@@ -20,13 +20,13 @@ import java.util.concurrent.TimeUnit;
  * its standard input is closed, so it does not outlive its parent, for whatever reason
  * that ends.
  */
-final class ChildProcess implements AutoCloseable {
+public final class ChildProcess implements AutoCloseable {
 
 	/**
 	 * The option that switches the optimizing compiler off. It would occupy a processor
 	 * for longer than a short measurement lasts.
 	 */
-	static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+	public static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
 	/** The prefix of the lines that are exchanged. */
 	private static final String MARK = "@ ";
@@ -41,7 +41,7 @@ final class ChildProcess implements AutoCloseable {
 	 * Starts a child.
 	 * @param args its command line
 	 */
-	ChildProcess(String... args) {
+	public ChildProcess(String... args) {
 		this(List.of(), args);
 	}
 
@@ -50,7 +50,7 @@ final class ChildProcess implements AutoCloseable {
 	 * @param options the options of its JVM
 	 * @param args its command line
 	 */
-	ChildProcess(List<String> options, String... args) {
+	public ChildProcess(List<String> options, String... args) {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// Small heaps with one collecting thread, because several of these processes
@@ -71,7 +71,7 @@ final class ChildProcess implements AutoCloseable {
 	}
 
 	/** Sends a line to the parent; called in the child. */
-	static void tellParent(String line) {
+	public static void tellParent(String line) {
 		System.out.println(MARK + line);
 		System.out.flush();
 	}
@@ -82,7 +82,7 @@ final class ChildProcess implements AutoCloseable {
 	 * needed.
 	 * @return the lines, as they arrive
 	 */
-	static BlockingQueue<String> hearParent() {
+	public static BlockingQueue<String> hearParent() {
 		BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 		Thread listener = new Thread(() -> {
 			BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
@@ -100,7 +100,7 @@ final class ChildProcess implements AutoCloseable {
 		return lines;
 	}
 
-	void tell(String line) {
+	public void tell(String line) {
 		try {
 			this.out.write(line);
 			this.out.newLine();
@@ -116,7 +116,7 @@ final class ChildProcess implements AutoCloseable {
 	 * @return the line
 	 * @throws IllegalStateException if the child ended instead
 	 */
-	String hear() {
+	public String hear() {
 		try {
 			for (String line = this.in.readLine(); line != null; line = this.in.readLine()) {
 				if (line.startsWith(MARK)) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Distinguishes commands that clients send from those that scripts call, which no counter
  * of Redis does. It slows Redis down, so no times are measured while it runs.
  */
-final class CommandMonitor implements AutoCloseable {
+public final class CommandMonitor implements AutoCloseable {
 
 	private static final String END = "end-of-monitor";
 
@@ -28,7 +28,7 @@ final class CommandMonitor implements AutoCloseable {
 
 	private long executed;
 
-	CommandMonitor(RedisUnderTest redis) {
+	public CommandMonitor(RedisUnderTest redis) {
 		this.control = redis.connect();
 		this.monitor = redis.connect();
 		this.monitor.send("MONITOR");
@@ -41,7 +41,7 @@ final class CommandMonitor implements AutoCloseable {
 	 * @return the commands; without PINGs, with which idle clients keep their connections
 	 * open
 	 */
-	Count stop() throws InterruptedException {
+	public Count stop() throws InterruptedException {
 		this.control.send("ECHO", END);
 		this.reader.join(TimeUnit.SECONDS.toMillis(30));
 		if (this.reader.isAlive()) {
@@ -88,18 +88,18 @@ final class CommandMonitor implements AutoCloseable {
 	 * @param sent how often clients sent each command
 	 * @param executed how many commands ran, including those in scripts
 	 */
-	record Count(Map<String, Long> sent, long executed) {
+	public record Count(Map<String, Long> sent, long executed) {
 
-		double sentPer(double operations) {
+		public double sentPer(double operations) {
 			return this.sent.values().stream().mapToLong(Long::longValue).sum() / operations;
 		}
 
-		double executedPer(double operations) {
+		public double executedPer(double operations) {
 			return this.executed / operations;
 		}
 
 		/** Returns the names of the relevant commands, the most frequent first. */
-		String names(double operations) {
+		public String names(double operations) {
 			StringBuilder names = new StringBuilder();
 			this.sent.entrySet()
 				.stream()

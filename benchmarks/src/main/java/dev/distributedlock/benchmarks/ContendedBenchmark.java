@@ -9,7 +9,7 @@ import dev.distributedlock.benchmarks.CommandMonitor.Count;
  * Threads of one JVM that compete for one key. Rivals take turns of one second, in a
  * rotating order.
  */
-final class ContendedBenchmark {
+public final class ContendedBenchmark {
 
 	private static final String RIVALS = "ours,ours-default,RLock,RFairLock,RSpinLock,SI-spin,SI-pubsub,ShedLock,"
 			+ "lock4j,Lettuce,ReentrantLock,none";
@@ -24,11 +24,11 @@ final class ContendedBenchmark {
 
 	private final Report report;
 
-	ContendedBenchmark(Report report) {
+	public ContendedBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		boolean exclusive = true;
 		try (RedisUnderTest redis = RedisUnderTest.open();
 				RedisMeter meter = new RedisMeter(redis);

@@ -8,7 +8,7 @@ import java.util.concurrent.BlockingQueue;
  * One of the JVMs that compete for a key: the counterpart of {@link JvmsBenchmark}. It
  * receives {@code rival start end}, and answers with a {@link Tally}.
  */
-final class ContenderProcess {
+public final class ContenderProcess {
 
 	static final String KEY = "order";
 
@@ -22,7 +22,7 @@ final class ContenderProcess {
 	 * @param file the section that the JVMs share
 	 * @throws InterruptedException if interrupted
 	 */
-	static void run(String url, String number, String file) throws InterruptedException {
+	public static void run(String url, String number, String file) throws InterruptedException {
 		BlockingQueue<String> orders = ChildProcess.hearParent();
 		try (Rivals rivals = Rivals.open(url, JvmsBenchmark.RIVALS);
 				Contention contention = new Contention(JvmsBenchmark.threads(), Integer.parseInt(number),

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Threads of one JVM that repeatedly compete for the same key.
  */
-final class Contention implements AutoCloseable {
+public final class Contention implements AutoCloseable {
 
 	/** Makes the numbers of threads unique across JVMs. */
 	private static final long PER_JVM = 1_000_000;
@@ -35,7 +35,7 @@ final class Contention implements AutoCloseable {
 	 * @param section the section that they compete for
 	 * @param length how long they stay in it
 	 */
-	Contention(int threads, int jvm, Section section, Duration length) {
+	public Contention(int threads, int jvm, Section section, Duration length) {
 		this.executor = Executors.newFixedThreadPool(threads);
 		this.threads = threads;
 		this.jvm = jvm;
@@ -54,7 +54,7 @@ final class Contention implements AutoCloseable {
 	 * @return the observations of the threads
 	 * @throws InterruptedException if interrupted
 	 */
-	Tally run(Rival rival, String key, long start, long end) throws InterruptedException {
+	public Tally run(Rival rival, String key, long start, long end) throws InterruptedException {
 		return run(rival, List.of(rival.lock()), key, start, end);
 	}
 
@@ -68,7 +68,8 @@ final class Contention implements AutoCloseable {
 	 * @return the observations of the threads
 	 * @throws InterruptedException if interrupted
 	 */
-	Tally run(Rival rival, List<Rival.Lock> instances, String key, long start, long end) throws InterruptedException {
+	public Tally run(Rival rival, List<Rival.Lock> instances, String key, long start, long end)
+			throws InterruptedException {
 		List<Callable<Tally>> work = new ArrayList<>();
 		for (int thread = 1; thread <= this.threads; thread++) {
 			long who = this.jvm * PER_JVM + thread;

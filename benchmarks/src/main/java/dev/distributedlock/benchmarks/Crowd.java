@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /**
  * Threads that all acquire one key, once each.
  */
-final class Crowd {
+public final class Crowd {
 
 	private static final long STACK_BYTES = 256 * 1024;
 
@@ -43,7 +43,7 @@ final class Crowd {
 	 * @param key the key that they acquire
 	 * @param size how many there are
 	 */
-	Crowd(Rival rival, String key, int size) {
+	public Crowd(Rival rival, String key, int size) {
 		this.rival = rival;
 		this.key = key;
 		this.asking = new CountDownLatch(size);
@@ -56,7 +56,7 @@ final class Crowd {
 		}
 	}
 
-	void awaitAsking() throws InterruptedException {
+	public void awaitAsking() throws InterruptedException {
 		this.asking.await();
 	}
 
@@ -68,7 +68,7 @@ final class Crowd {
 	 * @return the result
 	 * @throws InterruptedException if interrupted
 	 */
-	Result await(long start, Duration limit) throws InterruptedException {
+	public Result await(long start, Duration limit) throws InterruptedException {
 		boolean all = this.done.await(limit.toNanos(), TimeUnit.NANOSECONDS);
 		long nanos = System.nanoTime() - start;
 		if (!all) {
@@ -128,7 +128,7 @@ final class Crowd {
 	 * @param overlaps how many had it at the same time as another one
 	 * @param failure the reason of the first failure
 	 */
-	record Result(long nanos, long failures, long overlaps, Optional<String> failure) {
+	public record Result(long nanos, long failures, long overlaps, Optional<String> failure) {
 
 	}
 

@@ -66,22 +66,22 @@ final class DatabaseUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	String url() {
+	public String url() {
 		return this.server.url();
 	}
 
 	@Override
-	List<String> peers() {
+	public List<String> peers() {
 		return List.of(ADVISORY);
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "JdbcLockRegistry", "ShedLock");
 	}
 
 	@Override
-	Lock open(String rival, String url) {
+	protected Lock open(String rival, String url) {
 		HikariDataSource source = closing(pool(url));
 		return switch (rival) {
 			case ADVISORY -> advisory(source);
@@ -136,7 +136,7 @@ final class DatabaseUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockStore openStore(String url) {
+	protected LockStore openStore(String url) {
 		JdbcLockStore store = new JdbcLockStore(closing(pool(url)));
 		store.createTable();
 		return store;

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the same time, so the next piece to write is always the one that was read first.
  * Neither thread spins while it waits, because clients and server need the processors.
  */
-final class DelayProxy implements AutoCloseable {
+public final class DelayProxy implements AutoCloseable {
 
 	/**
 	 * The limit for the average lateness of timers; more than this is caused by a busy
@@ -252,9 +252,9 @@ final class DelayProxy implements AutoCloseable {
 	 * @param pieces the number of pieces in which they were read
 	 * @param delayNanos the sum of the times for which the pieces were actually delayed
 	 */
-	record Traffic(long bytes, long pieces, long delayNanos) {
+	public record Traffic(long bytes, long pieces, long delayNanos) {
 
-		Traffic since(Traffic earlier) {
+		public Traffic since(Traffic earlier) {
 			return new Traffic(this.bytes - earlier.bytes, this.pieces - earlier.pieces,
 					this.delayNanos - earlier.delayNanos);
 		}
@@ -262,7 +262,7 @@ final class DelayProxy implements AutoCloseable {
 		/**
 		 * Returns the mean delay of a round trip in microseconds, or NaN without data.
 		 */
-		double roundTripMicros() {
+		public double roundTripMicros() {
 			return 2 * this.delayNanos / 1000.0 / this.pieces;
 		}
 

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Measures the time until all waiters of one key have had it, and counts those that never
  * get it. Rivals take turns, in a rotating order.
  */
-final class DrainBenchmark {
+public final class DrainBenchmark {
 
 	private static final String RIVALS = "ours,ours-default,RLock,RFairLock,RSpinLock,SI-spin,SI-pubsub,lock4j";
 
@@ -36,11 +36,11 @@ final class DrainBenchmark {
 
 	private int drains;
 
-	DrainBenchmark(Report report) {
+	public DrainBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		boolean exclusive = true;
 		try (RedisUnderTest redis = RedisUnderTest.open();
 				RedisMeter meter = new RedisMeter(redis);

@@ -31,17 +31,17 @@ final class EtcdUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	String url() {
+	public String url() {
 		return EtcdServer.SHARED.url();
 	}
 
 	@Override
-	List<String> peers() {
+	public List<String> peers() {
 		return List.of("jetcd Lock");
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "jetcd Lock");
 	}
 
@@ -50,7 +50,7 @@ final class EtcdUnderTest extends ServerUnderTest {
 	 * Leases are reused and never renewed, which is the best case for this lock.
 	 */
 	@Override
-	Lock open(String rival, String url) {
+	protected Lock open(String rival, String url) {
 		Client client = connect(url);
 		Queue<Long> unused = new ConcurrentLinkedQueue<>();
 		return (key) -> {
@@ -66,7 +66,7 @@ final class EtcdUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockStore openStore(String url) {
+	protected LockStore openStore(String url) {
 		return new EtcdLockStore(connect(url));
 	}
 

@@ -12,18 +12,18 @@ import dev.distributedlock.benchmarks.Rival.Lock;
  * at the end of the wait time. The other rivals wait without a limit, so their calls
  * count as failed if they take longer than that time.
  */
-final class Failures {
+public final class Failures {
 
 	private final AtomicLong count = new AtomicLong();
 
 	private final Duration waitTime;
 
-	Failures(Duration waitTime) {
+	public Failures(Duration waitTime) {
 		this.waitTime = waitTime;
 	}
 
 	/** Returns a lock that counts the failures of another, and repeats failed calls. */
-	Lock of(Lock lock) {
+	public Lock of(Lock lock) {
 		return (key) -> {
 			Hold hold = acquire(lock, key);
 			return () -> {
@@ -64,7 +64,7 @@ final class Failures {
 	}
 
 	/** Returns the number of failures, and starts again at zero. */
-	long reset() {
+	public long reset() {
 		return this.count.getAndSet(0);
 	}
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Named figures of each rival, for each round of a run.
  */
-final class Figures {
+public final class Figures {
 
 	private final Map<String, Map<Rival, double[]>> figures = new HashMap<>();
 
@@ -30,7 +30,7 @@ final class Figures {
 	 * @return the figures
 	 * @throws InterruptedException if interrupted
 	 */
-	static Figures take(List<Rival> rivals, int rounds, Turn turn) throws InterruptedException {
+	public static Figures take(List<Rival> rivals, int rounds, Turn turn) throws InterruptedException {
 		Figures figures = new Figures(rounds);
 		for (int round = 0; round < rounds; round++) {
 			List<Rival> order = new ArrayList<>(rivals);
@@ -52,7 +52,7 @@ final class Figures {
 	 * @param turn the turn that is measured later
 	 * @throws InterruptedException if interrupted
 	 */
-	static void warmUp(List<Rival> rivals, int turns, Turn turn) throws InterruptedException {
+	public static void warmUp(List<Rival> rivals, int turns, Turn turn) throws InterruptedException {
 		take(rivals, Settings.number("warmup", turns), turn);
 	}
 
@@ -72,17 +72,17 @@ final class Figures {
 	 * Returns a figure as shown in tables: smallest, <b>median</b> and largest over
 	 * rounds.
 	 */
-	String spread(String name, Rival rival, int decimals) {
+	public String spread(String name, Rival rival, int decimals) {
 		return Statistics.spread(of(name, rival), decimals);
 	}
 
 	/** Returns the median of a figure, with three digits or more. */
-	String median(String name, Rival rival) {
+	public String median(String name, Rival rival) {
 		return Report.number(Statistics.median(of(name, rival)));
 	}
 
 	/** Returns the sum of a figure over the rounds. */
-	double sum(String name, Rival rival) {
+	public double sum(String name, Rival rival) {
 		return Arrays.stream(of(name, rival)).sum();
 	}
 
@@ -90,7 +90,7 @@ final class Figures {
 	 * Returns the ratio to another rival as shown in tables, or a dash if that rival does
 	 * not take part.
 	 */
-	String ratio(String name, Rival rival, @Nullable Rival to) {
+	public String ratio(String name, Rival rival, @Nullable Rival to) {
 		return (to != null) ? Statistics.spread(ratios(name, rival, to), 2) : "-";
 	}
 
@@ -98,7 +98,7 @@ final class Figures {
 	 * Returns the median of the ratios to another rival, or a dash if that rival does not
 	 * take part.
 	 */
-	String medianRatio(String name, Rival rival, @Nullable Rival to) {
+	public String medianRatio(String name, Rival rival, @Nullable Rival to) {
 		return (to != null) ? Report.number(Statistics.median(ratios(name, rival, to))) : "-";
 	}
 
@@ -106,7 +106,7 @@ final class Figures {
 	 * Returns the ratios within each round, so that a round that is slow for all rivals
 	 * has no effect.
 	 */
-	double[] ratios(String name, Rival rival, Rival to) {
+	public double[] ratios(String name, Rival rival, Rival to) {
 		double[] ratios = of(name, rival).clone();
 		double[] base = of(name, to);
 		for (int i = 0; i < ratios.length; i++) {
@@ -115,12 +115,12 @@ final class Figures {
 		return ratios;
 	}
 
-	boolean has(String name) {
+	public boolean has(String name) {
 		return this.figures.containsKey(name);
 	}
 
 	/** Returns a figure for each round. */
-	double[] of(String name, Rival rival) {
+	public double[] of(String name, Rival rival) {
 		double[] values = this.figures.getOrDefault(name, Map.of()).get(rival);
 		if (values == null) {
 			throw new IllegalArgumentException("'" + name + "' of '" + rival + "' was not measured");
@@ -130,7 +130,7 @@ final class Figures {
 
 	/** Measures one rival once. */
 	@FunctionalInterface
-	interface Turn {
+	public interface Turn {
 
 		/**
 		 * Measures a rival.

@@ -11,7 +11,7 @@ import dev.distributedlock.benchmarks.Library.Instance;
 /**
  * An application in a JVM of its own that holds a lock, and can be paused and killed.
  */
-final class HolderProcess implements AutoCloseable {
+public final class HolderProcess implements AutoCloseable {
 
 	private final ChildProcess process;
 
@@ -33,7 +33,7 @@ final class HolderProcess implements AutoCloseable {
 	 * Holds the lock until the parent asks whether it is still held; called in the child
 	 * process.
 	 */
-	static void run(String library, String url, String key, String lease) throws InterruptedException {
+	public static void run(String library, String url, String key, String lease) throws InterruptedException {
 		BlockingQueue<String> questions = ChildProcess.hearParent();
 		try (Instance instance = Library.valueOf(library).open(url, Duration.ofMillis(Long.parseLong(lease)))) {
 			Held held = instance.lock(key, Duration.ofSeconds(10));

@@ -16,7 +16,7 @@ import dev.distributedlock.benchmarks.CommandMonitor.Count;
  * Threads of several JVMs that compete for one key. Rivals take turns of one second, in a
  * rotating order.
  */
-final class JvmsBenchmark {
+public final class JvmsBenchmark {
 
 	static final String RIVALS = "ours,ours-default,RLock,RFairLock,RSpinLock,SI-spin,SI-pubsub,ShedLock,lock4j,"
 			+ "Lettuce,none";
@@ -34,7 +34,7 @@ final class JvmsBenchmark {
 
 	private final Report report;
 
-	JvmsBenchmark(Report report) {
+	public JvmsBenchmark(Report report) {
 		this.report = report;
 	}
 
@@ -46,7 +46,7 @@ final class JvmsBenchmark {
 		return Settings.duration("section", "0");
 	}
 
-	void run() throws IOException, InterruptedException {
+	public void run() throws IOException, InterruptedException {
 		boolean exclusive;
 		Path section = Files.createTempFile("section", null);
 		List<ChildProcess> children = new ArrayList<>();

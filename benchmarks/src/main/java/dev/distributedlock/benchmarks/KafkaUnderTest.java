@@ -63,17 +63,17 @@ final class KafkaUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	boolean isLog() {
+	public boolean isLog() {
 		return true;
 	}
 
 	@Override
-	boolean isElection(String rival) {
+	public boolean isElection(String rival) {
 		return !rival.equals(OURS);
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "consumer group");
 	}
 
@@ -111,7 +111,7 @@ final class KafkaUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockStore open() {
+	public LockStore open() {
 		return new KafkaLockStore(Map.of("bootstrap.servers", this.servers),
 				KafkaLockStoreOptions.defaults().creatingTopics(this.brokers).withAnswerTimeout(PATIENCE));
 	}

@@ -29,7 +29,7 @@ import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockTyp
 /**
  * The rivals that lock through Lettuce, directly or below Spring Data Redis.
  */
-final class LettuceLocks implements AutoCloseable {
+public final class LettuceLocks implements AutoCloseable {
 
 	private static final Duration LEASE = Duration.ofSeconds(30);
 
@@ -95,12 +95,12 @@ final class LettuceLocks implements AutoCloseable {
 	 * Returns ShedLock, which does not support waiting and is therefore retried after a
 	 * millisecond.
 	 */
-	static Lock shedLock(LockProvider provider) {
+	public static Lock shedLock(LockProvider provider) {
 		return shedLock(provider, 1);
 	}
 
 	/** Returns ShedLock, retried after the given number of milliseconds. */
-	static Lock shedLock(LockProvider provider, long pauseMillis) {
+	public static Lock shedLock(LockProvider provider, long pauseMillis) {
 		return (key) -> poll(pauseMillis, () -> {
 			Optional<SimpleLock> lock = provider.lock(new LockConfiguration(Instant.now(), key, LEASE, Duration.ZERO));
 			return lock.<Hold>map((held) -> held::unlock).orElse(null);

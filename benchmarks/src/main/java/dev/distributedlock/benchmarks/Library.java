@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A library whose behavior is compared, configured as its documentation recommends for
  * locks that are renewed.
  */
-enum Library {
+public enum Library {
 
 	OURS("this library"),
 
@@ -29,7 +29,7 @@ enum Library {
 	 * @param url the address of Redis
 	 * @param lease how long a silent holder keeps a lock
 	 */
-	Instance open(String url, Duration lease) {
+	public Instance open(String url, Duration lease) {
 		return switch (this) {
 			case OURS -> new OurInstance(url, lease);
 			case REDISSON -> new RedissonInstance(url, lease);
@@ -44,7 +44,7 @@ enum Library {
 	}
 
 	/** An instance of an application. */
-	interface Instance extends AutoCloseable {
+	public interface Instance extends AutoCloseable {
 
 		/**
 		 * Locks a key.
@@ -88,7 +88,7 @@ enum Library {
 	}
 
 	/** A lock that is held. */
-	interface Held {
+	public interface Held {
 
 		/** Returns whether the lock is still held, as the library tells its holder. */
 		boolean look();

@@ -32,28 +32,28 @@ final class MongoUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	String url() {
+	public String url() {
 		return MongoServer.SHARED.url();
 	}
 
 	@Override
-	List<String> peers() {
+	public List<String> peers() {
 		return List.of(POLLED);
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "ShedLock");
 	}
 
 	@Override
-	Lock open(String rival, String url) {
+	protected Lock open(String rival, String url) {
 		LockProvider provider = new MongoLockProvider(connect(url).getCollection("shedLock"));
 		return rival.equals(POLLED) ? LettuceLocks.shedLock(provider, 10) : LettuceLocks.shedLock(provider);
 	}
 
 	@Override
-	LockStore openStore(String url) {
+	protected LockStore openStore(String url) {
 		MongoLockStore store = new MongoLockStore(connect(url), MongoLockStore.DEFAULT_COLLECTION, PATIENCE);
 		store.createIndex();
 		return store;
@@ -61,7 +61,7 @@ final class MongoUnderTest extends ServerUnderTest {
 
 	/** The store still polls a lock for a second after its last waiter has left. */
 	@Override
-	Duration pauseAfter(String rival) {
+	public Duration pauseAfter(String rival) {
 		return Duration.ofSeconds(rival.equals(OURS) ? 1 : 0);
 	}
 

@@ -7,10 +7,10 @@ import java.util.List;
  * Measures how long one thread takes to acquire and release an uncontended lock. Rivals
  * take turns every {@value #SLICE} pairs, in a rotating order.
  */
-final class Pairs {
+public final class Pairs {
 
 	/** The time to acquire, in the middle of all pairs. */
-	static final String ACQUIRE = "acquire p50";
+	public static final String ACQUIRE = "acquire p50";
 
 	private static final int SLICE = 40;
 
@@ -26,7 +26,7 @@ final class Pairs {
 	 * Creates a measurement.
 	 * @param pairs how many pairs each rival has in a round
 	 */
-	Pairs(int pairs) {
+	public Pairs(int pairs) {
 		this.pairs = pairs;
 	}
 
@@ -38,7 +38,7 @@ final class Pairs {
 	 * {@link #ACQUIRE}, in microseconds
 	 * @throws InterruptedException if interrupted
 	 */
-	Figures measure(List<Rival> rivals, int rounds) throws InterruptedException {
+	public Figures measure(List<Rival> rivals, int rounds) throws InterruptedException {
 		Figures figures = new Figures(rounds);
 		for (int round = 0; round < rounds; round++) {
 			long[][] nanos = new long[rivals.size()][this.pairs];
@@ -66,7 +66,7 @@ final class Pairs {
 	}
 
 	/** Lets a rival acquire and release locks that are not measured. */
-	void pass(Rival rival, int count) throws InterruptedException {
+	public void pass(Rival rival, int count) throws InterruptedException {
 		slice(rival, new long[count], new long[count], 0, count);
 	}
 

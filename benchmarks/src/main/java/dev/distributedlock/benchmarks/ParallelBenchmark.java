@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures how many uncontended locks many threads acquire and release per second. Rivals
  * take turns of half a second, in a rotating order.
  */
-final class ParallelBenchmark {
+public final class ParallelBenchmark {
 
 	private static final String RIVALS = "ours,ours-default,RLock,RLock-small,RFairLock,RSpinLock,SI-spin,SI-pubsub,"
 			+ "ShedLock,lock4j,Lettuce,PINGs,PINGs-small,PINGs-Lettuce";
@@ -34,11 +34,11 @@ final class ParallelBenchmark {
 
 	private final Report report;
 
-	ParallelBenchmark(Report report) {
+	public ParallelBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		try (RedisUnderTest redis = RedisUnderTest.open();
 				RedisMeter meter = new RedisMeter(redis);
 				Rivals rivals = Rivals.open(redis.url(), RIVALS)) {

@@ -14,7 +14,7 @@ import dev.distributedlock.benchmarks.DelayProxy.Traffic;
  * A {@link DelayProxy} in a separate process, where the garbage collection of the clients
  * does not pause it.
  */
-final class ProxyProcess implements AutoCloseable {
+public final class ProxyProcess implements AutoCloseable {
 
 	private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+):(\\d+)(?=[/?]|$)");
 
@@ -27,7 +27,7 @@ final class ProxyProcess implements AutoCloseable {
 	 * @param url the address of the server, in any form that contains {@code host:port}
 	 * @param roundTrip the time to add to each round trip
 	 */
-	ProxyProcess(String url, Duration roundTrip) {
+	public ProxyProcess(String url, Duration roundTrip) {
 		Matcher address = HOST_AND_PORT.matcher(url);
 		if (!address.find()) {
 			throw new IllegalArgumentException("With -Drtt, the address of the server must contain host:port");
@@ -38,7 +38,7 @@ final class ProxyProcess implements AutoCloseable {
 	}
 
 	/** Runs the proxy until the parent ends; called in the child process. */
-	static void run(String host, String port, String oneWayNanos) throws InterruptedException {
+	public static void run(String host, String port, String oneWayNanos) throws InterruptedException {
 		BlockingQueue<String> questions = ChildProcess.hearParent();
 		DelayProxy proxy = new DelayProxy(new InetSocketAddress(host, Integer.parseInt(port)),
 				Duration.ofNanos(Long.parseLong(oneWayNanos)));
@@ -51,12 +51,12 @@ final class ProxyProcess implements AutoCloseable {
 	}
 
 	/** Returns the address for clients, in the same form as that of the server. */
-	String url() {
+	public String url() {
 		return this.url;
 	}
 
 	/** Returns what the proxy has delivered so far. */
-	Traffic traffic() {
+	public Traffic traffic() {
 		this.process.tell("traffic");
 		long[] numbers = Arrays.stream(this.process.hear().split(" ")).mapToLong(Long::parseLong).toArray();
 		return new Traffic(numbers[0], numbers[1], numbers[2]);

@@ -25,12 +25,12 @@ final class RabbitUnderTest extends StoreUnderTest {
 	private final RabbitServer.Cluster server = closing(new RabbitServer.Cluster(1));
 
 	@Override
-	boolean isLog() {
+	public boolean isLog() {
 		return true;
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "exclusive queue");
 	}
 
@@ -43,7 +43,7 @@ final class RabbitUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockStore open() {
+	public LockStore open() {
 		return new RabbitLockStore(Environment.builder().uri(this.server.urls().get(0)),
 				RabbitLockStoreOptions.defaults().withAnswerTimeout(PATIENCE));
 	}

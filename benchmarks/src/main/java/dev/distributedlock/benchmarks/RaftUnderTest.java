@@ -50,12 +50,12 @@ final class RaftUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	boolean isLog() {
+	public boolean isLog() {
 		return true;
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS);
 	}
 
@@ -65,7 +65,7 @@ final class RaftUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	LockStore open() {
+	public LockStore open() {
 		int number = this.opened++;
 		if (number < PEERS - 1) {
 			return peer(number);

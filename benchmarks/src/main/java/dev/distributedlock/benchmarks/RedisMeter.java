@@ -9,15 +9,15 @@ import dev.distributedlock.testsupport.RespClient;
 /**
  * Reads the statistics of Redis.
  */
-final class RedisMeter implements AutoCloseable {
+public final class RedisMeter implements AutoCloseable {
 
 	private final RespClient client;
 
-	RedisMeter(RedisUnderTest redis) {
+	public RedisMeter(RedisUnderTest redis) {
 		this.client = redis.connect();
 	}
 
-	Reading read() {
+	public Reading read() {
 		String info = String.valueOf(this.client.send("INFO", "all"));
 		return new Reading((number(info, "used_cpu_user") + number(info, "used_cpu_sys")) * 1e6,
 				number(info, "total_commands_processed"));
@@ -42,9 +42,9 @@ final class RedisMeter implements AutoCloseable {
 	 * @param cpuMicros processor time
 	 * @param commands commands executed, including those in scripts
 	 */
-	record Reading(double cpuMicros, double commands) {
+	public record Reading(double cpuMicros, double commands) {
 
-		Reading since(Reading earlier) {
+		public Reading since(Reading earlier) {
 			return new Reading(this.cpuMicros - earlier.cpuMicros, this.commands - earlier.commands);
 		}
 

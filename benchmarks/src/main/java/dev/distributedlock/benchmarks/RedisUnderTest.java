@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * else one that is started for the run. With {@code -Drtt=600us} the rivals reach it
  * through a {@link ProxyProcess}.
  */
-final class RedisUnderTest implements AutoCloseable {
+public final class RedisUnderTest implements AutoCloseable {
 
 	private static final int PINGS = 500;
 
@@ -38,7 +38,7 @@ final class RedisUnderTest implements AutoCloseable {
 		this.forRivals = URI.create(this.proxy.url());
 	}
 
-	static RedisUnderTest open() {
+	public static RedisUnderTest open() {
 		Duration roundTrip = Settings.duration("rtt", "0");
 		String url = System.getProperty("redis.url");
 		if (url != null) {
@@ -49,7 +49,7 @@ final class RedisUnderTest implements AutoCloseable {
 	}
 
 	/** Returns the address for the rivals. */
-	String url() {
+	public String url() {
 		return this.forRivals.toString();
 	}
 
@@ -61,7 +61,7 @@ final class RedisUnderTest implements AutoCloseable {
 	/**
 	 * Returns the version of Redis and the round trip time, for the description of a run.
 	 */
-	String describe() {
+	public String describe() {
 		try (RespClient near = connect();
 				RespClient far = new RespClient(this.forRivals.getHost(), this.forRivals.getPort())) {
 			String version = String.valueOf(near.send("INFO", "server"))

@@ -19,7 +19,7 @@ import org.redisson.command.CommandAsyncExecutor;
 /**
  * The rivals that lock through a Redisson client.
  */
-final class RedissonLocks {
+public final class RedissonLocks {
 
 	private static final long LEASE_SECONDS = 30;
 
@@ -29,17 +29,17 @@ final class RedissonLocks {
 
 	private final RedissonClient client;
 
-	RedissonLocks(RedissonClient client) {
+	public RedissonLocks(RedissonClient client) {
 		this.client = client;
 	}
 
 	/** Returns Redisson's lock with its watchdog. */
-	Lock lock() {
+	public Lock lock() {
 		return watched(this.client::getLock);
 	}
 
 	/** Returns Redisson's fair lock with its watchdog. */
-	Lock fairLock() {
+	public Lock fairLock() {
 		return watched(this.client::getFairLock);
 	}
 

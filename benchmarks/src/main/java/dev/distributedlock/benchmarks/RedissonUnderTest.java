@@ -14,7 +14,7 @@ import org.redisson.config.Config;
 /**
  * Redis. Each instance has a Redisson client, with the same configuration for all rivals.
  */
-final class RedissonUnderTest extends ServerUnderTest {
+public final class RedissonUnderTest extends ServerUnderTest {
 
 	private final RedisServer server = closing(RedisServer.start());
 
@@ -28,28 +28,28 @@ final class RedissonUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	String url() {
+	public String url() {
 		return this.server.url();
 	}
 
 	@Override
-	List<String> peers() {
+	public List<String> peers() {
 		return List.of("RLock", "RFairLock");
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "RLock", "RFairLock");
 	}
 
 	@Override
-	Lock open(String rival, String url) {
+	protected Lock open(String rival, String url) {
 		RedissonLocks locks = new RedissonLocks(connect(url));
 		return rival.equals("RFairLock") ? locks.fairLock() : locks.lock();
 	}
 
 	@Override
-	LockStore openStore(String url) {
+	protected LockStore openStore(String url) {
 		return new RedissonLockStore(connect(url), "lock");
 	}
 

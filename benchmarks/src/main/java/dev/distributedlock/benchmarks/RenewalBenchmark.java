@@ -21,7 +21,7 @@ import com.sun.management.OperatingSystemMXBean;
  * each turn, processor time is measured in a first window and commands are counted in a
  * second one.
  */
-final class RenewalBenchmark {
+public final class RenewalBenchmark {
 
 	/** The rivals; 'none' shows the cost of idle clients. */
 	private static final String RIVALS = "ours,ours-default,RLock,none";
@@ -53,11 +53,11 @@ final class RenewalBenchmark {
 
 	private int keys;
 
-	RenewalBenchmark(Report report) {
+	public RenewalBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		try (RedisUnderTest redis = RedisUnderTest.open();
 				RedisMeter meter = new RedisMeter(redis);
 				Rivals rivals = Rivals.open(redis.url(), RIVALS)) {

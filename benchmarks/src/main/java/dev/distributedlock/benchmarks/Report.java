@@ -7,41 +7,41 @@ import java.util.Locale;
 /**
  * Prints tables in Markdown, with a description of the run.
  */
-final class Report {
+public final class Report {
 
 	private final PrintStream out;
 
-	Report(PrintStream out) {
+	public Report(PrintStream out) {
 		this.out = out;
 	}
 
-	void title(String text) {
+	public void title(String text) {
 		this.out.println();
 		this.out.println("### " + text);
 		this.out.println();
 	}
 
-	void header(String... cells) {
+	public void header(String... cells) {
 		row(cells);
 		row("--- ".repeat(cells.length).trim().split(" "));
 	}
 
-	void row(String... cells) {
+	public void row(String... cells) {
 		this.out.println("| " + String.join(" | ", cells) + " |");
 	}
 
-	void line(String text) {
+	public void line(String text) {
 		this.out.println(text);
 	}
 
-	void circumstances(String redis) {
+	public void circumstances(String redis) {
 		this.out.printf(Locale.ROOT, "JDK %s, %s, %d CPUs, %s, load average %.1f%n", Runtime.version(),
 				System.getProperty("os.arch"), Runtime.getRuntime().availableProcessors(), redis,
 				ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
 	}
 
 	/** Returns a number with three digits or more, or a dash if there is none. */
-	static String number(double value) {
+	public static String number(double value) {
 		if (Double.isNaN(value)) {
 			return "-";
 		}

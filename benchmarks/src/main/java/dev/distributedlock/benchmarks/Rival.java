@@ -7,7 +7,7 @@ package dev.distributedlock.benchmarks;
  * @param client the Redis client that it uses
  * @param lock how it locks
  */
-record Rival(String name, Client client, Lock lock) {
+public record Rival(String name, Client client, Lock lock) {
 
 	@Override
 	public String toString() {
@@ -17,7 +17,7 @@ record Rival(String name, Client client, Lock lock) {
 	/**
 	 * Clients of Redis. Rivals with the same client share its connections and threads.
 	 */
-	enum Client {
+	public enum Client {
 
 		/** The small Redisson client that the auto-configuration creates for locks. */
 		LOCK,
@@ -49,7 +49,7 @@ record Rival(String name, Client client, Lock lock) {
 
 	/** Locks a key, waiting for it. */
 	@FunctionalInterface
-	interface Lock {
+	public interface Lock {
 
 		/**
 		 * Locks a key.
@@ -63,7 +63,7 @@ record Rival(String name, Client client, Lock lock) {
 
 	/** A lock that is held. */
 	@FunctionalInterface
-	interface Hold {
+	public interface Hold {
 
 		/**
 		 * Releases the lock, and returns when the release is confirmed. Returns

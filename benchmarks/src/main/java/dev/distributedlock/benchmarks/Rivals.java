@@ -22,10 +22,10 @@ import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockTyp
  * The rivals of one run, with the names that {@code -Drivals} accepts. Clients are opened
  * when the first rival needs them.
  */
-final class Rivals implements AutoCloseable {
+public final class Rivals implements AutoCloseable {
 
 	/** All names, for messages. */
-	static final String NAMES = "ours, ours-async, ours-default, ours-lettuce, RLock, RLock-small, RLock-lease, "
+	public static final String NAMES = "ours, ours-async, ours-default, ours-lettuce, RLock, RLock-small, RLock-lease, "
 			+ "RFairLock, RSpinLock, SI-spin, SI-pubsub, SI-ours, ShedLock, lock4j, Lettuce, PINGs, PINGs-small, "
 			+ "PINGs-Lettuce, ReentrantLock, none";
 
@@ -60,7 +60,7 @@ final class Rivals implements AutoCloseable {
 	 * @param url the address of Redis
 	 * @param defaultNames the rivals, unless the user specifies them
 	 */
-	static Rivals open(String url, String defaultNames) {
+	public static Rivals open(String url, String defaultNames) {
 		return new Rivals(url, defaultNames);
 	}
 
@@ -68,22 +68,22 @@ final class Rivals implements AutoCloseable {
 	 * Returns the rivals without opening any, because they lock in other processes.
 	 * @param defaultNames the rivals, unless the user specifies them
 	 */
-	static Rivals elsewhere(String defaultNames) {
+	public static Rivals elsewhere(String defaultNames) {
 		return new Rivals(null, defaultNames);
 	}
 
 	/** Returns the rivals that take part, in the order of their names in the settings. */
-	List<Rival> all() {
+	public List<Rival> all() {
 		return this.all;
 	}
 
 	/** Returns the rival with a name, if it takes part. */
-	@Nullable Rival find(String name) {
+	public @Nullable Rival find(String name) {
 		return this.all.stream().filter((rival) -> rival.name().equals(name)).findFirst().orElse(null);
 	}
 
 	/** Returns two PINGs on the client of a rival, if they take part. */
-	@Nullable Rival floor(Rival rival) {
+	public @Nullable Rival floor(Rival rival) {
 		return switch (rival.client()) {
 			case LOCK -> find("PINGs-small");
 			case REDISSON -> find("PINGs");

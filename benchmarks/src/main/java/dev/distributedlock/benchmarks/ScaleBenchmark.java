@@ -13,7 +13,7 @@ import org.springframework.boot.convert.DurationStyle;
  * Compares this library with the peer of each store while more and more instances compete
  * for one key, and writes the result into the documentation.
  */
-final class ScaleBenchmark {
+public final class ScaleBenchmark {
 
 	private final List<String> stores = Settings.words("stores", String.join(",", ScalePage.STORES));
 
@@ -25,11 +25,11 @@ final class ScaleBenchmark {
 
 	private final Report report;
 
-	ScaleBenchmark(Report report) {
+	public ScaleBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws IOException {
+	public void run() throws IOException {
 		if (!ScalePage.STORES.containsAll(this.stores)) {
 			throw new IllegalArgumentException("-Dstores is " + this.stores + ". Available: " + ScalePage.STORES);
 		}

@@ -14,7 +14,7 @@ import dev.distributedlock.benchmarks.Row.Column;
  * process and a server of its own, so its result does not depend on what else is
  * measured.
  */
-final class ScaleProcess {
+public final class ScaleProcess {
 
 	private static final String END = "end";
 
@@ -54,7 +54,7 @@ final class ScaleProcess {
 	}
 
 	/** Measures, and sends the result to the parent; called in the child process. */
-	static void run(String store, String roundTrip) throws Exception {
+	public static void run(String store, String roundTrip) throws Exception {
 		ChildProcess.hearParent();
 		new ScaleProcess(store, Duration.parse(roundTrip)).run();
 		ChildProcess.tellParent(END);

@@ -19,7 +19,7 @@ import java.nio.file.StandardOpenOption;
  * has entered after the other one left, and both accessed the occupant, which orders the
  * accesses.
  */
-final class Section {
+public final class Section {
 
 	private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
@@ -39,11 +39,11 @@ final class Section {
 		this.memory = memory.order(ByteOrder.nativeOrder());
 	}
 
-	static Section inMemory() {
+	public static Section inMemory() {
 		return new Section(ByteBuffer.allocateDirect(SIZE + Long.BYTES).alignedSlice(Long.BYTES));
 	}
 
-	static Section inFile(Path file) {
+	public static Section inFile(Path file) {
 		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
 				StandardOpenOption.WRITE)) {
 			return new Section(channel.map(FileChannel.MapMode.READ_WRITE, 0, SIZE));

@@ -10,22 +10,22 @@ import dev.distributedlock.store.LockStore;
 /**
  * A store on one server, which instances can also reach through a {@link ProxyProcess}.
  */
-abstract class ServerUnderTest extends StoreUnderTest {
+public abstract class ServerUnderTest extends StoreUnderTest {
 
 	/** Returns the address of the server, in the form that its clients accept. */
-	abstract String url();
+	public abstract String url();
 
 	/** Returns the rivals that users of this store would most likely choose instead. */
-	abstract List<String> peers();
+	public abstract List<String> peers();
 
 	/** Opens an instance of an application that uses another library. */
-	abstract Lock open(String rival, String url) throws Exception;
+	protected abstract Lock open(String rival, String url) throws Exception;
 
 	/** Opens an instance of our store. */
-	abstract LockStore openStore(String url) throws Exception;
+	protected abstract LockStore openStore(String url) throws Exception;
 
 	/** Returns how long a rival keeps the server busy after its last call. */
-	Duration pauseAfter(String rival) {
+	public Duration pauseAfter(String rival) {
 		return Duration.ZERO;
 	}
 
@@ -35,12 +35,12 @@ abstract class ServerUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	final LockStore open() throws Exception {
+	public final LockStore open() throws Exception {
 		return openStore(url());
 	}
 
 	/** Opens an instance of an application; this library gets the given wait time. */
-	final Lock instance(String rival, String url, Duration waitTime) throws Exception {
+	public final Lock instance(String rival, String url, Duration waitTime) throws Exception {
 		return rival.equals(OURS) ? ours(openStore(url), LockOptions.builder().waitTime(waitTime).build())
 				: open(rival, url);
 	}

@@ -11,27 +11,30 @@ import org.springframework.boot.convert.DurationStyle;
 /**
  * The settings that the user has specified with {@code -Dname=value} before {@code -jar}.
  */
-final class Settings {
+public final class Settings {
+
+	/** The setting for an option of ShedLock that is off by default. */
+	public static final String SHEDLOCK_SAFE_UPDATE = "shedlock.safe-update";
 
 	/** The prefix of settings for the library under test. */
 	private static final String OURS = "ours.";
 
 	/** The settings that a child process inherits. */
 	private static final List<String> INHERITED = List.of("rivals", "section", "threads", "instances", "rounds",
-			"slice", "long-slice", "warmup", ShedLockInstance.SAFE_UPDATE);
+			"slice", "long-slice", "warmup", SHEDLOCK_SAFE_UPDATE);
 
 	private Settings() {
 	}
 
-	static int number(String name, int defaultValue) {
+	public static int number(String name, int defaultValue) {
 		return numbers(name, Integer.toString(defaultValue)).get(0);
 	}
 
-	static List<Integer> numbers(String name, String defaultValues) {
+	public static List<Integer> numbers(String name, String defaultValues) {
 		return words(name, defaultValues).stream().map(Integer::valueOf).toList();
 	}
 
-	static List<String> words(String name, String defaultValues) {
+	public static List<String> words(String name, String defaultValues) {
 		return Arrays.stream(System.getProperty(name, defaultValues).split(","))
 			.map(String::trim)
 			.filter((word) -> !word.isEmpty())
@@ -39,7 +42,7 @@ final class Settings {
 	}
 
 	/** Returns a duration such as {@code 600us}, {@code 1ms} or {@code 30s}. */
-	static Duration duration(String name, String defaultValue) {
+	public static Duration duration(String name, String defaultValue) {
 		return DurationStyle.detectAndParse(System.getProperty(name, defaultValue));
 	}
 
@@ -48,7 +51,7 @@ final class Settings {
 	 * {@code distributed-lock.x=y}.
 	 * @return names and values
 	 */
-	static Map<String, Object> ofOurs() {
+	public static Map<String, Object> ofOurs() {
 		Map<String, Object> properties = new LinkedHashMap<>();
 		System.getProperties().stringPropertyNames().stream().sorted().forEach((name) -> {
 			if (name.startsWith(OURS)) {

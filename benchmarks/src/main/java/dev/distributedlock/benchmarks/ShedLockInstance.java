@@ -21,13 +21,10 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
  * An application with ShedLock's provider for Redis. Leases of 30 seconds or more are
  * renewed; {@code KeepAliveLockProvider} does not accept shorter ones.
  */
-final class ShedLockInstance implements Instance {
+public final class ShedLockInstance implements Instance {
 
 	/** The shortest lease that can be renewed. */
-	static final Duration MIN_RENEWED = Duration.ofSeconds(30);
-
-	/** The setting for an option that is off by default. */
-	static final String SAFE_UPDATE = "shedlock.safe-update";
+	public static final Duration MIN_RENEWED = Duration.ofSeconds(30);
 
 	private final LettuceConnectionFactory connections;
 
@@ -45,7 +42,7 @@ final class ShedLockInstance implements Instance {
 		this.connections = SpringIntegrationInstance.connect(url);
 		this.lease = lease;
 		RedisLockProvider onRedis = new RedisLockProvider.Builder(this.connections).environment("behavior")
-			.safeUpdate(Boolean.getBoolean(SAFE_UPDATE))
+			.safeUpdate(Boolean.getBoolean(Settings.SHEDLOCK_SAFE_UPDATE))
 			.build();
 		this.provider = (lease.compareTo(MIN_RENEWED) >= 0) ? new KeepAliveLockProvider(onRedis, this.renewals)
 				: onRedis;

@@ -6,7 +6,7 @@ import java.util.Locale;
 /**
  * The statistics of samples.
  */
-final class Statistics {
+public final class Statistics {
 
 	private Statistics() {
 	}
@@ -18,7 +18,7 @@ final class Statistics {
 	 * @param share the share, above 0 and up to 1
 	 * @return the sample
 	 */
-	static long percentile(long[] sorted, double share) {
+	public static long percentile(long[] sorted, double share) {
 		return sorted[Math.max(0, (int) Math.ceil(share * sorted.length) - 1)];
 	}
 
@@ -27,7 +27,7 @@ final class Statistics {
 	 * @param values the values, in any order, at least one
 	 * @return the median
 	 */
-	static double median(double[] values) {
+	public static double median(double[] values) {
 		double[] sorted = values.clone();
 		Arrays.sort(sorted);
 		int middle = sorted.length / 2;
@@ -35,7 +35,7 @@ final class Statistics {
 	}
 
 	/** Returns values as shown in tables: smallest, <b>median</b> and largest. */
-	static String spread(double[] values, int decimals) {
+	public static String spread(double[] values, int decimals) {
 		String number = "%." + decimals + "f";
 		return String.format(Locale.ROOT, number + " / **" + number + "** / " + number,
 				Arrays.stream(values).min().orElseThrow(), median(values), Arrays.stream(values).max().orElseThrow());

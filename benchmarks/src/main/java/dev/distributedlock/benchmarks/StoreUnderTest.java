@@ -22,12 +22,12 @@ import dev.distributedlock.testsupport.DatabaseServer;
  * A store with its server, and the rivals that lock there. Each rival can be opened
  * several times: as instances of an application, with connections of their own.
  */
-abstract class StoreUnderTest implements AutoCloseable {
+public abstract class StoreUnderTest implements AutoCloseable {
 
-	static final String OURS = "ours";
+	public static final String OURS = "ours";
 
 	/** All names, in the order of their tables. */
-	static final String NAMES = "postgresql,mariadb,mongodb,etcd,zookeeper,kafka,rabbitmq,raft";
+	public static final String NAMES = "postgresql,mariadb,mongodb,etcd,zookeeper,kafka,rabbitmq,raft";
 
 	/** How long to wait for an answer, because a slow machine must not end a run. */
 	static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -36,7 +36,7 @@ abstract class StoreUnderTest implements AutoCloseable {
 	private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
 	/** Starts a server and connects nobody. */
-	static StoreUnderTest start(String name) throws Exception {
+	public static StoreUnderTest start(String name) throws Exception {
 		return switch (name) {
 			case "redis" -> new RedissonUnderTest();
 			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)");
@@ -52,16 +52,16 @@ abstract class StoreUnderTest implements AutoCloseable {
 	}
 
 	/** Returns the names of all rivals, ours first. */
-	abstract List<String> rivals();
+	public abstract List<String> rivals();
 
 	/** Opens an instance of an application that uses another library. */
 	abstract Lock open(String rival) throws Exception;
 
 	/** Opens an instance of our store. */
-	abstract LockStore open() throws Exception;
+	public abstract LockStore open() throws Exception;
 
 	/** Returns whether a new instance has to read a log before it answers. */
-	boolean isLog() {
+	public boolean isLog() {
 		return false;
 	}
 
@@ -69,12 +69,12 @@ abstract class StoreUnderTest implements AutoCloseable {
 	 * Returns whether a rival elects a leader, which takes seconds. It is then only
 	 * measured when another instance takes over.
 	 */
-	boolean isElection(String rival) {
+	public boolean isElection(String rival) {
 		return false;
 	}
 
 	/** Opens an instance of an application that locks here. */
-	final Lock instance(String rival) throws Exception {
+	public final Lock instance(String rival) throws Exception {
 		// Every waiting thread must get the lock eventually.
 		LockOptions patient = LockOptions.builder().waitTime(Duration.ofMinutes(10)).maxWaiting(0).build();
 		return rival.equals(OURS) ? ours(open(), patient) : open(rival);
@@ -91,13 +91,13 @@ abstract class StoreUnderTest implements AutoCloseable {
 	}
 
 	/** Closes something together with this store. */
-	final <T extends AutoCloseable> T closing(T opened) {
+	public final <T extends AutoCloseable> T closing(T opened) {
 		this.open.push(opened);
 		return opened;
 	}
 
 	/** Waits for an answer. */
-	static <T> T answer(Future<T> future) {
+	public static <T> T answer(Future<T> future) {
 		try {
 			return future.get();
 		}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Compares the stores other than Redis with what else locks on the same server: free
  * locks, threads of one JVM that compete for one key, hand-overs to another instance.
  */
-final class StoresBenchmark {
+public final class StoresBenchmark {
 
 	private static final String RATE = "per second";
 
@@ -48,11 +48,11 @@ final class StoresBenchmark {
 
 	private final Report report;
 
-	StoresBenchmark(Report report) {
+	public StoresBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws Exception {
+	public void run() throws Exception {
 		boolean exclusive = true;
 		for (String name : Settings.words("stores", StoreUnderTest.NAMES)) {
 			try (StoreUnderTest store = StoreUnderTest.start(name)) {

@@ -15,7 +15,7 @@ import dev.distributedlock.testsupport.RespClient;
  * Prints the tables of the page about performance: this library compared with others, and
  * with the least that each step can cost.
  */
-final class SummaryBenchmark {
+public final class SummaryBenchmark {
 
 	private static final String PINGS = "PINGs-small";
 
@@ -69,11 +69,11 @@ final class SummaryBenchmark {
 
 	private final Report report;
 
-	SummaryBenchmark(Report report) {
+	public SummaryBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		boolean exclusive;
 		try (RedisUnderTest redis = RedisUnderTest.open();
 				RedisMeter meter = new RedisMeter(redis);

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 /**
  * The observations of threads that competed for a lock in one turn.
  */
-final class Tally {
+public final class Tally {
 
 	private final long[] served;
 
@@ -35,7 +35,7 @@ final class Tally {
 		this.overlaps = overlaps;
 	}
 
-	static Tally merge(List<Tally> parts) {
+	public static Tally merge(List<Tally> parts) {
 		return new Tally(merge(parts, (part) -> part.served), merge(parts, (part) -> part.waits),
 				merge(parts, (part) -> part.handOvers), merge(parts, (part) -> part.handOversToOtherJvm),
 				parts.stream().mapToLong(Tally::finished).sum(), parts.stream().mapToLong(Tally::insideNanos).sum(),
@@ -43,12 +43,12 @@ final class Tally {
 	}
 
 	/** Returns how often each thread had the lock before the turn ended. */
-	long[] served() {
+	public long[] served() {
 		return this.served;
 	}
 
 	/** Returns how long the acquisitions took, in nanoseconds. */
-	long[] waits() {
+	public long[] waits() {
 		return this.waits;
 	}
 
@@ -56,12 +56,12 @@ final class Tally {
 	 * Returns the times from the end of a section to the start of the next one by a
 	 * waiting thread of the same JVM, in nanoseconds.
 	 */
-	long[] handOvers() {
+	public long[] handOvers() {
 		return this.handOvers;
 	}
 
 	/** Returns the same times where the next thread is in another JVM. */
-	long[] handOversToOtherJvm() {
+	public long[] handOversToOtherJvm() {
 		return this.handOversToOtherJvm;
 	}
 
@@ -69,22 +69,22 @@ final class Tally {
 	 * Returns how many acquisitions were completed, including those after the end of the
 	 * turn. The commands are counted for all of them.
 	 */
-	long finished() {
+	public long finished() {
 		return this.finished;
 	}
 
 	/** Returns the time spent in the section before the turn ended. */
-	long insideNanos() {
+	public long insideNanos() {
 		return this.insideNanos;
 	}
 
 	/** Returns how often a thread was not alone in the section. */
-	long overlaps() {
+	public long overlaps() {
 		return this.overlaps;
 	}
 
 	/** Returns how often threads had the lock before the turn ended. */
-	long acquisitions() {
+	public long acquisitions() {
 		return Arrays.stream(this.served).sum();
 	}
 
@@ -92,17 +92,17 @@ final class Tally {
 	 * Returns the number of acquisitions of the least served thread, divided by that of
 	 * the most served one.
 	 */
-	double fairness() {
+	public double fairness() {
 		return fairness(this.served);
 	}
 
-	static double fairness(long[] served) {
+	public static double fairness(long[] served) {
 		long most = Arrays.stream(served).max().orElse(0);
 		return (most > 0) ? (double) Arrays.stream(served).min().orElse(0) / most : Double.NaN;
 	}
 
 	/** Returns a percentile in microseconds, or NaN if there are no samples. */
-	static double percentileMicros(long[] nanos, double share) {
+	public static double percentileMicros(long[] nanos, double share) {
 		if (nanos.length == 0) {
 			return Double.NaN;
 		}
@@ -112,7 +112,7 @@ final class Tally {
 	}
 
 	/** Returns this as one line, for another process. */
-	String toLine() {
+	public String toLine() {
 		return List
 			.of(this.served, this.waits, this.handOvers, this.handOversToOtherJvm,
 					new long[] { this.finished, this.insideNanos, this.overlaps })
@@ -121,7 +121,7 @@ final class Tally {
 			.collect(Collectors.joining(";"));
 	}
 
-	static Tally parse(String line) {
+	public static Tally parse(String line) {
 		List<long[]> parts = Arrays.stream(line.split(";", -1))
 			.map((part) -> part.isEmpty() ? new long[0]
 					: Arrays.stream(part.split(" ")).mapToLong(Long::parseLong).toArray())

@@ -6,7 +6,7 @@ import dev.distributedlock.benchmarks.CommandMonitor.Count;
  * Measures how long one thread takes to acquire and release an uncontended lock, a
  * different one each time, and which commands that sends.
  */
-final class UncontendedBenchmark {
+public final class UncontendedBenchmark {
 
 	private static final String RIVALS = "ours,ours-default,RLock,RLock-small,RLock-lease,RFairLock,RSpinLock,"
 			+ "SI-spin,SI-pubsub,ShedLock,lock4j,Lettuce,PINGs,PINGs-small,PINGs-Lettuce";
@@ -23,11 +23,11 @@ final class UncontendedBenchmark {
 
 	private final Report report;
 
-	UncontendedBenchmark(Report report) {
+	public UncontendedBenchmark(Report report) {
 		this.report = report;
 	}
 
-	void run() throws InterruptedException {
+	public void run() throws InterruptedException {
 		try (RedisUnderTest redis = RedisUnderTest.open(); Rivals rivals = Rivals.open(redis.url(), RIVALS)) {
 			this.report.circumstances(redis.describe());
 			this.pairs.measure(rivals.all(), Settings.number("warmup", WARM_UP));

@@ -35,22 +35,22 @@ final class ZooKeeperUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	String url() {
+	public String url() {
 		return this.server.getConnectString();
 	}
 
 	@Override
-	List<String> peers() {
+	public List<String> peers() {
 		return List.of("InterProcessMutex");
 	}
 
 	@Override
-	List<String> rivals() {
+	public List<String> rivals() {
 		return List.of(OURS, "InterProcessMutex");
 	}
 
 	@Override
-	Lock open(String rival, String url) throws InterruptedException {
+	protected Lock open(String rival, String url) throws InterruptedException {
 		CuratorFramework client = connect(url);
 		return (key) -> {
 			InterProcessMutex mutex = new InterProcessMutex(client, "/mutexes/" + key);
@@ -69,7 +69,7 @@ final class ZooKeeperUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	LockStore openStore(String url) throws InterruptedException {
+	protected LockStore openStore(String url) throws InterruptedException {
 		return new ZooKeeperLockStore(connect(url));
 	}
 

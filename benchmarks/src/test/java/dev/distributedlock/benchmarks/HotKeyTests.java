@@ -37,27 +37,27 @@ class HotKeyTests {
 	private static final class SeparateStores extends ServerUnderTest {
 
 		@Override
-		String url() {
+		public String url() {
 			return "";
 		}
 
 		@Override
-		List<String> peers() {
+		public List<String> peers() {
 			return List.of();
 		}
 
 		@Override
-		List<String> rivals() {
+		public List<String> rivals() {
 			return List.of(OURS);
 		}
 
 		@Override
-		Lock open(String rival, String url) {
+		protected Lock open(String rival, String url) {
 			throw new UnsupportedOperationException();
 		}
 
 		@Override
-		LockStore openStore(String url) {
+		protected LockStore openStore(String url) {
 			return new InMemoryLockStore();
 		}
 
