@@ -2,6 +2,24 @@ package dev.distributedlock.benchmarks;
 
 import java.util.List;
 
+import dev.distributedlock.benchmarks.harness.ProxyProcess;
+import dev.distributedlock.benchmarks.harness.Report;
+import dev.distributedlock.benchmarks.rival.Rivals;
+import dev.distributedlock.benchmarks.scenario.AdviceReport;
+import dev.distributedlock.benchmarks.scenario.BehaviorTable;
+import dev.distributedlock.benchmarks.scenario.ContendedBenchmark;
+import dev.distributedlock.benchmarks.scenario.ContenderProcess;
+import dev.distributedlock.benchmarks.scenario.DrainBenchmark;
+import dev.distributedlock.benchmarks.scenario.HolderProcess;
+import dev.distributedlock.benchmarks.scenario.JvmsBenchmark;
+import dev.distributedlock.benchmarks.scenario.ParallelBenchmark;
+import dev.distributedlock.benchmarks.scenario.RenewalBenchmark;
+import dev.distributedlock.benchmarks.scenario.ScaleBenchmark;
+import dev.distributedlock.benchmarks.scenario.ScaleProcess;
+import dev.distributedlock.benchmarks.scenario.StoresBenchmark;
+import dev.distributedlock.benchmarks.scenario.SummaryBenchmark;
+import dev.distributedlock.benchmarks.scenario.UncontendedBenchmark;
+
 /**
  * Runs the benchmark named on the command line.
  */

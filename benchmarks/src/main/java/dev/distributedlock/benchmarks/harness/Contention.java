@@ -1,0 +1,172 @@
+package dev.distributedlock.benchmarks.harness;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Threads of one JVM that repeatedly compete for the same key.
+ */
+public final class Contention implements AutoCloseable {
+
+	/** Makes the numbers of threads unique across JVMs. */
+	private static final long PER_JVM = 1_000_000;
+
+	private final ExecutorService executor;
+
+	private final int threads;
+
+	private final int jvm;
+
+	private final Section section;
+
+	private final long sectionNanos;
+
+	/**
+	 * Creates the threads.
+	 * @param threads how many
+	 * @param jvm the number of this JVM, from 1
+	 * @param section the section that they compete for
+	 * @param length how long they stay in it
+	 */
+	public Contention(int threads, int jvm, Section section, Duration length) {
+		this.executor = Executors.newFixedThreadPool(threads);
+		this.threads = threads;
+		this.jvm = jvm;
+		this.section = section;
+		this.sectionNanos = length.toNanos();
+	}
+
+	/**
+	 * Competes until a given time. A thread that is still waiting then gets the lock
+	 * afterwards. This does not count as served, but its wait is recorded, so that
+	 * starvation is visible.
+	 * @param rival how to lock
+	 * @param key the key to lock
+	 * @param start when to start, on the monotonic clock
+	 * @param end when to stop
+	 * @return the observations of the threads
+	 * @throws InterruptedException if interrupted
+	 */
+	public Tally run(Rival rival, String key, long start, long end) throws InterruptedException {
+		return run(rival, List.of(rival.lock()), key, start, end);
+	}
+
+	/**
+	 * Competes in the same way, with the threads spread over several instances.
+	 * @param rival the rival, for messages
+	 * @param instances how each instance locks
+	 * @param key the key to lock
+	 * @param start when to start, on the monotonic clock
+	 * @param end when to stop
+	 * @return the observations of the threads
+	 * @throws InterruptedException if interrupted
+	 */
+	public Tally run(Rival rival, List<Rival.Lock> instances, String key, long start, long end)
+			throws InterruptedException {
+		List<Callable<Tally>> work = new ArrayList<>();
+		for (int thread = 1; thread <= this.threads; thread++) {
+			long who = this.jvm * PER_JVM + thread;
+			Rival.Lock lock = instances.get((thread - 1) % instances.size());
+			work.add(() -> new Worker(who).run(lock, key, start, end));
+		}
+		List<Tally> tallies = new ArrayList<>();
+		for (Future<Tally> worker : this.executor.invokeAll(work)) {
+			try {
+				tallies.add(worker.get());
+			}
+			catch (ExecutionException ex) {
+				throw new IllegalStateException("'" + rival + "' failed", ex.getCause());
+			}
+		}
+		return Tally.merge(tallies);
+	}
+
+	private static void sleepUntil(long time) {
+		for (long left = time - System.nanoTime(); left > 0; left = time - System.nanoTime()) {
+			LockSupport.parkNanos(left);
+		}
+	}
+
+	@Override
+	public void close() {
+		this.executor.shutdownNow();
+	}
+
+	private final class Worker {
+
+		private final long who;
+
+		private final Samples waits = new Samples();
+
+		private final Samples handOvers = new Samples();
+
+		private final Samples handOversToOtherJvm = new Samples();
+
+		private long entered;
+
+		private long served;
+
+		private long finished;
+
+		private long insideNanos;
+
+		private long overlaps;
+
+		Worker(long who) {
+			this.who = who;
+		}
+
+		Tally run(Rival.Lock lock, String key, long start, long end) throws InterruptedException {
+			sleepUntil(start);
+			for (long asked = System.nanoTime(); asked < end; asked = System.nanoTime()) {
+				Rival.Hold hold = lock.acquire(key);
+				long left;
+				try {
+					left = stay(asked);
+				}
+				finally {
+					hold.release();
+				}
+				this.finished++;
+				if (left < end) {
+					this.served++;
+					this.insideNanos += left - this.entered;
+				}
+			}
+			return new Tally(new long[] { this.served }, this.waits.toArray(), this.handOvers.toArray(),
+					this.handOversToOtherJvm.toArray(), this.finished, this.insideNanos, this.overlaps);
+		}
+
+		private long stay(long asked) {
+			Section section = Contention.this.section;
+			boolean alone = section.enter(this.who);
+			long entered = System.nanoTime();
+			this.entered = entered;
+			this.waits.add(entered - asked);
+			long leftBy = section.leftBy();
+			long leftAt = section.leftAt();
+			// A hand-over is from another thread, to one that was already waiting.
+			if (leftBy != 0 && leftBy != this.who && leftAt - asked > 0) {
+				boolean sameJvm = leftBy / PER_JVM == this.who / PER_JVM;
+				(sameJvm ? this.handOvers : this.handOversToOtherJvm).add(entered - leftAt);
+			}
+			if (Contention.this.sectionNanos > 0) {
+				sleepUntil(entered + Contention.this.sectionNanos);
+			}
+			long left = System.nanoTime();
+			if (!section.leave(this.who, left) || !alone) {
+				this.overlaps++;
+			}
+			return left;
+		}
+
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.distributedlock.benchmarks.harness;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.benchmarks.harness.Rival.Hold;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+
+/**
+ * Counts the calls that an application would see fail. This library throws an exception
+ * at the end of the wait time. The other rivals wait without a limit, so their calls
+ * count as failed if they take longer than that time.
+ */
+public final class Failures {
+
+	private final AtomicLong count = new AtomicLong();
+
+	private final Duration waitTime;
+
+	public Failures(Duration waitTime) {
+		this.waitTime = waitTime;
+	}
+
+	/** Returns a lock that counts the failures of another, and repeats failed calls. */
+	public Lock of(Lock lock) {
+		return (key) -> {
+			Hold hold = acquire(lock, key);
+			return () -> {
+				try {
+					hold.release();
+				}
+				catch (DistributedLockException ex) {
+					count(ex);
+				}
+			};
+		};
+	}
+
+	private Hold acquire(Lock lock, String key) throws InterruptedException {
+		long first = System.nanoTime();
+		for (long start = first;; start = System.nanoTime()) {
+			try {
+				Hold hold = lock.acquire(key);
+				if (System.nanoTime() - start > this.waitTime.toNanos()) {
+					this.count.incrementAndGet();
+				}
+				return hold;
+			}
+			catch (DistributedLockException ex) {
+				// A store that never recovers must end the run.
+				if (System.nanoTime() - first > Duration.ofMinutes(2).toNanos()) {
+					throw ex;
+				}
+				count(ex);
+			}
+		}
+	}
+
+	private void count(DistributedLockException ex) {
+		if (this.count.getAndIncrement() == 0) {
+			System.err.println("A call failed: " + ex);
+		}
+	}
+
+	/** Returns the number of failures, and starts again at zero. */
+	public long reset() {
+		return this.count.getAndSet(0);
+	}
+
+}

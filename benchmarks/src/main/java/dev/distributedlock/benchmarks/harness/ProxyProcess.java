@@ -1,0 +1,71 @@
+package dev.distributedlock.benchmarks.harness;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import dev.distributedlock.benchmarks.Benchmarks;
+import dev.distributedlock.benchmarks.harness.DelayProxy.Traffic;
+
+/**
+ * A {@link DelayProxy} in a separate process, where the garbage collection of the clients
+ * does not pause it.
+ */
+public final class ProxyProcess implements AutoCloseable {
+
+	private static final Pattern HOST_AND_PORT = Pattern.compile("([\\w.-]+):(\\d+)(?=[/?]|$)");
+
+	private final ChildProcess process;
+
+	private final String url;
+
+	/**
+	 * Starts a proxy.
+	 * @param url the address of the server, in any form that contains {@code host:port}
+	 * @param roundTrip the time to add to each round trip
+	 */
+	public ProxyProcess(String url, Duration roundTrip) {
+		Matcher address = HOST_AND_PORT.matcher(url);
+		if (!address.find()) {
+			throw new IllegalArgumentException("With -Drtt, the address of the server must contain host:port");
+		}
+		this.process = new ChildProcess(List.of(ChildProcess.QUICK_COMPILER), Benchmarks.PROXY, address.group(1),
+				address.group(2), Long.toString(roundTrip.toNanos() / 2));
+		this.url = address.replaceFirst("127.0.0.1:" + this.process.hear());
+	}
+
+	/** Runs the proxy until the parent ends; called in the child process. */
+	public static void run(String host, String port, String oneWayNanos) throws InterruptedException {
+		BlockingQueue<String> questions = ChildProcess.hearParent();
+		DelayProxy proxy = new DelayProxy(new InetSocketAddress(host, Integer.parseInt(port)),
+				Duration.ofNanos(Long.parseLong(oneWayNanos)));
+		ChildProcess.tellParent(Integer.toString(proxy.port()));
+		while (true) {
+			questions.take();
+			Traffic traffic = proxy.traffic();
+			ChildProcess.tellParent(traffic.bytes() + " " + traffic.pieces() + " " + traffic.delayNanos());
+		}
+	}
+
+	/** Returns the address for clients, in the same form as that of the server. */
+	public String url() {
+		return this.url;
+	}
+
+	/** Returns what the proxy has delivered so far. */
+	public Traffic traffic() {
+		this.process.tell("traffic");
+		long[] numbers = Arrays.stream(this.process.hear().split(" ")).mapToLong(Long::parseLong).toArray();
+		return new Traffic(numbers[0], numbers[1], numbers[2]);
+	}
+
+	@Override
+	public void close() {
+		this.process.close();
+	}
+
+}

@@ -1,0 +1,44 @@
+package dev.distributedlock.benchmarks.harness;
+
+import java.util.Arrays;
+import java.util.Locale;
+
+/**
+ * The statistics of samples.
+ */
+public final class Statistics {
+
+	private Statistics() {
+	}
+
+	/**
+	 * Returns the smallest sample that is not exceeded by the given share of all samples
+	 * (nearest rank).
+	 * @param sorted the samples, ascending, at least one
+	 * @param share the share, above 0 and up to 1
+	 * @return the sample
+	 */
+	public static long percentile(long[] sorted, double share) {
+		return sorted[Math.max(0, (int) Math.ceil(share * sorted.length) - 1)];
+	}
+
+	/**
+	 * Returns the median: the middle value, or the mean of the two middle values.
+	 * @param values the values, in any order, at least one
+	 * @return the median
+	 */
+	public static double median(double[] values) {
+		double[] sorted = values.clone();
+		Arrays.sort(sorted);
+		int middle = sorted.length / 2;
+		return (sorted.length % 2 == 1) ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
+	}
+
+	/** Returns values as shown in tables: smallest, <b>median</b> and largest. */
+	public static String spread(double[] values, int decimals) {
+		String number = "%." + decimals + "f";
+		return String.format(Locale.ROOT, number + " / **" + number + "** / " + number,
+				Arrays.stream(values).min().orElseThrow(), median(values), Arrays.stream(values).max().orElseThrow());
+	}
+
+}

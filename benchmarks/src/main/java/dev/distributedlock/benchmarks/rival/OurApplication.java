@@ -1,0 +1,100 @@
+package dev.distributedlock.benchmarks.rival;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.benchmarks.harness.Rival;
+import dev.distributedlock.benchmarks.harness.Settings;
+import dev.distributedlock.support.LockAdapter;
+import org.jspecify.annotations.Nullable;
+import org.redisson.api.RedissonClient;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * An application that uses the starter, so that the benchmark measures the configuration
+ * that users get.
+ */
+final class OurApplication implements AutoCloseable {
+
+	private final ConfigurableApplicationContext context;
+
+	/**
+	 * Starts an application.
+	 * @param url the address of Redis
+	 * @param client the application's own client, or {@code null} to let the starter
+	 * create one
+	 * @param properties additional properties of this application
+	 */
+	OurApplication(String url, @Nullable RedissonClient client, Map<String, Object> properties) {
+		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
+			.properties("spring.data.redis.url=" + url, "spring.main.banner-mode=off",
+					"distributed-lock.redis.client=redisson",
+					// Every waiting thread must get the lock eventually.
+					"distributed-lock.defaults.wait-time=10m", "distributed-lock.defaults.max-waiting=0")
+			.properties(Settings.ofOurs())
+			.properties(properties)
+			.initializers((context) -> {
+				if (client != null) {
+					context.getBeanFactory().registerSingleton("redissonClient", client);
+				}
+			})
+			.run();
+	}
+
+	LockRegistry registry() {
+		return this.context.getBean(LockRegistry.class);
+	}
+
+	Rival.Lock lock() {
+		LockRegistry registry = registry();
+		return (key) -> {
+			LockLease lease = registry.acquire(LockRequest.of("orders", key));
+			return lease::close;
+		};
+	}
+
+	/** Returns the lock that Spring Integration gets, which is no more than a lock. */
+	Rival.Lock springIntegration() {
+		LockRegistry registry = registry();
+		return (key) -> {
+			Lock lock = new LockAdapter(registry, LockRequest.of("integration", key));
+			lock.lockInterruptibly();
+			return lock::unlock;
+		};
+	}
+
+	// Returns the client that the auto-configuration has created for locks. The type of
+	// its bean is internal to the auto-configuration, so that no other bean of an
+	// application gets this client. Taking it from there ensures that its configuration
+	// is the one that users get.
+	RedissonClient client() {
+		Object holder = this.context.getBean("dev.distributedlock.redisClient");
+		var accessor = ClassUtils.getMethod(holder.getClass(), "client");
+		ReflectionUtils.makeAccessible(accessor);
+		return (RedissonClient) Objects.requireNonNull(ReflectionUtils.invokeMethod(accessor, holder));
+	}
+
+	@Override
+	public void close() {
+		this.context.close();
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration(excludeName = { "com.baomidou.lock.spring.boot.autoconfigure.LockAutoConfiguration",
+			"com.baomidou.lock.spring.boot.autoconfigure.RedissonLockAutoConfiguration" })
+	static class Application {
+
+	}
+
+}

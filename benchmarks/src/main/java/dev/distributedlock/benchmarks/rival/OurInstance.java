@@ -1,0 +1,70 @@
+package dev.distributedlock.benchmarks.rival;
+
+import java.time.Duration;
+import java.util.Map;
+
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.benchmarks.rival.Library.Held;
+import dev.distributedlock.benchmarks.rival.Library.Instance;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An application with the starter of this library.
+ */
+final class OurInstance implements Instance {
+
+	private final OurApplication application;
+
+	OurInstance(String url, Duration lease) {
+		this.application = new OurApplication(url, null,
+				Map.of("distributed-lock.defaults.lease-time", lease.toMillis() + "ms"));
+	}
+
+	@Override
+	public @Nullable Held lock(String key, Duration wait) {
+		return lock(LockRequest.of("orders", key).waitTime(wait));
+	}
+
+	@Override
+	public @Nullable Held lockFairly(String key, Duration wait) {
+		return lock(LockRequest.of("orders", key).waitTime(wait).fair(true));
+	}
+
+	private @Nullable Held lock(LockRequest request) {
+		return this.application.registry().tryAcquire(request).map(Lease::new).orElse(null);
+	}
+
+	@Override
+	public long token(String key) {
+		try (LockLease lease = this.application.registry().acquire(LockRequest.of("orders", key))) {
+			return lease.token();
+		}
+	}
+
+	@Override
+	public void close() {
+		this.application.close();
+	}
+
+	private record Lease(LockLease lease) implements Held {
+
+		@Override
+		public boolean look() {
+			return this.lease.isValid();
+		}
+
+		@Override
+		public boolean onLost(Runnable listener) {
+			this.lease.onLost((event) -> listener.run());
+			return true;
+		}
+
+		@Override
+		public void unlock() {
+			this.lease.close();
+		}
+
+	}
+
+}

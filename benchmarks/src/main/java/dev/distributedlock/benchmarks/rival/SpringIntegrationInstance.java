@@ -1,0 +1,81 @@
+package dev.distributedlock.benchmarks.rival;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+
+import dev.distributedlock.benchmarks.rival.Library.Held;
+import dev.distributedlock.benchmarks.rival.Library.Instance;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.integration.redis.util.RedisLockRegistry;
+import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+
+/**
+ * An application with a {@code RedisLockRegistry} that uses publish and subscribe and
+ * renews its locks.
+ */
+final class SpringIntegrationInstance implements Instance {
+
+	private final LettuceConnectionFactory connections;
+
+	private final ThreadPoolTaskScheduler renewals = new ThreadPoolTaskScheduler();
+
+	private final RedisLockRegistry registry;
+
+	SpringIntegrationInstance(String url, Duration lease) {
+		this.connections = connect(url);
+		this.renewals.setDaemon(true);
+		this.renewals.initialize();
+		this.registry = new RedisLockRegistry(this.connections, "integration", lease);
+		this.registry.setRedisLockType(RedisLockType.PUB_SUB_LOCK);
+		this.registry.setRenewalTaskScheduler(this.renewals);
+	}
+
+	/** Returns connections with the defaults of Spring Boot. */
+	static LettuceConnectionFactory connect(String url) {
+		URI uri = URI.create(url);
+		LettuceConnectionFactory connections = new LettuceConnectionFactory(uri.getHost(), uri.getPort());
+		connections.afterPropertiesSet();
+		connections.start();
+		return connections;
+	}
+
+	@Override
+	public @Nullable Held lock(String key, Duration wait) throws InterruptedException {
+		Lock lock = this.registry.obtain(key);
+		return lock.tryLock(wait.toMillis(), TimeUnit.MILLISECONDS) ? new Renewed(this.registry, key, lock) : null;
+	}
+
+	@Override
+	public void close() {
+		this.registry.destroy();
+		this.renewals.shutdown();
+		this.connections.destroy();
+	}
+
+	private record Renewed(RedisLockRegistry registry, String key, Lock lock) implements Held {
+
+		@Override
+		public boolean look() {
+			try {
+				this.registry.renewLock(this.key);
+				return true;
+			}
+			catch (IllegalStateException ex) {
+				// This is how it says that the lock is lost.
+				return false;
+			}
+		}
+
+		@Override
+		public void unlock() {
+			this.lock.unlock();
+		}
+
+	}
+
+}

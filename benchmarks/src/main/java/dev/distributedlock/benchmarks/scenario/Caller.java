@@ -1,0 +1,104 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.benchmarks.rival.Library.Held;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A thread of an application, which makes one call after the other: with most libraries,
+ * a lock belongs to the thread that has locked it.
+ */
+final class Caller implements AutoCloseable {
+
+	private volatile @Nullable Thread thread;
+
+	private final ExecutorService executor = Executors.newSingleThreadExecutor((work) -> {
+		Thread created = new Thread(work, "caller");
+		created.setDaemon(true);
+		this.thread = created;
+		return created;
+	});
+
+	/** Makes a call without waiting for it. The future never fails. */
+	CompletableFuture<Outcome> start(Action action) {
+		long start = System.nanoTime();
+		return CompletableFuture.supplyAsync(() -> {
+			Held held = null;
+			Exception failure = null;
+			try {
+				held = action.run();
+			}
+			catch (Exception ex) {
+				failure = ex;
+			}
+			return new Outcome(held, failure, Duration.ofNanos(System.nanoTime() - start), Thread.interrupted());
+		}, this.executor);
+	}
+
+	/** Makes a call and waits until it returns. */
+	Outcome call(Action action) {
+		return start(action).join();
+	}
+
+	/** Unlocks a lock. */
+	Outcome unlock(Held held) {
+		return call(() -> {
+			held.unlock();
+			return null;
+		});
+	}
+
+	void interrupt() {
+		Thread started = this.thread;
+		if (started != null) {
+			started.interrupt();
+		}
+	}
+
+	/** Ends the thread, whatever it holds. */
+	@Override
+	public void close() throws InterruptedException {
+		this.executor.shutdown();
+		this.executor.awaitTermination(10, TimeUnit.SECONDS);
+	}
+
+	/** What a caller does. */
+	@FunctionalInterface
+	interface Action {
+
+		/** Returns the lock, or {@code null} if it did not get any. */
+		@Nullable Held run() throws Exception;
+
+	}
+
+	/**
+	 * How a call ended.
+	 *
+	 * @param held the lock, if the call returned one
+	 * @param failure what the call threw
+	 * @param took how long it took
+	 * @param interrupted whether the interrupt flag was set at the end
+	 */
+	record Outcome(@Nullable Held held, @Nullable Exception failure, Duration took, boolean interrupted) {
+
+		/** Returns the lock, which the call must have returned. */
+		Held lock() {
+			if (this.held == null) {
+				throw new IllegalStateException("Not locked", this.failure);
+			}
+			return this.held;
+		}
+
+		/** Returns the type of the exception, or other words if there was none. */
+		String failureOr(String otherwise) {
+			return (this.failure != null) ? "`" + this.failure.getClass().getSimpleName() + "`" : otherwise;
+		}
+
+	}
+
+}

@@ -1,0 +1,47 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+
+import dev.distributedlock.benchmarks.harness.ChildProcess;
+import dev.distributedlock.benchmarks.harness.Contention;
+import dev.distributedlock.benchmarks.harness.Rival;
+import dev.distributedlock.benchmarks.harness.Section;
+import dev.distributedlock.benchmarks.harness.Tally;
+import dev.distributedlock.benchmarks.rival.Rivals;
+
+/**
+ * One of the JVMs that compete for a key: the counterpart of {@link JvmsBenchmark}. It
+ * receives {@code rival start end}, and answers with a {@link Tally}.
+ */
+public final class ContenderProcess {
+
+	static final String KEY = "order";
+
+	private ContenderProcess() {
+	}
+
+	/**
+	 * Competes as instructed, until the parent ends.
+	 * @param url the address of Redis
+	 * @param number the number of this JVM, from 1
+	 * @param file the section that the JVMs share
+	 * @throws InterruptedException if interrupted
+	 */
+	public static void run(String url, String number, String file) throws InterruptedException {
+		BlockingQueue<String> orders = ChildProcess.hearParent();
+		try (Rivals rivals = Rivals.open(url, JvmsBenchmark.RIVALS);
+				Contention contention = new Contention(JvmsBenchmark.threads(), Integer.parseInt(number),
+						Section.inFile(Path.of(file)), JvmsBenchmark.length())) {
+			ChildProcess.tellParent("ready");
+			while (true) {
+				String[] order = orders.take().split(" ", -1);
+				Rival rival = Objects.requireNonNull(rivals.find(order[0]), order[0]);
+				Tally tally = contention.run(rival, KEY, Long.parseLong(order[1]), Long.parseLong(order[2]));
+				ChildProcess.tellParent(tally.toLine());
+			}
+		}
+	}
+
+}

@@ -1,0 +1,206 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+import dev.distributedlock.benchmarks.rival.Library.Held;
+import dev.distributedlock.benchmarks.rival.Library.Instance;
+import dev.distributedlock.benchmarks.rival.ShedLockInstance;
+import dev.distributedlock.benchmarks.scenario.Caller.Outcome;
+import dev.distributedlock.benchmarks.scenario.Stage.Answer;
+import dev.distributedlock.benchmarks.scenario.Stage.Holding;
+import dev.distributedlock.benchmarks.scenario.Stage.Site;
+
+/**
+ * What a library does when a process, a connection or Redis fails.
+ */
+enum FaultCase implements Behavior {
+
+	PAUSED("A holder is paused until another instance has the lock") {
+
+		@Override
+		public String observe(Stage stage) {
+			try (HolderProcess holder = new HolderProcess(stage.library(), stage.redis().url(), name(), Stage.LEASE)) {
+				holder.pause();
+				Holding next = stage.hold(stage.here(), name());
+				boolean held = holder.resumeAndLook();
+				next.unlock();
+				return held ? "**misses the loss**" : "notices the loss";
+			}
+		}
+
+	},
+
+	TOKEN("Fencing tokens after Redis lost its data") {
+
+		@Override
+		public String observe(Stage stage) {
+			long first = stage.here().instance().token(name());
+			long second = stage.there().instance().token(name());
+			stage.redis().send("FLUSHALL");
+			long third = stage.here().instance().token(name());
+			if (second <= first) {
+				return "**never rise**";
+			}
+			return (third > second) ? "still rise" : "**begin again** at " + third;
+		}
+
+	},
+
+	DATA_LOST("Redis loses its data during a call") {
+
+		@Override
+		public String observe(Stage stage) {
+			Holding holding = stage.hold(stage.here(), name());
+			CompletableFuture<Void> told = new CompletableFuture<>();
+			boolean listens = holding.lock().onLost(() -> told.complete(null));
+			stage.redis().send("FLUSHALL");
+			Answer answer = holding.lookUntilLost();
+			if (listens) {
+				told.join();
+			}
+			holding.unlock();
+			if (!answer.noticed()) {
+				return "**holder does not notice**";
+			}
+			return listens ? "holder is told " + Stage.after(answer.after()) : "holder must ask";
+		}
+
+	},
+
+	FORMER_HOLDER("A former holder unlocks what another instance holds") {
+
+		@Override
+		public String observe(Stage stage) {
+			Holding former = stage.hold(stage.here(), name());
+			stage.redis().send("FLUSHALL");
+			Holding next = stage.hold(stage.there(), name());
+			former.unlock();
+			Outcome third = former.caller().call(() -> stage.here().instance().lock(name(), Duration.ZERO));
+			next.unlock();
+			return (third.held() == null) ? "the other keeps it" : "**the other loses it**";
+		}
+
+	},
+
+	DISCONNECTED("A holder is cut off until another instance has the lock") {
+
+		@Override
+		public String observe(Stage stage) {
+			Holding holding = stage.hold(stage.here(), name());
+			stage.here().link().refusing(true);
+			stage.here().link().cut();
+			CompletableFuture<Answer> asked = CompletableFuture.supplyAsync(holding::lookUntilLost);
+			Holding next = stage.hold(stage.there(), name());
+			next.unlock();
+			Optional<Answer> answer = Stage.within(asked, Stage.PATIENCE);
+			stage.here().link().refusing(false);
+			asked.join();
+			holding.unlock();
+			return answer.filter(Answer::noticed).map((told) -> {
+				Duration late = told.after().minus(next.waited());
+				return late.isNegative() ? "notices in time" : "**" + Stage.seconds(late) + " too late**";
+			}).orElse("**over " + Stage.PATIENCE.toSeconds() + " s too late**");
+		}
+
+	},
+
+	REPLY_LOST("The lock is granted, but the reply is lost (lease 30 s)") {
+
+		@Override
+		public String observe(Stage stage) {
+			Site site = stage.site(LONG_LEASE);
+			stage.hold(site, "connected").unlock();
+			Caller caller = stage.caller();
+			site.link().silent(true);
+			CompletableFuture<Outcome> call = caller.start(() -> site.instance().lock(name(), Stage.PATIENCE));
+			while (List.of().equals(stage.redis().send("KEYS", "*" + name() + "*"))) {
+				Stage.sleep(Duration.ofMillis(10));
+			}
+			site.link().silent(false);
+			Outcome outcome = call.join();
+			Held held = outcome.held();
+			if (held != null) {
+				caller.unlock(held);
+			}
+			Optional<Holding> next = stage.next(stage.there(), name(), Instance::lock, Stage.PATIENCE);
+			next.ifPresent(Holding::unlock);
+			return ((held != null) ? "succeeds" : "fails") + (next.isPresent() ? "" : ", **lock stays taken**");
+		}
+
+	},
+
+	SILENT("Redis does not answer a call that may wait 1 s") {
+
+		@Override
+		public String observe(Stage stage) {
+			Caller caller = stage.caller();
+			stage.here().link().silent(true);
+			CompletableFuture<Outcome> call = caller
+				.start(() -> stage.here().instance().lock(name(), Duration.ofSeconds(1)));
+			String returned = Stage.within(call, Stage.PATIENCE)
+				.map((outcome) -> "returns after " + Stage.seconds(outcome.took()))
+				.orElse("**hangs** for over " + Stage.PATIENCE.toSeconds() + " s");
+			stage.here().link().silent(false);
+			Held late = call.join().held();
+			if (late != null) {
+				caller.unlock(late);
+			}
+			return returned;
+		}
+
+	},
+
+	THREAD_ENDED("A thread ends without unlocking") {
+
+		@Override
+		public String observe(Stage stage) throws InterruptedException {
+			stage.hold(stage.here(), name()).caller().close();
+			return stage.free(stage.there(), name());
+		}
+
+	},
+
+	KILLED("The process of a holder is killed") {
+
+		@Override
+		public String observe(Stage stage) {
+			try (HolderProcess holder = new HolderProcess(stage.library(), stage.redis().url(), name(), Stage.LEASE)) {
+				holder.kill();
+				return stage.free(stage.here(), name());
+			}
+		}
+
+	},
+
+	SHUT_DOWN("An instance shuts down during a call (lease 30 s)") {
+
+		@Override
+		public String observe(Stage stage) {
+			Site site = stage.site(LONG_LEASE);
+			stage.hold(site, name());
+			long start = System.nanoTime();
+			site.instance().close();
+			Duration closing = Duration.ofNanos(System.nanoTime() - start);
+			return ((closing.compareTo(Stage.LEASE) < 0) ? "" : "waits " + Stage.seconds(closing) + ", then ")
+					+ stage.free(stage.there(), name());
+		}
+
+	};
+
+	private static final Duration LONG_LEASE = ShedLockInstance.MIN_RENEWED;
+
+	private final String title;
+
+	FaultCase(String title) {
+		this.title = title;
+	}
+
+	@Override
+	public String toString() {
+		return this.title;
+	}
+
+}

@@ -1,0 +1,172 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.benchmarks.harness.Contention;
+import dev.distributedlock.benchmarks.harness.DelayProxy.Traffic;
+import dev.distributedlock.benchmarks.harness.Failures;
+import dev.distributedlock.benchmarks.harness.Figures;
+import dev.distributedlock.benchmarks.harness.ProxyProcess;
+import dev.distributedlock.benchmarks.harness.Rival;
+import dev.distributedlock.benchmarks.harness.Rival.Client;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.harness.Section;
+import dev.distributedlock.benchmarks.harness.Statistics;
+import dev.distributedlock.benchmarks.harness.Tally;
+import dev.distributedlock.benchmarks.scenario.Row.Column;
+import dev.distributedlock.benchmarks.store.ServerUnderTest;
+import dev.distributedlock.benchmarks.store.StoreUnderTest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Instances that compete for one key, with this library and with the peers of a store.
+ * Each instance has its own client and a single thread, so every hand-over goes through
+ * the store.
+ */
+final class HotKey {
+
+	/** How long the lock is held. */
+	private static final Duration WORK = Duration.ofMillis(1);
+
+	/** The default of this library. */
+	private static final Duration WAIT_TIME = Duration.ofSeconds(5);
+
+	/** Lets all threads start together. */
+	private static final Duration HEAD_START = Duration.ofMillis(20);
+
+	private static final String RATE = "rate";
+
+	private static final String BYTES = "bytes";
+
+	private static final String ROUND_TRIP = "round trip";
+
+	private static final String FAILED = "failed";
+
+	private static final String MAX_WAIT = "longest wait";
+
+	private static final String SERVED = "served ";
+
+	private final ServerUnderTest store;
+
+	private final Failures failures = new Failures(WAIT_TIME);
+
+	private final Map<Rival, Application> applications = new LinkedHashMap<>();
+
+	/**
+	 * Prepares the rivals, without any instance.
+	 * @param store the store, which closes the instances
+	 * @param roundTrip the time to add to each round trip; zero for no proxy
+	 */
+	HotKey(ServerUnderTest store, Duration roundTrip) {
+		this.store = store;
+		List<String> names = new ArrayList<>(List.of(StoreUnderTest.OURS));
+		names.addAll(store.peers());
+		for (String name : names) {
+			// One proxy each, so that nobody is charged for the background traffic of
+			// others.
+			ProxyProcess proxy = roundTrip.isZero() ? null : store.closing(new ProxyProcess(store.url(), roundTrip));
+			List<Lock> instances = new ArrayList<>();
+			this.applications.put(new Rival(name, Client.NONE, (key) -> instances.get(0).acquire(key)),
+					new Application("order-" + names.indexOf(name), instances, proxy));
+		}
+	}
+
+	/**
+	 * Adds instances until each rival has the given number. Instances are not opened in
+	 * advance, because an idle one may still receive notifications.
+	 */
+	void growTo(int instances) throws Exception {
+		for (Rival rival : rivals()) {
+			Application application = application(rival);
+			String url = (application.proxy() != null) ? application.proxy().url() : this.store.url();
+			while (application.instances().size() < instances) {
+				Lock lock = this.failures.of(this.store.instance(rival.name(), url, WAIT_TIME));
+				// Opens the connections.
+				lock.acquire("first").release();
+				application.instances().add(lock);
+			}
+		}
+	}
+
+	/**
+	 * Lets the rivals take turns.
+	 * @param rounds how many turns each has
+	 * @param slice the length of a turn
+	 * @return the result of each rival, this library first
+	 * @throws InterruptedException if interrupted
+	 * @throws IllegalStateException if two instances held the lock at the same time
+	 */
+	List<Row> measure(int rounds, Duration slice) throws InterruptedException {
+		Rival ours = rivals().get(0);
+		int instances = application(ours).instances().size();
+		try (Contention contention = new Contention(instances, 1, Section.inMemory(), WORK)) {
+			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(rival, contention, slice));
+			return rivals().stream()
+				.map((rival) -> row(figures, rival, ours, instances).with(Column.TURN_MS, (double) slice.toMillis()))
+				.toList();
+		}
+	}
+
+	private Map<String, Double> turn(Rival rival, Contention contention, Duration slice) throws InterruptedException {
+		Application application = application(rival);
+		this.failures.reset();
+		Traffic before = application.traffic();
+		long start = System.nanoTime() + HEAD_START.toNanos();
+		Tally tally = contention.run(rival, application.instances(), application.key(), start, start + slice.toNanos());
+		Traffic traffic = application.traffic().since(before);
+		if (tally.overlaps() > 0) {
+			throw new IllegalStateException("'" + rival + "' had two holders " + tally.overlaps() + " times");
+		}
+		Map<String, Double> figures = new HashMap<>();
+		figures.put(RATE, tally.acquisitions() * 1e9 / slice.toNanos());
+		figures.put(BYTES, (application.proxy() != null) ? (double) traffic.bytes() / tally.finished() : Double.NaN);
+		figures.put(ROUND_TRIP, traffic.roundTripMicros());
+		figures.put(FAILED, (double) this.failures.reset());
+		figures.put(MAX_WAIT, Tally.percentileMicros(tally.waits(), 1) / 1000);
+		for (int i = 0; i < tally.served().length; i++) {
+			figures.put(SERVED + i, (double) tally.served()[i]);
+		}
+		TimeUnit.NANOSECONDS.sleep(this.store.pauseAfter(rival.name()).toNanos());
+		return figures;
+	}
+
+	private static Row row(Figures figures, Rival rival, Rival ours, int instances) {
+		double[] served = new double[instances];
+		Arrays.setAll(served, (instance) -> figures.sum(SERVED + instance, rival));
+		DoubleSummaryStatistics sections = Arrays.stream(served).summaryStatistics();
+		return Row.of(Row.HOT_KEY, rival.name(), figures.ratios(RATE, ours, rival))
+			.with(Column.INSTANCES, instances)
+			.with(Column.SECTIONS_PER_S, Statistics.median(figures.of(RATE, rival)))
+			.with(Column.BYTES_PER_SECTION, Statistics.median(figures.of(BYTES, rival)))
+			.with(Column.FAILED_CALLS, figures.sum(FAILED, rival))
+			.with(Column.LEAST_SERVED, sections.getMin() / sections.getAverage())
+			.with(Column.MAX_WAIT_MS, Arrays.stream(figures.of(MAX_WAIT, rival)).max().orElseThrow())
+			.with(Column.ACTUAL_RTT_US, Statistics.median(figures.of(ROUND_TRIP, rival)));
+	}
+
+	private List<Rival> rivals() {
+		return List.copyOf(this.applications.keySet());
+	}
+
+	private Application application(Rival rival) {
+		return Objects.requireNonNull(this.applications.get(rival));
+	}
+
+	private record Application(String key, List<Lock> instances, @Nullable ProxyProcess proxy) {
+
+		Traffic traffic() {
+			return (this.proxy != null) ? this.proxy.traffic() : new Traffic(0, 0, 0);
+		}
+
+	}
+
+}

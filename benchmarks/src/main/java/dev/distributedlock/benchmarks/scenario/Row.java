@@ -1,0 +1,96 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.benchmarks.harness.Statistics;
+import dev.distributedlock.benchmarks.store.StoreUnderTest;
+
+/**
+ * The figures of one rival in one scenario: a line of {@code scale.csv}. Each line also
+ * has the conditions of its run, because stores can be measured separately.
+ *
+ * @param cells the values that apply to the scenario
+ */
+record Row(Map<Column, String> cells) {
+
+	/** Instances compete for one key. The ratio is our rate to that of the rival. */
+	static final String HOT_KEY = "hot key";
+
+	/** One thread locks free keys. The ratio is the rival's time to that of RLock. */
+	static final String UNCONTENDED = "uncontended";
+
+	static final String HEADER = Arrays.stream(Column.values())
+		.map((column) -> column.name().toLowerCase(Locale.ROOT))
+		.collect(Collectors.joining(","));
+
+	/** Returns a row with the ratios of the rounds. */
+	static Row of(String scenario, String rival, double[] ratios) {
+		return new Row(Map.of(Column.SCENARIO, scenario, Column.RIVAL, rival)).with(Column.ROUNDS, ratios.length)
+			.with(Column.RATIO, Statistics.median(ratios))
+			.with(Column.RATIO_MIN, Arrays.stream(ratios).min().orElseThrow())
+			.with(Column.RATIO_MAX, Arrays.stream(ratios).max().orElseThrow());
+	}
+
+	static Row parse(String line) {
+		String[] values = line.split(",", -1);
+		if (values.length != Column.values().length) {
+			throw new IllegalArgumentException("'" + line + "' does not have the columns " + HEADER);
+		}
+		Map<Column, String> cells = new EnumMap<>(Column.class);
+		int index = 0;
+		for (Column column : Column.values()) {
+			cells.put(column, values[index++]);
+		}
+		return new Row(cells);
+	}
+
+	String toLine() {
+		return Arrays.stream(Column.values()).map(this::text).collect(Collectors.joining(","));
+	}
+
+	Row with(Column column, String value) {
+		Map<Column, String> cells = new EnumMap<>(this.cells);
+		cells.put(column, value);
+		return new Row(cells);
+	}
+
+	/** Returns a copy with a number, which is left out unless it is finite. */
+	Row with(Column column, double value) {
+		return with(column, Double.isFinite(value)
+				? BigDecimal.valueOf(value).round(new MathContext(4)).stripTrailingZeros().toPlainString() : "");
+	}
+
+	String text(Column column) {
+		return this.cells.getOrDefault(column, "");
+	}
+
+	/** Returns a number, or NaN if there is none. */
+	double number(Column column) {
+		return text(column).isEmpty() ? Double.NaN : Double.parseDouble(text(column));
+	}
+
+	/** Returns whether another row has the same values in the given columns. */
+	boolean matches(Row other, Column... columns) {
+		return Arrays.stream(columns).allMatch((column) -> text(column).equals(other.text(column)));
+	}
+
+	boolean isOurs() {
+		return text(Column.RIVAL).startsWith(StoreUnderTest.OURS);
+	}
+
+	/** The columns of the file, in their order. */
+	enum Column {
+
+		SCENARIO, STORE, RTT_US, INSTANCES, RIVAL, RATIO, RATIO_MIN, RATIO_MAX, SECTIONS_PER_S, TIME_US,
+		BYTES_PER_SECTION, FAILED_CALLS, LEAST_SERVED, MAX_WAIT_MS, ACTUAL_RTT_US, ROUNDS, TURN_MS, DATE, JDK,
+		PROCESSORS
+
+	}
+
+}

@@ -1,0 +1,146 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.LettuceLocks;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
+import dev.distributedlock.testsupport.DatabaseServer;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+
+import org.springframework.integration.jdbc.lock.DefaultLockRepository;
+import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+
+/**
+ * A relational database. Each instance has a pool of connections.
+ */
+final class DatabaseUnderTest extends ServerUnderTest {
+
+	/** Only PostgreSQL has it. */
+	private static final String ADVISORY = "advisory lock";
+
+	private static final int POOL = 16;
+
+	private static final Duration LEASE = Duration.ofSeconds(30);
+
+	private final DatabaseServer server;
+
+	/**
+	 * Starts a server and creates the tables of the others.
+	 * @param server the kind of database
+	 * @param time its type for a time with microseconds
+	 */
+	DatabaseUnderTest(DatabaseServer server, String time) throws SQLException {
+		server.assumePresent();
+		this.server = server;
+		try (HikariDataSource source = pool(server.url());
+				Connection connection = source.getConnection();
+				Statement statement = connection.createStatement()) {
+			statement.execute("create table INT_LOCK (LOCK_KEY char(36) not null, REGION varchar(100) not null, "
+					+ "CLIENT_ID char(36), CREATED_DATE " + time + " not null, EXPIRED_AFTER " + time + " not null, "
+					+ "primary key (LOCK_KEY, REGION))");
+			statement.execute("create table shedlock (name varchar(64) not null primary key, lock_until " + time
+					+ " not null, locked_at " + time + " not null, locked_by varchar(255) not null)");
+		}
+	}
+
+	private HikariDataSource pool(String url) {
+		HikariDataSource source = new HikariDataSource();
+		source.setJdbcUrl(url);
+		source.setUsername(this.server.user());
+		source.setMaximumPoolSize(POOL);
+		source.setMinimumIdle(1);
+		if (this.server.equals(DatabaseServer.MARIADB)) {
+			// The test server logs statements, which JdbcLockRegistry cannot work with.
+			source.setConnectionInitSql("set binlog_format = ROW");
+		}
+		return source;
+	}
+
+	@Override
+	public String url() {
+		return this.server.url();
+	}
+
+	@Override
+	public List<String> peers() {
+		return List.of(ADVISORY);
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "JdbcLockRegistry", "ShedLock");
+	}
+
+	@Override
+	protected Lock open(String rival, String url) {
+		HikariDataSource source = closing(pool(url));
+		return switch (rival) {
+			case ADVISORY -> advisory(source);
+			case "ShedLock" -> LettuceLocks.shedLock(new JdbcTemplateLockProvider(source));
+			default -> springIntegration(source);
+		};
+	}
+
+	/**
+	 * Returns the advisory lock of a session. It has neither lease nor token, and each
+	 * holder and waiter occupies a connection.
+	 */
+	private static Lock advisory(HikariDataSource source) {
+		return (key) -> {
+			Connection connection = call(source::getConnection);
+			call(() -> select(connection, "pg_advisory_lock", key));
+			return () -> call(() -> {
+				try (connection) {
+					return select(connection, "pg_advisory_unlock", key);
+				}
+			});
+		};
+	}
+
+	private static boolean select(Connection connection, String function, String key) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement("select " + function + "(?)")) {
+			statement.setLong(1, key.hashCode());
+			return statement.execute();
+		}
+	}
+
+	private static <T> T call(Callable<T> action) {
+		try {
+			return action.call();
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private Lock springIntegration(HikariDataSource source) {
+		DefaultLockRepository repository = new DefaultLockRepository(source);
+		repository.setTransactionManager(new DataSourceTransactionManager(source));
+		repository.afterPropertiesSet();
+		repository.afterSingletonsInstantiated();
+		JdbcLockRegistry registry = new JdbcLockRegistry(repository, LEASE);
+		return (key) -> {
+			var lock = registry.obtain(key);
+			lock.lockInterruptibly();
+			return lock::unlock;
+		};
+	}
+
+	@Override
+	protected LockStore openStore(String url) {
+		JdbcLockStore store = new JdbcLockStore(closing(pool(url)));
+		store.createTable();
+		return store;
+	}
+
+}

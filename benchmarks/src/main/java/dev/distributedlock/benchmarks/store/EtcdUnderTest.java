@@ -1,0 +1,73 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.etcd.EtcdLockStore;
+import dev.distributedlock.testsupport.EtcdServer;
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+
+/**
+ * etcd. Each instance has a client.
+ */
+final class EtcdUnderTest extends ServerUnderTest {
+
+	/** Longer than any run, so that nobody has to renew it. */
+	private static final Duration LEASE = Duration.ofHours(1);
+
+	EtcdUnderTest() {
+		EtcdServer.SHARED.assumePresent();
+	}
+
+	private Client connect(String url) {
+		return closing(Client.builder().endpoints(url).build());
+	}
+
+	@Override
+	public String url() {
+		return EtcdServer.SHARED.url();
+	}
+
+	@Override
+	public List<String> peers() {
+		return List.of("jetcd Lock");
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "jetcd Lock");
+	}
+
+	/**
+	 * Returns the lock of etcd itself. Its owner is a lease, so each caller needs one.
+	 * Leases are reused and never renewed, which is the best case for this lock.
+	 */
+	@Override
+	protected Lock open(String rival, String url) {
+		Client client = connect(url);
+		Queue<Long> unused = new ConcurrentLinkedQueue<>();
+		return (key) -> {
+			long lease = Objects.requireNonNullElseGet(unused.poll(),
+					() -> answer(client.getLeaseClient().grant(LEASE.toSeconds())).getID());
+			ByteSequence name = ByteSequence.from(key, StandardCharsets.UTF_8);
+			ByteSequence held = answer(client.getLockClient().lock(name, lease)).getKey();
+			return () -> {
+				answer(client.getLockClient().unlock(held));
+				unused.add(lease);
+			};
+		};
+	}
+
+	@Override
+	protected LockStore openStore(String url) {
+		return new EtcdLockStore(connect(url));
+	}
+
+}

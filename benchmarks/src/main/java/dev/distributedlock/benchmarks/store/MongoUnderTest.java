@@ -1,0 +1,69 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.time.Duration;
+import java.util.List;
+
+import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoDatabase;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.LettuceLocks;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.mongodb.MongoLockStore;
+import dev.distributedlock.testsupport.MongoServer;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
+
+/**
+ * MongoDB, a replica set of one server. Each instance has a client.
+ */
+final class MongoUnderTest extends ServerUnderTest {
+
+	/** With 32 instances, an attempt each millisecond would overload the server. */
+	private static final String POLLED = "ShedLock every 10 ms";
+
+	MongoUnderTest() {
+		MongoServer.SHARED.assumePresent();
+	}
+
+	private MongoDatabase connect(String url) {
+		// Otherwise the driver bypasses a proxy, with the address that the server
+		// reports.
+		String direct = url + (url.contains("?") ? "&" : "?") + "directConnection=true";
+		return closing(MongoClients.create(url.equals(url()) ? url : direct)).getDatabase("benchmark");
+	}
+
+	@Override
+	public String url() {
+		return MongoServer.SHARED.url();
+	}
+
+	@Override
+	public List<String> peers() {
+		return List.of(POLLED);
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "ShedLock");
+	}
+
+	@Override
+	protected Lock open(String rival, String url) {
+		LockProvider provider = new MongoLockProvider(connect(url).getCollection("shedLock"));
+		return rival.equals(POLLED) ? LettuceLocks.shedLock(provider, 10) : LettuceLocks.shedLock(provider);
+	}
+
+	@Override
+	protected LockStore openStore(String url) {
+		MongoLockStore store = new MongoLockStore(connect(url), MongoLockStore.DEFAULT_COLLECTION, PATIENCE);
+		store.createIndex();
+		return store;
+	}
+
+	/** The store still polls a lock for a second after its last waiter has left. */
+	@Override
+	public Duration pauseAfter(String rival) {
+		return Duration.ofSeconds(rival.equals(OURS) ? 1 : 0);
+	}
+
+}

@@ -1,0 +1,110 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+import com.rabbitmq.client.Channel;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.stream.Environment;
+import dev.distributedlock.benchmarks.harness.Rival.Hold;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.rabbitmq.RabbitLockStore;
+import dev.distributedlock.store.rabbitmq.RabbitLockStoreOptions;
+import dev.distributedlock.testsupport.RabbitServer;
+
+/**
+ * RabbitMQ with its stream plugin.
+ */
+final class RabbitUnderTest extends StoreUnderTest {
+
+	private final RabbitServer.Cluster server = closing(new RabbitServer.Cluster(1));
+
+	@Override
+	public boolean isLog() {
+		return true;
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "exclusive queue");
+	}
+
+	@Override
+	Lock open(String rival) throws Exception {
+		ConnectionFactory factory = new ConnectionFactory();
+		factory.setHost("127.0.0.1");
+		factory.setPort(this.server.amqpPort(0));
+		return new ExclusiveQueues(closing(factory.newConnection()));
+	}
+
+	@Override
+	public LockStore open() {
+		return new RabbitLockStore(Environment.builder().uri(this.server.urls().get(0)),
+				RabbitLockStoreOptions.defaults().withAnswerTimeout(PATIENCE));
+	}
+
+	/**
+	 * Locks a key by a queue of that name that is exclusive to a connection. The server
+	 * tells nobody when it is free again, so others ask after a millisecond. The threads
+	 * of this connection take turns, because it excludes none of them.
+	 */
+	private static final class ExclusiveQueues implements Lock {
+
+		private final ReentrantLock turn = new ReentrantLock();
+
+		private final Connection connection;
+
+		private Channel channel;
+
+		ExclusiveQueues(Connection connection) throws IOException {
+			this.connection = connection;
+			this.channel = connection.createChannel();
+		}
+
+		@Override
+		public Hold acquire(String key) throws InterruptedException {
+			this.turn.lockInterruptibly();
+			while (!declare(key)) {
+				TimeUnit.MILLISECONDS.sleep(1);
+			}
+			return () -> release(key);
+		}
+
+		private boolean declare(String key) {
+			try {
+				// The server has closed the channel of an attempt that it has refused.
+				if (!this.channel.isOpen()) {
+					this.channel = this.connection.createChannel();
+				}
+				this.channel.queueDeclare(key, /* durable= */ false, /* exclusive= */ true,
+						/* autoDelete= */ false, null);
+				return true;
+			}
+			catch (IOException ex) {
+				if (this.channel.isOpen() || !this.connection.isOpen()) {
+					throw new UncheckedIOException(ex);
+				}
+				return false;
+			}
+		}
+
+		private void release(String key) {
+			try {
+				this.channel.queueDelete(key);
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+			finally {
+				this.turn.unlock();
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.rival.RedissonLocks;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.redis.RedissonLockStore;
+import dev.distributedlock.testsupport.RedisServer;
+import org.redisson.Redisson;
+import org.redisson.api.RedissonClient;
+import org.redisson.config.Config;
+
+/**
+ * Redis. Each instance has a Redisson client, with the same configuration for all rivals.
+ */
+public final class RedissonUnderTest extends ServerUnderTest {
+
+	private final RedisServer server = closing(RedisServer.start());
+
+	private RedissonClient connect(String url) {
+		// Few threads and idle connections, so that a hundred clients fit into one JVM.
+		Config config = new Config().setThreads(2).setNettyThreads(2);
+		config.useSingleServer().setAddress(url).setConnectionMinimumIdleSize(1);
+		RedissonClient client = Redisson.create(config);
+		closing(() -> client.shutdown(0, 2, TimeUnit.SECONDS));
+		return client;
+	}
+
+	@Override
+	public String url() {
+		return this.server.url();
+	}
+
+	@Override
+	public List<String> peers() {
+		return List.of("RLock", "RFairLock");
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "RLock", "RFairLock");
+	}
+
+	@Override
+	protected Lock open(String rival, String url) {
+		RedissonLocks locks = new RedissonLocks(connect(url));
+		return rival.equals("RFairLock") ? locks.fairLock() : locks.lock();
+	}
+
+	@Override
+	protected LockStore openStore(String url) {
+		return new RedissonLockStore(connect(url), "lock");
+	}
+
+}

@@ -1,0 +1,49 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.time.Duration;
+import java.util.List;
+
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.benchmarks.harness.ProxyProcess;
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.store.LockStore;
+
+/**
+ * A store on one server, which instances can also reach through a {@link ProxyProcess}.
+ */
+public abstract class ServerUnderTest extends StoreUnderTest {
+
+	/** Returns the address of the server, in the form that its clients accept. */
+	public abstract String url();
+
+	/** Returns the rivals that users of this store would most likely choose instead. */
+	public abstract List<String> peers();
+
+	/** Opens an instance of an application that uses another library. */
+	protected abstract Lock open(String rival, String url) throws Exception;
+
+	/** Opens an instance of our store. */
+	protected abstract LockStore openStore(String url) throws Exception;
+
+	/** Returns how long a rival keeps the server busy after its last call. */
+	public Duration pauseAfter(String rival) {
+		return Duration.ZERO;
+	}
+
+	@Override
+	final Lock open(String rival) throws Exception {
+		return open(rival, url());
+	}
+
+	@Override
+	public final LockStore open() throws Exception {
+		return openStore(url());
+	}
+
+	/** Opens an instance of an application; this library gets the given wait time. */
+	public final Lock instance(String rival, String url, Duration waitTime) throws Exception {
+		return rival.equals(OURS) ? ours(openStore(url), LockOptions.builder().waitTime(waitTime).build())
+				: open(rival, url);
+	}
+
+}

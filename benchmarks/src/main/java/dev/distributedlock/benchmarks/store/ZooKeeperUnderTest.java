@@ -1,0 +1,83 @@
+package dev.distributedlock.benchmarks.store;
+
+import java.util.List;
+
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.curator.test.InstanceSpec;
+import org.apache.curator.test.TestingServer;
+
+/**
+ * ZooKeeper, in this JVM. Each instance has a client.
+ */
+final class ZooKeeperUnderTest extends ServerUnderTest {
+
+	private final TestingServer server;
+
+	ZooKeeperUnderTest() throws Exception {
+		// By default, the server accepts only 60 connections from one address.
+		InstanceSpec spec = new InstanceSpec(null, -1, -1, -1, true, -1, -1,
+				/* maxClientCnxns= */ 0);
+		this.server = closing(new TestingServer(spec, true));
+	}
+
+	private CuratorFramework connect(String url) throws InterruptedException {
+		CuratorFramework client = closing(CuratorFrameworkFactory.newClient(url,
+				new ExponentialBackoffRetry(/* baseSleepTimeMs= */ 100, /* maxRetries= */ 5)));
+		client.start();
+		client.blockUntilConnected();
+		return client;
+	}
+
+	@Override
+	public String url() {
+		return this.server.getConnectString();
+	}
+
+	@Override
+	public List<String> peers() {
+		return List.of("InterProcessMutex");
+	}
+
+	@Override
+	public List<String> rivals() {
+		return List.of(OURS, "InterProcessMutex");
+	}
+
+	@Override
+	protected Lock open(String rival, String url) throws InterruptedException {
+		CuratorFramework client = connect(url);
+		return (key) -> {
+			InterProcessMutex mutex = new InterProcessMutex(client, "/mutexes/" + key);
+			call(mutex::acquire);
+			return () -> call(mutex::release);
+		};
+	}
+
+	private static void call(Action action) {
+		try {
+			action.run();
+		}
+		catch (Exception ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	@Override
+	protected LockStore openStore(String url) throws InterruptedException {
+		return new ZooKeeperLockStore(connect(url));
+	}
+
+	/** A call of Curator. */
+	private interface Action {
+
+		void run() throws Exception;
+
+	}
+
+}

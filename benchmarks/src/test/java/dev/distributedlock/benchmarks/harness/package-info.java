@@ -1,0 +1,7 @@
+/**
+ * Tests for the benchmark harness.
+ */
+@NullMarked
+package dev.distributedlock.benchmarks.harness;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+/**
+ * Tests for the integration with other lock libraries.
+ */
+@NullMarked
+package dev.distributedlock.benchmarks.rival;
+
+import org.jspecify.annotations.NullMarked;

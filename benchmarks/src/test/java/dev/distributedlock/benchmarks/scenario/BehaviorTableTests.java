@@ -1,0 +1,58 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+import dev.distributedlock.benchmarks.rival.Library;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link BehaviorTable}, and that the page shows its rows.
+ */
+@Tag("merge")
+class BehaviorTableTests {
+
+	private static final Path PAGE = Path.of("..", "docs", "comparison.md");
+
+	@Test
+	void pageHasTheFaultsInTheSameOrder() throws IOException {
+		List<String> titles = Arrays.stream(FaultCase.values()).map(FaultCase::toString).toList();
+		assertThat(rows()).extracting((row) -> row.get(0))
+			.filteredOn(titles::contains)
+			.containsExactlyElementsOf(titles);
+		assertThat(rows()).last().extracting((row) -> row.get(0)).isEqualTo(titles.get(titles.size() - 1));
+	}
+
+	@Test
+	@Tag("proof")
+	@Timeout(600)
+	void librariesDoWhatTheTablesSay() throws IOException {
+		List<Behavior> cases = List.of(ContractCase.REENTRY, ContractCase.OTHER_THREAD, FaultCase.FORMER_HOLDER);
+		List<List<String>> observed = BehaviorTable.observe(List.of(Library.values()), cases);
+		assertThat(observed).extracting((column) -> column.get(0))
+			.startsWith("granted; free after the last unlock")
+			.endsWith("refused as busy");
+		assertThat(observed.get(0).get(1)).startsWith("free ");
+		assertThat(observed.get(1).get(1)).isEqualTo("`IllegalMonitorStateException`");
+		assertThat(rows()).contains(Stream
+			.concat(Stream.of(FaultCase.FORMER_HOLDER.toString()), observed.stream().map((column) -> column.get(2)))
+			.toList());
+	}
+
+	private static List<List<String>> rows() throws IOException {
+		return Files.readString(PAGE)
+			.lines()
+			.filter((line) -> line.startsWith("| "))
+			.map((line) -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
+			.toList();
+	}
+
+}

@@ -1,0 +1,50 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.LongStream;
+
+import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link Relay}.
+ */
+@Tag("merge")
+class RelayTests {
+
+	private final ReentrantLock lock = new ReentrantLock();
+
+	private final ConcurrentLinkedQueue<String> holders = new ConcurrentLinkedQueue<>();
+
+	@Test
+	void instancesTakeTurnsAndTheReleaseCounts() throws InterruptedException {
+		try (Relay relay = new Relay()) {
+			long[] nanos = relay.run(List.of(instance("one"), instance("two")), "key", 3, 1);
+			assertThat(LongStream.of(nanos)).hasSize(3).allMatch((time) -> time >= TimeUnit.MILLISECONDS.toNanos(2));
+		}
+		assertThat(this.holders).containsExactly("one", "two", "one", "two");
+		assertThat(this.lock.isLocked()).isFalse();
+	}
+
+	/** Releases after two milliseconds. */
+	private Lock instance(String name) {
+		return (key) -> {
+			this.lock.lock();
+			this.holders.add(name);
+			return () -> {
+				long start = System.nanoTime();
+				while (System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(2)) {
+					Thread.onSpinWait();
+				}
+				this.lock.unlock();
+			};
+		};
+	}
+
+}

@@ -1,0 +1,88 @@
+package dev.distributedlock.benchmarks.scenario;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+import dev.distributedlock.benchmarks.Benchmarks;
+import dev.distributedlock.testsupport.DatabaseServer;
+import dev.distributedlock.testsupport.EtcdServer;
+import dev.distributedlock.testsupport.MongoServer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs {@link ScaleBenchmark} with very short turns, in a process of its own. The tests
+ * check that results are published, not what they are.
+ */
+@Tag("merge")
+@Timeout(360)
+class ScaleBenchmarkIntegrationTests {
+
+	@TempDir
+	private Path root;
+
+	@Test
+	void zooKeeperIsMeasuredWithAndWithoutTheProxy() throws Exception {
+		assertThat(run("zookeeper", "0,1ms")).contains("zookeeper,0,2,ours,", "zookeeper,0,3,InterProcessMutex,",
+				"zookeeper,1000,2,InterProcessMutex,", "zookeeper,1000,3,ours,");
+		assertThat(this.root.resolve(ScalePage.PAGE)).content().contains("ZooKeeper, 3 instances, 1 ms");
+		assertThat(this.root.resolve("docs/images/hot-key.svg")).content().contains("InterProcessMutex", "loopback");
+	}
+
+	@Test
+	@Tag("proof")
+	void redisIsAlsoMeasuredWithoutContention() throws Exception {
+		assertThat(run("redis", "1ms")).contains(",3,RLock,", ",3,RFairLock,", "uncontended,redis,1000,1,ours-async,");
+	}
+
+	@Test
+	@Tag("proof")
+	void postgreSqlIsMeasured() throws Exception {
+		DatabaseServer.POSTGRESQL.assumeInstalled();
+		assertThat(run("postgresql", "1ms")).contains(",3,advisory lock,");
+	}
+
+	@Test
+	@Tag("proof")
+	void etcdIsMeasured() throws Exception {
+		EtcdServer.SHARED.assumeInstalled();
+		assertThat(run("etcd", "1ms")).contains(",3,jetcd Lock,");
+	}
+
+	@Test
+	@Tag("proof")
+	void mongoDbIsMeasured() throws Exception {
+		MongoServer.SHARED.assumeInstalled();
+		assertThat(run("mongodb", "1ms")).contains(",3,ShedLock");
+	}
+
+	private String run(String store, String roundTrips) throws IOException, InterruptedException {
+		Files.createDirectories(this.root.resolve("docs"));
+		Files.copy(Path.of("..").resolve(ScalePage.PAGE), this.root.resolve(ScalePage.PAGE));
+		Path output = this.root.resolve("output");
+		List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-Dstores=" + store, "-Drtt=" + roundTrips, "-Dinstances=2,3", "-Drounds=1", "-Dwarmup=1",
+				"-Dslice=100ms", "-Dlong-slice=100ms", "-cp", System.getProperty("java.class.path"),
+				Benchmarks.class.getName(), "scale");
+		Process process = new ProcessBuilder(command).directory(this.root.toFile())
+			.redirectErrorStream(true)
+			.redirectOutput(output.toFile())
+			.start();
+		try {
+			assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+			assertThat(process.exitValue()).as("%s", Files.readString(output)).isZero();
+			return Files.readString(this.root.resolve(ScalePage.DATA));
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
+}
