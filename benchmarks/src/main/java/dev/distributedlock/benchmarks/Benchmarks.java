@@ -25,7 +25,7 @@ import dev.distributedlock.benchmarks.scenario.UncontendedBenchmark;
  */
 public final class Benchmarks {
 
-	/** The argument of a child process that simulates distance to a server. */
+	/** The argument of a child process that simulates network latency to a server. */
 	public static final String PROXY = "proxy";
 
 	/** The argument of a child process that competes for a key. */
@@ -79,7 +79,7 @@ public final class Benchmarks {
 	private static void fail(String[] args, Throwable ex) {
 		ex.printStackTrace();
 		if (List.of(PROXY, CONTENDER, HOLDER, STORE).contains(args[0])) {
-			// The parent is waiting for an answer, so there is no time for an orderly
+			// The parent is waiting for a response, so there is no time for an orderly
 			// shutdown.
 			Runtime.getRuntime().halt(1);
 		}

@@ -19,8 +19,8 @@ import dev.distributedlock.benchmarks.Benchmarks;
 /**
  * Another JVM that runs a part of a benchmark, with the same class path. Parent and child
  * exchange lines; all other output of the child goes to standard error. A child ends when
- * its standard input is closed, so it does not outlive its parent, for whatever reason
- * that ends.
+ * its standard input is closed, so it does not outlive its parent, regardless of how the
+ * parent ends.
  */
 public final class ChildProcess implements AutoCloseable {
 
@@ -55,7 +55,8 @@ public final class ChildProcess implements AutoCloseable {
 	public ChildProcess(List<String> options, String... args) {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		// Small heaps with one collecting thread, because several of these processes
+		// Small heaps with one garbage collection thread, because several of these
+		// processes
 		// share the machine.
 		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
 		command.addAll(Settings.forChild());

@@ -121,7 +121,7 @@ public final class Crowd {
 	}
 
 	/**
-	 * The result of a crowd.
+	 * The result of a run.
 	 *
 	 * @param nanos the time since the release of the lock
 	 * @param failures how many threads did not get the lock

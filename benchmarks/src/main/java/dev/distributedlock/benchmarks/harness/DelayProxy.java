@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates distance between clients and a server: all data arrives later by a fixed
- * time, in the same order and in the same pieces.
+ * Simulates network latency between clients and a server: all data arrives later by a
+ * fixed time, in the same order and in the same pieces.
  * <p>
  * One thread reads from all connections and one writes to them. All data is delayed by
  * the same time, so the next piece to write is always the one that was read first.
@@ -269,7 +269,7 @@ public final class DelayProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Bytes under way.
+	 * Bytes in flight.
 	 *
 	 * @param from the connection of the sender
 	 * @param to the connection of the receiver

@@ -22,7 +22,7 @@ public final class Failures {
 		this.waitTime = waitTime;
 	}
 
-	/** Returns a lock that counts the failures of another, and repeats failed calls. */
+	/** Returns a lock that counts the failures of another, and retries failed calls. */
 	public Lock of(Lock lock) {
 		return (key) -> {
 			Hold hold = acquire(lock, key);
@@ -63,7 +63,7 @@ public final class Failures {
 		}
 	}
 
-	/** Returns the number of failures, and starts again at zero. */
+	/** Returns the number of failures, and resets the counter. */
 	public long reset() {
 		return this.count.getAndSet(0);
 	}

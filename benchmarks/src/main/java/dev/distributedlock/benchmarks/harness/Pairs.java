@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class Pairs {
 
-	/** The time to acquire, in the middle of all pairs. */
+	/** The median acquisition time of all pairs. */
 	public static final String ACQUIRE = "acquire p50";
 
 	private static final int SLICE = 40;

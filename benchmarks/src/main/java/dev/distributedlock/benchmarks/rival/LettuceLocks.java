@@ -56,7 +56,7 @@ public final class LettuceLocks implements AutoCloseable {
 
 	/**
 	 * Returns the minimal lock: SET NX PX, and a script that deletes only its own key. It
-	 * has no token and no renewal; a denied caller tries again after a millisecond.
+	 * has no token and no renewal; a rejected caller retries after a millisecond.
 	 */
 	Lock pair() {
 		String script = this.commands.scriptLoad(COMPARE_AND_DELETE);

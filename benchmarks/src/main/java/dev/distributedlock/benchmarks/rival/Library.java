@@ -27,7 +27,7 @@ public enum Library {
 	/**
 	 * Starts an instance of an application that uses this library.
 	 * @param url the address of Redis
-	 * @param lease how long a silent holder keeps a lock
+	 * @param lease how long an unresponsive holder keeps a lock
 	 */
 	public Instance open(String url, Duration lease) {
 		return switch (this) {
@@ -51,7 +51,8 @@ public enum Library {
 		 * @param key the key
 		 * @param wait how long to wait; zero tries once
 		 * @return the lock, or {@code null} if it is busy
-		 * @throws InterruptedException if interrupted, where the library says so this way
+		 * @throws InterruptedException if interrupted, for libraries that report it with
+		 * this exception
 		 */
 		@Nullable Held lock(String key, Duration wait) throws InterruptedException;
 
@@ -90,7 +91,7 @@ public enum Library {
 	/** A lock that is held. */
 	public interface Held {
 
-		/** Returns whether the lock is still held, as the library tells its holder. */
+		/** Returns whether the lock is still held, as reported by the library. */
 		boolean look();
 
 		/**

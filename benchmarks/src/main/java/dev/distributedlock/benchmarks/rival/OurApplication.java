@@ -64,7 +64,7 @@ final class OurApplication implements AutoCloseable {
 		};
 	}
 
-	/** Returns the lock that Spring Integration gets, which is no more than a lock. */
+	/** Returns the lock that Spring Integration gets, which offers only basic locking. */
 	Rival.Lock springIntegration() {
 		LockRegistry registry = registry();
 		return (key) -> {

@@ -66,7 +66,7 @@ final class SpringIntegrationInstance implements Instance {
 				return true;
 			}
 			catch (IllegalStateException ex) {
-				// This is how it says that the lock is lost.
+				// This is how the registry reports a lost lock.
 				return false;
 			}
 		}

@@ -45,7 +45,7 @@ import org.springframework.core.env.StandardEnvironment;
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class AdviceBenchmark {
 
-	/** A registry without any cost. */
+	/** A registry that has no overhead. */
 	static final String FREE = "free";
 
 	/** The same, with meters on a simple registry. */
@@ -117,7 +117,7 @@ public class AdviceBenchmark {
 	public record Order(long id) {
 	}
 
-	/** A bean whose methods have almost no cost. */
+	/** A bean whose methods do almost no work. */
 	public static class Service {
 
 		/**

@@ -1,17 +1,17 @@
 package dev.distributedlock.benchmarks.scenario;
 
 /**
- * A situation that locks get into in production. The text of a case is its title in the
- * table.
+ * A situation that locks encounter in production. The string form of a case is its title
+ * in the table.
  */
 interface Behavior {
 
 	/**
-	 * Brings about the situation.
+	 * Creates the situation.
 	 * @param stage two instances with the library
-	 * @return what was observed, in the words of the table
-	 * @throws UnsupportedOperationException if the library has nothing of the kind; the
-	 * message says so in the words of the table
+	 * @return the observed behavior, as shown in the table
+	 * @throws UnsupportedOperationException if the library does not support the feature;
+	 * the message is shown in the table
 	 * @throws Exception if the situation did not arise
 	 */
 	String observe(Stage stage) throws Exception;

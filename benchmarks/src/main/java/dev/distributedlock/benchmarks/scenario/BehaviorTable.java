@@ -22,7 +22,8 @@ public final class BehaviorTable {
 	}
 
 	/**
-	 * Runs all cases on all libraries and prints a table of the faults and of the rest.
+	 * Runs all cases on all libraries and prints the results of the fault cases and of
+	 * the contract cases.
 	 */
 	public void run() {
 		List<Library> libraries = List.of(Library.values());
@@ -36,7 +37,7 @@ public final class BehaviorTable {
 	}
 
 	/**
-	 * Runs cases on several libraries at the same time, each with a Redis of its own.
+	 * Runs cases on several libraries at the same time, each with its own Redis server.
 	 * @return for each library what was observed in each case
 	 */
 	static List<List<String>> observe(List<Library> libraries, List<Behavior> cases) {

@@ -10,8 +10,8 @@ import dev.distributedlock.benchmarks.rival.Library.Held;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of an application, which makes one call after the other: with most libraries,
- * a lock belongs to the thread that has locked it.
+ * An application thread that makes calls sequentially. With most libraries, a lock
+ * belongs to the thread that acquired it.
  */
 final class Caller implements AutoCloseable {
 
@@ -60,7 +60,7 @@ final class Caller implements AutoCloseable {
 		}
 	}
 
-	/** Ends the thread, whatever it holds. */
+	/** Stops the thread, even if it still holds locks. */
 	@Override
 	public void close() throws InterruptedException {
 		this.executor.shutdown();
@@ -71,7 +71,7 @@ final class Caller implements AutoCloseable {
 	@FunctionalInterface
 	interface Action {
 
-		/** Returns the lock, or {@code null} if it did not get any. */
+		/** Returns the lock, or {@code null} if it was not acquired. */
 		@Nullable Held run() throws Exception;
 
 	}
@@ -94,7 +94,10 @@ final class Caller implements AutoCloseable {
 			return this.held;
 		}
 
-		/** Returns the type of the exception, or other words if there was none. */
+		/**
+		 * Returns the type of the exception, or a description of the outcome if there was
+		 * none.
+		 */
 		String failureOr(String otherwise) {
 			return (this.failure != null) ? "`" + this.failure.getClass().getSimpleName() + "`" : otherwise;
 		}

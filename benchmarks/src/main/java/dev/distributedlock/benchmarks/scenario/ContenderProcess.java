@@ -13,7 +13,7 @@ import dev.distributedlock.benchmarks.rival.Rivals;
 
 /**
  * One of the JVMs that compete for a key: the counterpart of {@link JvmsBenchmark}. It
- * receives {@code rival start end}, and answers with a {@link Tally}.
+ * receives {@code rival start end}, and responds with a {@link Tally}.
  */
 public final class ContenderProcess {
 

@@ -18,7 +18,7 @@ import dev.distributedlock.benchmarks.scenario.Stage.Site;
 import dev.distributedlock.benchmarks.scenario.Stage.Way;
 
 /**
- * What a caller may rely on while nothing fails.
+ * The behavior that a caller can rely on in the absence of faults.
  */
 enum ContractCase implements Behavior {
 

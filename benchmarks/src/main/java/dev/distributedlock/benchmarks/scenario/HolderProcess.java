@@ -12,7 +12,7 @@ import dev.distributedlock.benchmarks.rival.Library.Held;
 import dev.distributedlock.benchmarks.rival.Library.Instance;
 
 /**
- * An application in a JVM of its own that holds a lock, and can be paused and killed.
+ * An application in a separate JVM that holds a lock, and can be paused and killed.
  */
 public final class HolderProcess implements AutoCloseable {
 
@@ -25,7 +25,7 @@ public final class HolderProcess implements AutoCloseable {
 	 * @param library what it locks with
 	 * @param url the address of Redis
 	 * @param key the key
-	 * @param lease how long a silent holder keeps the lock
+	 * @param lease how long an unresponsive holder keeps the lock
 	 */
 	HolderProcess(Library library, String url, String key, Duration lease) {
 		this.process = new ChildProcess(Benchmarks.HOLDER, library.name(), url, key, Long.toString(lease.toMillis()));
@@ -63,7 +63,7 @@ public final class HolderProcess implements AutoCloseable {
 		signal("-KILL");
 	}
 
-	/** Continues the process, which immediately asks whether it still holds the lock. */
+	/** Resumes the process, which immediately checks whether it still holds the lock. */
 	boolean resumeAndLook() {
 		this.process.tell("look");
 		signal("-CONT");

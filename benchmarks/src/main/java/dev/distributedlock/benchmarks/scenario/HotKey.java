@@ -71,8 +71,8 @@ final class HotKey {
 		List<String> names = new ArrayList<>(List.of(StoreUnderTest.OURS));
 		names.addAll(store.peers());
 		for (String name : names) {
-			// One proxy each, so that nobody is charged for the background traffic of
-			// others.
+			// One proxy per rival, so that the background traffic of other rivals is not
+			// counted.
 			ProxyProcess proxy = roundTrip.isZero() ? null : store.closing(new ProxyProcess(store.url(), roundTrip));
 			List<Lock> instances = new ArrayList<>();
 			this.applications.put(new Rival(name, Client.NONE, (key) -> instances.get(0).acquire(key)),

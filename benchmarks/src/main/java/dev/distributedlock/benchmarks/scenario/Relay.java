@@ -26,7 +26,7 @@ final class Relay implements AutoCloseable {
 	 * @param key the key
 	 * @param times how often
 	 * @param waitMillis how long the next holder waits, up to twice as long; random, so
-	 * that a rival that polls is met at any time between two polls
+	 * that a rival that polls sees the release at any point of its polling interval
 	 * @return how long each hand-over took: from the start of the release until the other
 	 * instance had the lock, in nanoseconds
 	 * @throws InterruptedException if interrupted

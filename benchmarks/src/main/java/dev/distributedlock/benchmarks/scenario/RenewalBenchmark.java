@@ -34,7 +34,7 @@ public final class RenewalBenchmark {
 	/** The rivals; 'none' shows the cost of idle clients. */
 	private static final String RIVALS = "ours,ours-default,RLock,none";
 
-	/** A thread looks through its locks whenever it acquires another one. */
+	/** A thread scans its locks whenever it acquires another one. */
 	private static final int LOCKS_OF_A_HOLDER = 100;
 
 	private static final String SENT = "sent";

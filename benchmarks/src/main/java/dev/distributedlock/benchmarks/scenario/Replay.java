@@ -12,8 +12,8 @@ import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore;
 
 /**
- * Measures how long a new instance of a store on a log takes until it answers, because it
- * has to read the log first.
+ * Measures how long a new instance of a log-based store takes until it responds, because
+ * it has to read the log first.
  */
 final class Replay {
 
@@ -52,7 +52,7 @@ final class Replay {
 			.thenCompose((result) -> store.release(key, owner, ((Acquired) result).token()));
 	}
 
-	/** Returns how long new instances take until they answer, in milliseconds. */
+	/** Returns how long new instances take until they respond, in milliseconds. */
 	double[] starts(int count) throws Exception {
 		double[] millis = new double[count];
 		for (int i = 0; i < count; i++) {

@@ -22,7 +22,9 @@ record Row(Map<Column, String> cells) {
 	/** Instances compete for one key. The ratio is our rate to that of the rival. */
 	static final String HOT_KEY = "hot key";
 
-	/** One thread locks free keys. The ratio is the rival's time to that of RLock. */
+	/**
+	 * One thread locks uncontended keys. The ratio is the rival's time to that of RLock.
+	 */
 	static final String UNCONTENDED = "uncontended";
 
 	static final String HEADER = Arrays.stream(Column.values())

@@ -43,7 +43,7 @@ final class ScalePage {
 		return new ScalePage(lines.stream().skip(1).map(Row::parse));
 	}
 
-	/** Returns a page on which all earlier results of a store are replaced. */
+	/** Returns a copy in which all earlier results of a store are replaced. */
 	ScalePage replace(String store, List<Row> measured) {
 		return new ScalePage(Stream.concat(this.rows.stream().filter((row) -> !row.text(Column.STORE).equals(store)),
 				measured.stream()));

@@ -22,9 +22,8 @@ import dev.distributedlock.benchmarks.store.ServerUnderTest;
 import dev.distributedlock.benchmarks.store.StoreUnderTest;
 
 /**
- * Measures one store with one round trip time for {@link ScaleBenchmark}. It has a
- * process and a server of its own, so its result does not depend on what else is
- * measured.
+ * Measures one store with one round trip time for {@link ScaleBenchmark}. It has its own
+ * process and server, so its result does not depend on what else is measured.
  */
 public final class ScaleProcess {
 

@@ -19,12 +19,12 @@ import dev.distributedlock.testsupport.TcpProxy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two instances of an application with one {@link Library}, and a Redis of their own that
- * each of them reaches by a link that can fail.
+ * Two instances of an application with one {@link Library}, and a dedicated Redis server
+ * that each of them reaches through a link that can fail.
  */
 final class Stage implements AutoCloseable {
 
-	/** How long a silent holder keeps a lock, unless a case needs more. */
+	/** How long an unresponsive holder keeps a lock, unless a case needs more. */
 	static final Duration LEASE = Duration.ofSeconds(2);
 
 	/** How long a case waits for something that may never happen. */
@@ -32,7 +32,7 @@ final class Stage implements AutoCloseable {
 
 	private static final Duration PAUSE = Duration.ofMillis(10);
 
-	/** What takes less than this depends on the machine. */
+	/** Durations below this threshold depend on the machine. */
 	private static final Duration IMMEDIATELY = Duration.ofMillis(250);
 
 	private final Library library;
@@ -83,18 +83,18 @@ final class Stage implements AutoCloseable {
 		return caller;
 	}
 
-	/** Returns a new thread that has locked a free key. */
+	/** Returns a new thread that has locked an uncontended key. */
 	Holding hold(Site site, String key) {
 		return hold(site, key, Instance::lock);
 	}
 
-	/** Returns a new thread that has locked a free key in a certain way. */
+	/** Returns a new thread that has locked an uncontended key in the given way. */
 	Holding hold(Site site, String key, Way way) {
 		return next(site, key, way, PATIENCE)
 			.orElseThrow(() -> new IllegalStateException("'" + key + "' is not free on " + this.library));
 	}
 
-	/** Asks for a lock again and again until it is granted. */
+	/** Retries until the lock is acquired. */
 	Optional<Holding> next(Site site, String key, Way way, Duration limit) {
 		Caller caller = caller();
 		long start = System.nanoTime();
@@ -112,7 +112,7 @@ final class Stage implements AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** Tells how long it takes until an instance can lock a key. */
+	/** Describes how long it takes until an instance can lock a key. */
 	String free(Site site, String key) {
 		return next(site, key, Instance::lock, PATIENCE).map((holding) -> {
 			holding.unlock();
@@ -155,7 +155,7 @@ final class Stage implements AutoCloseable {
 		}
 	}
 
-	/** Tells when something happened, such as {@code after 1.5 s}. */
+	/** Describes when something happened, such as {@code after 1.5 s}. */
 	static String after(Duration time) {
 		return (time.compareTo(IMMEDIATELY) < 0) ? "immediately" : "after " + seconds(time);
 	}
@@ -208,7 +208,8 @@ final class Stage implements AutoCloseable {
 		}
 
 		/**
-		 * Asks whether the lock is still held until the answer is no, or an exception.
+		 * Polls until the lock is no longer reported as held, or the check throws an
+		 * exception.
 		 * @return whether and when it was
 		 */
 		Answer lookUntilLost() {
@@ -224,10 +225,10 @@ final class Stage implements AutoCloseable {
 	}
 
 	/**
-	 * Whether a holder noticed that its lock was lost.
+	 * Whether a holder detected that its lock was lost.
 	 *
 	 * @param noticed whether it did
-	 * @param after how long it asked
+	 * @param after how long it polled
 	 */
 	record Answer(boolean noticed, Duration after) {
 

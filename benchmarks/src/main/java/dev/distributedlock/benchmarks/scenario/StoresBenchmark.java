@@ -23,7 +23,7 @@ import dev.distributedlock.benchmarks.store.StoreUnderTest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the stores other than Redis with what else locks on the same server: free
+ * Compares the stores other than Redis with other locks on the same server: uncontended
  * locks, threads of one JVM that compete for one key, hand-overs to another instance.
  */
 public final class StoresBenchmark {

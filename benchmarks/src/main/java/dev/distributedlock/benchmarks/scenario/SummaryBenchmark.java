@@ -23,8 +23,8 @@ import dev.distributedlock.benchmarks.store.RedisUnderTest;
 import dev.distributedlock.testsupport.RespClient;
 
 /**
- * Prints the tables of the page about performance: this library compared with others, and
- * with the least that each step can cost.
+ * Prints the tables of the performance guide: this library compared with others, and with
+ * the minimum cost of each step.
  */
 public final class SummaryBenchmark {
 
@@ -32,7 +32,7 @@ public final class SummaryBenchmark {
 
 	private static final String LOCAL = "ReentrantLock";
 
-	/** The rivals that need no polls to hand a lock over to another instance. */
+	/** The rivals that do not need polling to hand a lock over to another instance. */
 	private static final String HANDED_OVER = "ours,ours-lettuce,RLock,SI-pubsub";
 
 	private static final String RIVALS = HANDED_OVER + ",ShedLock,lock4j,Lettuce," + PINGS + "," + LOCAL;
@@ -62,8 +62,8 @@ public final class SummaryBenchmark {
 	private static final int WARM_UP = 10;
 
 	/**
-	 * The pairs of each round in a young JVM. After five rounds, a method that runs once
-	 * for each lock has been compiled only once.
+	 * The pairs of each round before JIT warm-up. After five rounds, a method that runs
+	 * once for each lock has been compiled only once.
 	 */
 	private static final int YOUNG_PAIRS = 400;
 
@@ -90,7 +90,7 @@ public final class SummaryBenchmark {
 				RedisMeter meter = new RedisMeter(redis);
 				Rivals rivals = Rivals.open(redis.url(), RIVALS)) {
 			this.report.circumstances(redis.describe());
-			// First, while the JVM is young.
+			// Measured first, before JIT warm-up.
 			Figures young = free(without(rivals, LOCAL), YOUNG_PAIRS, 1);
 			Figures parallel = new ParallelBenchmark(this.report).measure(
 					TITLES.keySet().stream().map((name) -> find(rivals, name)).toList(), THREADS_WITH_OWN_KEYS, WARM_UP,

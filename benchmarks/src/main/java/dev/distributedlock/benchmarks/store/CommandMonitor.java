@@ -11,8 +11,8 @@ import dev.distributedlock.testsupport.RespClient;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes commands that clients send from those that scripts call, which no counter
- * of Redis does. It slows Redis down, so no times are measured while it runs.
+ * Distinguishes commands that clients send from those that scripts call, which the Redis
+ * statistics do not. It slows Redis down, so no times are measured while it runs.
  */
 public final class CommandMonitor implements AutoCloseable {
 

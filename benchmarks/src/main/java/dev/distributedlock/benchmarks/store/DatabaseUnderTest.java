@@ -21,11 +21,11 @@ import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
- * A relational database. Each instance has a pool of connections.
+ * A relational database. Each instance has a connection pool.
  */
 final class DatabaseUnderTest extends ServerUnderTest {
 
-	/** Only PostgreSQL has it. */
+	/** Only available on PostgreSQL. */
 	private static final String ADVISORY = "advisory lock";
 
 	private static final int POOL = 16;
@@ -35,9 +35,9 @@ final class DatabaseUnderTest extends ServerUnderTest {
 	private final DatabaseServer server;
 
 	/**
-	 * Starts a server and creates the tables of the others.
+	 * Starts a server and creates the tables for the other libraries.
 	 * @param server the kind of database
-	 * @param time its type for a time with microseconds
+	 * @param time its column type for a timestamp with microsecond precision
 	 */
 	DatabaseUnderTest(DatabaseServer server, String time) throws SQLException {
 		server.assumePresent();

@@ -19,7 +19,7 @@ import io.etcd.jetcd.Client;
  */
 final class EtcdUnderTest extends ServerUnderTest {
 
-	/** Longer than any run, so that nobody has to renew it. */
+	/** Longer than any run, so that it never needs to be renewed. */
 	private static final Duration LEASE = Duration.ofHours(1);
 
 	EtcdUnderTest() {
@@ -46,8 +46,8 @@ final class EtcdUnderTest extends ServerUnderTest {
 	}
 
 	/**
-	 * Returns the lock of etcd itself. Its owner is a lease, so each caller needs one.
-	 * Leases are reused and never renewed, which is the best case for this lock.
+	 * Returns etcd's native lock. Its owner is a lease, so each caller needs one. Leases
+	 * are reused and never renewed, which is the best case for this lock.
 	 */
 	@Override
 	protected Lock open(String rival, String url) {

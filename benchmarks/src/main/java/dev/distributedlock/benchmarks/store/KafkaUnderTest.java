@@ -34,7 +34,7 @@ final class KafkaUnderTest extends StoreUnderTest {
 
 	private static final Duration POLL = Duration.ofSeconds(1);
 
-	/** The limit for an election, including the time until the leader before resigns. */
+	/** The election timeout, including the time until the previous leader resigns. */
 	private static final Duration ELECTION = Duration.ofMinutes(1);
 
 	private final int brokers = Settings.number("brokers", 3);
@@ -42,8 +42,9 @@ final class KafkaUnderTest extends StoreUnderTest {
 	private final String servers;
 
 	KafkaUnderTest() throws Exception {
-		// With a separate controller: several combined nodes lose theirs soon after the
-		// start, and then no topic can be created, not even that of consumer groups.
+		// Uses a separate controller. Several combined nodes lose their controller soon
+		// after startup, and then no topic can be created, not even the internal one for
+		// consumer groups.
 		KafkaClusterTestKit cluster = closing(
 				new KafkaClusterTestKit.Builder(new TestKitNodes.Builder().setCombined(false)
 					.setNumBrokerNodes(this.brokers)
@@ -118,9 +119,9 @@ final class KafkaUnderTest extends StoreUnderTest {
 	}
 
 	/**
-	 * Notices when a consumer becomes the leader.
+	 * Detects when a consumer becomes the leader.
 	 *
-	 * @param leads completed then
+	 * @param leads completed when the consumer becomes the leader
 	 */
 	private record Assignment(CompletableFuture<@Nullable Void> leads) implements ConsumerRebalanceListener {
 

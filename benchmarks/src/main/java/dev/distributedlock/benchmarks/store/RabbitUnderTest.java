@@ -49,9 +49,10 @@ final class RabbitUnderTest extends StoreUnderTest {
 	}
 
 	/**
-	 * Locks a key by a queue of that name that is exclusive to a connection. The server
-	 * tells nobody when it is free again, so others ask after a millisecond. The threads
-	 * of this connection take turns, because it excludes none of them.
+	 * Locks a key by declaring an exclusive queue with that name. The server sends no
+	 * notification when the queue is deleted, so other clients poll every millisecond.
+	 * The threads that share a connection take turns, because the queue does not exclude
+	 * them from each other.
 	 */
 	private static final class ExclusiveQueues implements Lock {
 
@@ -77,7 +78,7 @@ final class RabbitUnderTest extends StoreUnderTest {
 
 		private boolean declare(String key) {
 			try {
-				// The server has closed the channel of an attempt that it has refused.
+				// The server has closed the channel of an attempt that it has rejected.
 				if (!this.channel.isOpen()) {
 					this.channel = this.connection.createChannel();
 				}

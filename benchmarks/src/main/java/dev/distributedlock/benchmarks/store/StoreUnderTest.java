@@ -29,13 +29,15 @@ public abstract class StoreUnderTest implements AutoCloseable {
 	/** All names, in the order of their tables. */
 	public static final String NAMES = "postgresql,mariadb,mongodb,etcd,zookeeper,kafka,rabbitmq,raft";
 
-	/** How long to wait for an answer, because a slow machine must not end a run. */
+	/**
+	 * The response timeout, which is long so that a slow machine does not abort a run.
+	 */
 	static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	/** What to close, the last opened first. */
 	private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-	/** Starts a server and connects nobody. */
+	/** Starts a server without connecting any client. */
 	public static StoreUnderTest start(String name) throws Exception {
 		return switch (name) {
 			case "redis" -> new RedissonUnderTest();
@@ -60,7 +62,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 	/** Opens an instance of our store. */
 	public abstract LockStore open() throws Exception;
 
-	/** Returns whether a new instance has to read a log before it answers. */
+	/** Returns whether a new instance has to read a log before it responds. */
 	public boolean isLog() {
 		return false;
 	}
@@ -96,7 +98,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 		return opened;
 	}
 
-	/** Waits for an answer. */
+	/** Waits for a response. */
 	public static <T> T answer(Future<T> future) {
 		try {
 			return future.get();

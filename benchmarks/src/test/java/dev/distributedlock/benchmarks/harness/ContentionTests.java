@@ -76,7 +76,7 @@ class ContentionTests {
 		}, Duration.ZERO, 60_000)).withMessageContaining("tested").havingRootCause().withMessage("out of order");
 	}
 
-	/** The JVM may stand still for a whole run, which then shows nothing. */
+	/** The JVM may be paused for a whole run, which then shows nothing. */
 	private static Tally runUntil(Predicate<Tally> enough, Lock lock, Duration section, long millis) {
 		return Awaitility.await("a run that shows something")
 			.atMost(1, TimeUnit.MINUTES)

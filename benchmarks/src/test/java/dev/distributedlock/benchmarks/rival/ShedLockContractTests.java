@@ -62,8 +62,8 @@ class ShedLockContractTests extends AbstractLockProviderIntegrationTest {
 	}
 
 	/**
-	 * The original looks 100 ms after the least time, which is too early on a slow
-	 * machine. This is later, but still before the lease ends.
+	 * The original checks 100 ms after the minimum hold time, which is too early on a
+	 * slow machine. This is later, but still before the lease ends.
 	 */
 	@Override
 	protected void doTestShouldLockAtLeastFor(int sleepForMs) throws InterruptedException {

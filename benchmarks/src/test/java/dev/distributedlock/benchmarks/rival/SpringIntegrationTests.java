@@ -92,7 +92,7 @@ class SpringIntegrationTests {
 			}
 			LockRegistryLeaderInitiator leader = awaitLeader(candidates);
 			leader.stop();
-			// It may call itself the leader for a moment longer.
+			// It may report itself as the leader for a moment longer.
 			awaitLeader(candidates.stream().filter((candidate) -> candidate != leader).toList());
 		}
 		finally {

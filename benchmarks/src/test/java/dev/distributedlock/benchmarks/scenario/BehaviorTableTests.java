@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link BehaviorTable}, and that the page shows its rows.
+ * Tests for {@link BehaviorTable}, and that the guide shows its rows.
  */
 @Tag("merge")
 class BehaviorTableTests {
