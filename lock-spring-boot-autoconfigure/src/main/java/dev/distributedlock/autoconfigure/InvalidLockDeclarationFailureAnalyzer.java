@@ -13,7 +13,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains lock declarations that cannot work.
+ * Failure analyzer for invalid lock declarations.
  */
 final class InvalidLockDeclarationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidLockDeclarationException> {
 
@@ -36,7 +36,7 @@ final class InvalidLockDeclarationFailureAnalyzer extends AbstractFailureAnalyze
 				mistake.subject(), mistake.reason());
 	}
 
-	/** Returns each action once, after the numbers of all its mistakes. */
+	/** Returns each action once, prefixed with the numbers of the errors that it fixes. */
 	private static String actions(List<Mistake> mistakes) {
 		Map<String, String> numbers = numbers(mistakes).boxed()
 			.collect(Collectors.groupingBy((i) -> mistakes.get(i - 1).action(), LinkedHashMap::new,

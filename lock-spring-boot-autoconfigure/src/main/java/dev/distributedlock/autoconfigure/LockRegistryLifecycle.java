@@ -45,7 +45,7 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 	@Override
 	public void stop() {
 		if (!this.context.isClosed()) {
-			// The context may be started again, which a closed registry cannot.
+			// The context can be restarted, but a closed registry cannot.
 			return;
 		}
 		this.running = false;

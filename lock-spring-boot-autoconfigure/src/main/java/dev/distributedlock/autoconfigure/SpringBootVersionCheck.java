@@ -16,7 +16,7 @@ import org.springframework.core.Ordered;
 
 /**
  * Fails startup unless the modules on the class path support the application's version of
- * Spring Boot. Otherwise, auto-configurations would back off without a message, and
+ * Spring Boot. Otherwise, auto-configurations would back off silently, and
  * before Spring Boot 2.7, annotated methods would run without their locks. It is an
  * initializer because these versions do not find the auto-configurations.
  */
@@ -24,7 +24,7 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 
 	private static final String BOOT_3 = "dev.distributedlock.boot3.";
 
-	/** The modules that may need Spring Boot 4, by the names of their packages. */
+	/** The modules that may need Spring Boot 4, by package name. */
 	private static final Pattern MODULE = Pattern
 		.compile("dev\\.distributedlock\\.(?:store\\.(\\w+)|idempotency)\\..*");
 

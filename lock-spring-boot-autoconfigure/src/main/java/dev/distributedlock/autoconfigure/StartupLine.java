@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * Logs one line at start-up with the store, its address, the name of this instance and
+ * Logs one line at startup with the store, its address, the name of this instance and
  * the declared locks. Does not wait for the store.
  */
 final class StartupLine {
@@ -73,9 +73,9 @@ final class StartupLine {
 			.distinct()
 			.sorted()
 			.toList();
-		// Others may be used in code.
+		// Other names may be used programmatically.
 		this.configured.stream()
-			// As an environment variable has the name.
+			// The name as it appears in an environment variable.
 			.filter((name) -> names.stream()
 				.map(LockSettings::canonicalName)
 				.noneMatch(LockSettings.canonicalName(name)::equals))

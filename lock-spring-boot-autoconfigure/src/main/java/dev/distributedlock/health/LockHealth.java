@@ -35,8 +35,8 @@ public final class LockHealth {
 
 	/**
 	 * Creates a health check.
-	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE can be}
-	 * @param monitor provides the held and awaited locks
+	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE supports probing}
+	 * @param monitor provides the held locks and the pending acquisitions
 	 * @param details provides further details
 	 * @param timeout how long a call waits for the store
 	 */
@@ -49,7 +49,7 @@ public final class LockHealth {
 	}
 
 	/**
-	 * Probes the store and waits for its response, at most for the timeout.
+	 * Probes the store and waits up to the timeout for its response.
 	 * @return the result
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the order of the auto-configurations. One of them can move others forward through
- * its own ordering. The one for R2DBC transactions is last only by its order: if it is
+ * its own ordering. The one for R2DBC transactions is last only because of its order value: if it is
  * moved forward, it finds no database.
  */
 class AutoConfigurationOrderTests {

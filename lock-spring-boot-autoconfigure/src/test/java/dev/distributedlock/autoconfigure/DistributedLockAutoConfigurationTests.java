@@ -188,7 +188,7 @@ class DistributedLockAutoConfigurationTests {
 				.hasMessageContaining("distributed-lock.hand-over.max-time"));
 	}
 
-	/** With other values, the conditions would leave out the advice without a word. */
+	/** With other values, the conditions would silently omit the advice. */
 	@ParameterizedTest
 	@ValueSource(strings = { "distributed-lock.enabled", "distributed-lock.events.enabled" })
 	void switchMustBeTrueOrFalseAlsoWithARegistryOfTheApplication(String property) {

@@ -16,7 +16,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the secret of fingerprints.
+ * Tests for the fingerprint secret.
  */
 class FingerprintSecretTests {
 

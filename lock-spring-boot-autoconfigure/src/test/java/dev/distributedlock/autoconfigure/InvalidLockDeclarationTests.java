@@ -43,7 +43,7 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that invalid declarations prevent the start, and that the failure explains the
+ * Tests that invalid declarations fail at startup, and that the failure explains the
  * location, the problem, the reason and the fix.
  */
 class InvalidLockDeclarationTests {
@@ -435,7 +435,7 @@ class InvalidLockDeclarationTests {
 
 	}
 
-	/** Spring 6 took this attribute for an alias. */
+	/** Spring 6 treated this attribute as an alias. */
 	@Retention(RetentionPolicy.RUNTIME)
 	@DistributedLock(name = "orders")
 	@interface Exclusive {

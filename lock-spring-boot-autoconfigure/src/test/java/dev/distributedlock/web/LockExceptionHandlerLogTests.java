@@ -34,7 +34,7 @@ class LockExceptionHandlerLogTests {
 	}
 
 	/**
-	 * The card was charged before the lock was refused, so the client must not repeat it.
+	 * The card was charged before the lock was rejected, so the client must not retry.
 	 */
 	@Test
 	void exceptionOfTheApplicationIsNotAnsweredAsUnprocessed() throws Exception {

@@ -27,8 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the last {@value #SIZE} lock events of this instance for the
- * {@link LockEventsEndpoint}. Recording an event takes one small object and no lock; its
- * texts are created when it is read.
+ * {@link LockEventsEndpoint}. Recording an event allocates one small object and takes no lock; its strings are created when it is read.
  */
 final class LockEventRing implements LockListener {
 
@@ -78,7 +77,7 @@ final class LockEventRing implements LockListener {
 
 	@Override
 	public void notAcquired(LockRequest request, DistributedLockException failure, Duration waited) {
-		// The exception itself is not kept, as its stack trace takes much memory.
+		// The exception itself is not kept, as its stack trace uses a lot of memory.
 		LockHolder holder = (failure instanceof LockBusyException timeout) ? timeout.holder().orElse(null) : null;
 		boolean skipped = holder != null && Duration.ZERO.equals(request.options().waitTime());
 		add(new Entry(this.clock.instant(), skipped ? "skipped" : "refused", request.name(), request.key(), null,
@@ -102,7 +101,7 @@ final class LockEventRing implements LockListener {
 	private void add(Entry entry) {
 		// Nothing between these steps can fail, so each number gets its event.
 		entry.number = this.newest.incrementAndGet();
-		// A thread that was paused here must not replace an event of the next round.
+		// A thread that was paused here must not replace an event that was written after the ring wrapped around.
 		this.entries.accumulateAndGet(slot(entry.number), entry, Entry::newer);
 	}
 
@@ -111,8 +110,7 @@ final class LockEventRing implements LockListener {
 	}
 
 	/**
-	 * Describes the events after a number, oldest first. A number that does not exist yet
-	 * stems from before a restart, so all events follow it.
+	 * Returns the events that follow the given sequence number, oldest first. A number that has not been assigned yet predates a restart, so all events are returned.
 	 */
 	LockEventsDescriptor after(long number, @Nullable String instance, LockKeyDisplay display) {
 		long end = this.newest.get();
@@ -121,7 +119,7 @@ final class LockEventRing implements LockListener {
 		while (last < end) {
 			Entry entry = this.entries.get(slot(last + 1));
 			if (entry == null || entry.number <= last) {
-				// Its thread is about to store it, so it belongs to the next answer.
+				// Its thread is about to store it, so it belongs to the next response.
 				break;
 			}
 			last++;

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Description of recent lock events of this instance. Durations and times are written as
- * ISO-8601 text.
+ * Description of recent lock events of this instance. Durations and times are written as ISO-8601 strings.
  *
  * @param instance the name of this instance, {@code null} if it has none
  * @param time the current time of this instance, from which a client can derive the clock
@@ -25,10 +24,10 @@ record LockEventsDescriptor(@Nullable String instance, Instant time, long last,
 	/**
 	 * Description of an event.
 	 *
-	 * @param number its number: 1 for the first event since the start
+	 * @param number the sequence number, 1 for the first event since startup
 	 * @param at when it happened
 	 * @param type {@code acquired}, {@code released}, {@code lost}, {@code refused}, or
-	 * {@code stale_write} if a resource has refused a write because a later holder had
+	 * {@code stale_write} if a resource has rejected a write because a later holder had
 	 * written to it
 	 * @param name the name of the lock
 	 * @param key the key of the lock or its fingerprint

@@ -16,8 +16,7 @@ import org.springframework.lang.Nullable;
  * shown as in the {@link LocksEndpoint}.
  */
 @Endpoint(id = "lockevents", defaultAccess = Access.READ_ONLY)
-// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
-// Spring.
+// Spring Boot 3 recognizes optional parameters only by Spring's deprecated @Nullable.
 @SuppressWarnings("deprecation")
 final class LockEventsEndpoint {
 
@@ -40,9 +39,9 @@ final class LockEventsEndpoint {
 	}
 
 	/**
-	 * Describes the events after a number.
-	 * @param after the number of the last event that is already known, {@code null} for
-	 * all events that are kept
+	 * Returns the events that follow the given sequence number.
+	 * @param after the sequence number of the last known event, {@code null} for
+	 * all retained events
 	 * @return the events
 	 */
 	@ReadOperation

@@ -16,8 +16,7 @@ import org.springframework.lang.Nullable;
  * Shows keys to authorized users only.
  */
 @EndpointWebExtension(endpoint = LockEventsEndpoint.class)
-// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
-// Spring.
+// Spring Boot 3 recognizes optional parameters only by Spring's deprecated @Nullable.
 @SuppressWarnings("deprecation")
 final class LockEventsEndpointWebExtension {
 
@@ -31,7 +30,7 @@ final class LockEventsEndpointWebExtension {
 	 * Creates an extension.
 	 * @param delegate the endpoint
 	 * @param showValues when to show keys
-	 * @param roles the roles that may see keys; empty for every authenticated user
+	 * @param roles the roles that may see keys; empty to allow all authenticated users
 	 */
 	LockEventsEndpointWebExtension(LockEventsEndpoint delegate, Show showValues, Set<String> roles) {
 		this.delegate = Objects.requireNonNull(delegate, "'delegate' must not be null");
@@ -40,10 +39,10 @@ final class LockEventsEndpointWebExtension {
 	}
 
 	/**
-	 * Describes the events after a number.
+	 * Returns the events that follow the given sequence number.
 	 * @param securityContext the security context of the caller
-	 * @param after the number of the last event that is already known, {@code null} for
-	 * all events that are kept
+	 * @param after the sequence number of the last known event, {@code null} for
+	 * all retained events
 	 * @return the events
 	 */
 	@ReadOperation

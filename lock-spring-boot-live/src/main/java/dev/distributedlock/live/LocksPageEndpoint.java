@@ -15,8 +15,7 @@ import org.springframework.core.io.ClassPathResource;
 
 /**
  * {@link WebEndpoint @WebEndpoint} that serves a live page of locks for a browser. The
- * page contains no data: it reads the endpoints {@code locks} and {@code lockevents} next
- * to it, with the rights of its user.
+ * page contains no data: it reads the sibling {@code locks} and {@code lockevents} endpoints with the user's permissions.
  */
 @WebEndpoint(id = "lockspage", defaultAccess = Access.READ_ONLY)
 final class LocksPageEndpoint {
@@ -51,7 +50,7 @@ final class LocksPageEndpoint {
 	private static String read() {
 		ClassPathResource page = new ClassPathResource(LOCATION, LocksPageEndpoint.class.getClassLoader());
 		try {
-			// A browser also hashes the text with these line ends.
+			// Browsers normalize line endings the same way before hashing.
 			return page.getContentAsString(StandardCharsets.UTF_8).replace("\r\n", "\n");
 		}
 		catch (IOException ex) {
@@ -60,8 +59,7 @@ final class LocksPageEndpoint {
 	}
 
 	/**
-	 * Inserts a policy that allows the page's own style and script only. It is part of
-	 * the page since an operation cannot set headers.
+	 * Inserts a Content Security Policy that allows only the page's own style and script. It is embedded in the page because an endpoint operation cannot set headers.
 	 */
 	private static String withPolicy(String page, String origins) {
 		return page.replace("{policy}",

@@ -11,7 +11,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param instances Origins of the instances whose holds and waiters the page shows in
  * full, such as 'https://shop-2:8080'. The browser reads their endpoints directly, so
- * they must allow CORS requests. Other instances are only sampled in the store.
+ * they must allow CORS requests. Other instances are only sampled from the store.
  */
 @ConfigurationProperties("management.endpoint.lockspage")
 record LocksPageProperties(@DefaultValue List<URI> instances) {

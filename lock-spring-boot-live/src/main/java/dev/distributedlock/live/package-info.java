@@ -1,6 +1,5 @@
 /**
- * A page of Actuator that shows the locks of all instances, and the feed of events behind
- * it.
+ * An Actuator page that shows the locks of all instances, and the event feed behind it.
  */
 @Internal
 @NullMarked

@@ -245,7 +245,7 @@ class LivePageIntegrationTests {
 	private record Browser(Process process, WebSocket page, BlockingQueue<String> answers) implements AutoCloseable {
 
 		static Browser open(String program) throws IOException {
-			// Stays: other processes of the browser still write to it at the end.
+			// Not deleted: other processes of the browser still write to it at the end.
 			Path folder = Files.createTempDirectory("chromium-");
 			Process process = new ProcessBuilder(program, "--headless=new", "--no-sandbox", "--disable-gpu",
 					"--user-data-dir=" + folder, "--remote-debugging-port=0", "about:blank")
@@ -277,13 +277,13 @@ class LivePageIntegrationTests {
 			await("!window.previous && document.getElementById('state').innerText", "UP");
 		}
 
-		/** Returns the answer of the browser, which contains the value. */
+		/** Returns the browser's response, which contains the value. */
 		String evaluate(String expression) {
 			String escaped = expression.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
 			return send("Runtime.evaluate", "{\"expression\":\"" + escaped.replaceAll("[\t\r]", " ") + "\"}");
 		}
 
-		/** Presses and releases a key that types a text, or none. */
+		/** Presses and releases a key that may or may not type a character. */
 		void press(String key, int code, String text) {
 			for (String type : List.of(text.isEmpty() ? "rawKeyDown" : "keyDown", "keyUp")) {
 				send("Input.dispatchKeyEvent",
@@ -321,7 +321,7 @@ class LivePageIntegrationTests {
 
 	}
 
-	/** Joins the parts of each answer. */
+	/** Joins the parts of each response. */
 	private static final class Answers implements WebSocket.Listener {
 
 		private final BlockingQueue<String> answers;

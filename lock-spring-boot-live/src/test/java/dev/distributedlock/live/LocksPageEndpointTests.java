@@ -97,7 +97,7 @@ class LocksPageEndpointTests {
 
 	/**
 	 * Tests the ratios of the Web Content Accessibility Guidelines, level AA: 4.5 for
-	 * text, 3 for what is drawn.
+	 * text, 3 for graphics.
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -157,10 +157,10 @@ class LocksPageEndpointTests {
 		String browser = browser();
 		try (ConfigurableApplicationContext context = start(WebApplicationType.SERVLET)) {
 			context.getBean(FixedLocks.class).contend("<u>orders</u>", "alice");
-			// Stays: other processes of the browser still write to it at the end.
+			// Not deleted: other processes of the browser still write to it at the end.
 			Path folder = Files.createTempDirectory("chromium-");
 			Path dom = folder.resolve("dom.html");
-			// Virtual time stands still while the page waits for an answer.
+			// Virtual time is paused while the page waits for a response.
 			Process process = new ProcessBuilder(browser, "--headless=new", "--no-sandbox", "--disable-gpu",
 					"--user-data-dir=" + folder.resolve("profile"), "--virtual-time-budget=10000", "--dump-dom",
 					address(context))

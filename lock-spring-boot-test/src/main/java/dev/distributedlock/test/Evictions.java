@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes locks away from the application while it holds them.
+ * Revokes locks while the application holds them.
  */
 final class Evictions {
 
@@ -56,7 +56,7 @@ final class Evictions {
 	private void takeAway(LockLease lease) {
 		this.store.evict(lease.key(), lease.token());
 		try {
-			// Asks the store, and so detects the loss immediately.
+			// Queries the store and therefore detects the loss immediately.
 			lease.extend(LockOptions.MIN_LEASE);
 		}
 		catch (LockLostException | IllegalStateException ex) {

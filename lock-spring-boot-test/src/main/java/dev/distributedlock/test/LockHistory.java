@@ -58,7 +58,7 @@ final class LockHistory implements LockListener {
 			.add("lock '" + lease.name() + "', acquired by thread '" + acquirer + "' and closed by '" + closer + "'");
 	}
 
-	/** Returns the leases that another thread closed without a detach, for messages. */
+	/** Returns the leases that another thread closed without their being detached, for use in messages. */
 	List<String> closedElsewhere() {
 		return this.closedElsewhere.stream().distinct().toList();
 	}
@@ -75,7 +75,7 @@ final class LockHistory implements LockListener {
 		return List.copyOf(this.waiting);
 	}
 
-	/** Returns the leases that are held, without those of nested acquisitions. */
+	/** Returns the leases that are held, excluding nested acquisitions. */
 	synchronized List<LockLease> leases() {
 		return this.entries.stream().filter(Entry::isHeld).map((entry) -> entry.lease).toList();
 	}

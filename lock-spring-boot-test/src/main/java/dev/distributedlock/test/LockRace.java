@@ -17,7 +17,7 @@ import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs competing calls of a method and checks whether two callers are ever inside at the
+ * Calls a method concurrently and checks whether two callers are ever inside it at the
  * same time.
  *
  * <pre>
@@ -25,11 +25,9 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The race observes the method behind the bean's advice. A caller that enters stays for a
- * moment ({@link #lingering}), so that a second caller that could enter does so. Without
+ * moment ({@link #lingering}), which gives a second caller time to enter if nothing prevents it. Without
  * a lock, practically every run finds the overlap, even in methods that take a
- * microsecond. Calls of {@code CompletionStage} methods are inside until the stage is
- * complete. If the method returns a publisher, the call must subscribe to it and wait for
- * its end.
+ * microsecond. A call to a method that returns a {@code CompletionStage} counts as inside until the stage completes. If the method returns a publisher, the call must subscribe to it and wait for it to terminate.
  *
  * @param <T> the type of the bean
  */
@@ -61,10 +59,9 @@ public final class LockRace<T> {
 	}
 
 	/**
-	 * Runs a race for code that locks programmatically and marks the section itself.
-	 * @param callers how many compete, at least two
-	 * @param call what each of them does; it must call {@link Section#enter()} under its
-	 * lock
+	 * Runs a race for code that locks programmatically and marks the critical section itself.
+	 * @param callers the number of concurrent callers, at least two
+	 * @param call the action of each caller; it must call {@link Section#enter()} while holding the lock
 	 * @return the result
 	 */
 	public static LockRaceResult byHand(int callers, Call<Section> call) {
@@ -80,9 +77,9 @@ public final class LockRace<T> {
 	}
 
 	/**
-	 * Returns a race in which callers stay inside for another time.
-	 * @param linger the time; default 20 ms. A shorter time is faster if many callers
-	 * enter one after the other, a longer one finds overlaps of callers that take time to
+	 * Returns a race in which callers stay inside for the given time.
+	 * @param linger the time to stay inside; default 20 ms. A shorter time is faster if many callers
+	 * enter one after the other; a longer one finds overlaps of callers that take time to
 	 * reach the section
 	 * @return the race
 	 */
@@ -91,7 +88,7 @@ public final class LockRace<T> {
 	}
 
 	/**
-	 * Returns a race with another time limit.
+	 * Returns a race with the given timeout.
 	 * @param timeout the time after which an unfinished caller is an error; default 30 s
 	 * @return the race
 	 */
@@ -101,8 +98,8 @@ public final class LockRace<T> {
 
 	/**
 	 * Runs the race. All callers start at the same time, each on its own thread.
-	 * @param callers how many compete, at least two
-	 * @param call what each of them does
+	 * @param callers the number of concurrent callers, at least two
+	 * @param call the action of each caller
 	 * @return the result
 	 */
 	public LockRaceResult run(int callers, Call<T> call) {
@@ -111,8 +108,8 @@ public final class LockRace<T> {
 
 	/**
 	 * Runs the race with callers that do different things.
-	 * @param callers how many compete, at least two
-	 * @param call what each of them does; receives the number of the caller, from zero
+	 * @param callers the number of concurrent callers, at least two
+	 * @param call the action of each caller; receives the zero-based index of the caller
 	 * @return the result
 	 */
 	public LockRaceResult run(int callers, NumberedCall<T> call) {
@@ -212,7 +209,7 @@ public final class LockRace<T> {
 	}
 
 	/**
-	 * The action of each caller, depending on its number.
+	 * The action of each caller, depending on its index.
 	 *
 	 * @param <T> the type of the bean
 	 */
@@ -222,7 +219,7 @@ public final class LockRace<T> {
 		/**
 		 * Runs the action.
 		 * @param bean the bean
-		 * @param caller the number of the caller, from zero
+		 * @param caller the zero-based index of the caller
 		 * @throws Throwable any failure; it is added to the
 		 * {@link LockRaceResult#failures()}
 		 */
@@ -230,7 +227,7 @@ public final class LockRace<T> {
 
 	}
 
-	/** The section that a programmatic lock guards. */
+	/** The critical section that a programmatic lock guards. */
 	@FunctionalInterface
 	public interface Section {
 
@@ -243,7 +240,7 @@ public final class LockRace<T> {
 
 	}
 
-	/** The stay of a caller in a {@link Section}. */
+	/** A handle for a caller that is inside a {@link Section}. */
 	@FunctionalInterface
 	public interface Inside extends AutoCloseable {
 

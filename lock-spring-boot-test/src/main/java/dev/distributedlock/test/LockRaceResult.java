@@ -5,9 +5,9 @@ import java.util.List;
 /**
  * The result of a {@link LockRace}.
  *
- * @param callers how many competed
- * @param failures the exceptions of the calls, in the order of the callers
- * @param entries how often a caller entered
+ * @param callers the number of concurrent callers
+ * @param failures the exceptions thrown by the calls, in caller order
+ * @param entries the number of times a caller entered
  * @param insideTogether the largest group of callers that were inside at the same time
  * @param subject what they competed for
  */

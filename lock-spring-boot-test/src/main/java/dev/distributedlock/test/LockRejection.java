@@ -6,7 +6,7 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockKey;
 
 /**
- * A lock that the application asked for and did not get.
+ * A lock that the application requested but did not acquire.
  *
  * @param name the name of the lock
  * @param key the identity of the lock

@@ -28,8 +28,8 @@ public final class LockUsesAssert extends AbstractAssert<LockUsesAssert, List<Lo
 	}
 
 	/**
-	 * Verifies how often the lock was acquired.
-	 * @param expected how often
+	 * Verifies how many times the lock was acquired.
+	 * @param expected the expected number of acquisitions
 	 * @return this
 	 */
 	public LockUsesAssert times(int expected) {
@@ -57,7 +57,7 @@ public final class LockUsesAssert extends AbstractAssert<LockUsesAssert, List<Lo
 	}
 
 	/**
-	 * Verifies that the lock is held now.
+	 * Verifies that the lock is currently held.
 	 * @return this
 	 */
 	public LockUsesAssert stillHeld() {

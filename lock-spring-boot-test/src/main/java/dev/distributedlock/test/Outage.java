@@ -1,7 +1,7 @@
 package dev.distributedlock.test;
 
 /**
- * A time during which the application cannot reach the store. Other instances can, and
+ * A period during which the application cannot reach the store. Other instances still can, and
  * leases continue to expire in the store.
  */
 @FunctionalInterface

@@ -14,15 +14,14 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * A lock held by another instance of the application. The other instance renews it until
- * the lock is {@linkplain #release() released} or the instance {@linkplain #crash()
- * dies}.
+ * the lock is {@linkplain #release() released} or the instance {@linkplain #crash() crashes}.
  */
 public final class RemoteHolder implements AutoCloseable {
 
 	/** The name of the other instance, as shown in messages and by the endpoint. */
 	public static final String INSTANCE = "elsewhere";
 
-	/** How long the lock lasts after the other instance has died. */
+	/** How long the lock lasts after the other instance has crashed. */
 	public static final Duration LEASE = Duration.ofSeconds(30);
 
 	private static final AtomicInteger numbers = new AtomicInteger();
@@ -88,7 +87,7 @@ public final class RemoteHolder implements AutoCloseable {
 	}
 
 	/**
-	 * Lets the other instance die without releasing the lock, which then lasts for the
+	 * Simulates a crash of the other instance. The lock is not released and remains held for the
 	 * rest of its {@linkplain #LEASE lease}; see {@link TestLocks#advance(Duration)}.
 	 */
 	public void crash() {
@@ -102,7 +101,7 @@ public final class RemoteHolder implements AutoCloseable {
 	}
 
 	private static <T> T answer(CompletionStage<T> stage) {
-		// The store in memory answers immediately.
+		// The in-memory store responds immediately.
 		CompletableFuture<T> answer = stage.toCompletableFuture();
 		return answer.join();
 	}

@@ -8,8 +8,7 @@ import java.util.concurrent.TimeUnit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
 /**
- * The callers inside the guarded section. A caller that enters stays for a moment, so
- * that another one that could enter does so, however short the section is.
+ * The callers inside the guarded section. A caller that enters stays for a moment, which gives another caller time to enter, no matter how short the section is.
  */
 final class Sections {
 
@@ -31,7 +30,7 @@ final class Sections {
 	/**
 	 * Enters the section.
 	 * @param who the name of the caller
-	 * @throws InterruptedException if interrupted; the caller has not entered then
+	 * @throws InterruptedException if interrupted; in that case the caller has not entered
 	 */
 	void enter(String who) throws InterruptedException {
 		entering(who);
@@ -56,7 +55,7 @@ final class Sections {
 		this.inside.remove(who);
 	}
 
-	/** Returns how often a caller entered. */
+	/** Returns how many times a caller entered. */
 	synchronized int entered() {
 		return this.entered;
 	}

@@ -13,7 +13,7 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The faults between the application and the store.
+ * The faults injected between the application and the store.
  */
 final class StoreFaults {
 
@@ -42,7 +42,7 @@ final class StoreFaults {
 		this.cutOff = false;
 	}
 
-	/** Runs a command of the store, with the faults that are planned for it. */
+	/** Runs a store command, injecting the faults that are planned for it. */
 	<T> CompletionStage<T> around(Supplier<CompletionStage<T>> command, StoreOperation... operations) {
 		if (isCutOff()) {
 			return failed("The store cannot be reached: the test disconnected it", true);
@@ -74,10 +74,10 @@ final class StoreFaults {
 	/** How an operation fails. */
 	enum Kind {
 
-		/** The store does not run the operation, and repeating it would not help. */
+		/** The store does not run the operation, and retrying it would not help. */
 		REFUSED,
 
-		/** The store runs the operation, but its answer is lost. */
+		/** The store runs the operation, but its response is lost. */
 		REPLY_LOST
 
 	}

@@ -19,7 +19,7 @@ import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
- * The store in memory as the application sees it, with the faults that a test requests.
+ * The in-memory store as the application sees it, with the faults that a test requests.
  */
 final class TestLockStore extends DelegatingLockStore {
 
@@ -127,7 +127,7 @@ final class TestLockStore extends DelegatingLockStore {
 	}
 
 	/**
-	 * Ends a grant of the application, which learns of it with the next renewal, even if
+	 * Revokes a grant held by the application, which detects the loss at the next renewal, even if
 	 * it cannot reach the store.
 	 */
 	void evict(LockKey key, long token) {

@@ -19,9 +19,7 @@ import dev.distributedlock.support.LockTemplate;
 import org.assertj.core.api.AssertProvider;
 
 /**
- * Controls the environment of the locks of an application under test: their store, the
- * other instances, the network and the clock. A bean in tests with
- * {@link AutoConfigureTestLocks}.
+ * Controls the lock environment of an application under test: the store, the other instances, the network and the clock. Available as a bean in tests annotated with {@link AutoConfigureTestLocks}.
  *
  * <pre>
  * &#64;Test
@@ -36,8 +34,7 @@ import org.assertj.core.api.AssertProvider;
  * }
  * </pre>
  *
- * Locks are named as in their annotation: a name and the value of the key, a name alone,
- * or a key alone. The clock runs by itself and can be advanced; leases, renewals and wait
+ * Locks are identified as in their annotation: by a name and a key value, by a name alone, or by a key alone. The clock runs in real time and can also be advanced manually; leases, renewals and wait
  * times all use it.
  */
 public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoCloseable {
@@ -70,9 +67,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Returns a registry for code that is tested without an application context. In a
-	 * context the application has a registry of its own.
-	 * @return the registry, always the same
+	 * Returns a registry for code that is tested without an application context. In an application context, the application has its own registry.
+	 * @return the registry, which is the same instance on every call
 	 */
 	public LockRegistry registry() {
 		return this.registry;
@@ -99,10 +95,10 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Lets another instance hold a lock. The other instance renews the lock until it
-	 * releases it, {@linkplain RemoteHolder#crash() dies}, or the test ends.
+	 * Simulates another instance holding a lock. The other instance renews the lock until it
+	 * releases it, {@linkplain RemoteHolder#crash() crashes}, or the test ends.
 	 * @param name the name of the lock, or its key if it has no name
-	 * @param keyParts the value of its key, none if there is one lock of that name
+	 * @param keyParts the value of its key, empty if the lock has no key
 	 * @return the hold
 	 * @throws IllegalStateException if the lock is held
 	 */
@@ -111,7 +107,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Lets another instance hold a lock, possibly together with others, as a reader or
+	 * Simulates another instance holding a lock, possibly together with others, as a reader or
 	 * with a permit.
 	 * @param request the request of the other instance; its options are not used
 	 * @return the hold
@@ -124,9 +120,9 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Takes a lock away from the application while it is held. The store forgets the
-	 * lock, and the holder learns of the loss immediately, as after a pause that was
-	 * longer than the lease. A locked method that has run to its end then fails.
+	 * Revokes a lock while the application holds it. The store forgets the
+	 * lock, and the holder detects the loss immediately, as after a pause that was
+	 * longer than the lease. A locked method then fails even if it runs to completion.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key
 	 * @throws IllegalStateException if the application does not hold it
@@ -136,7 +132,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Takes a lock away from the application while it is held.
+	 * Revokes a lock while the application holds it.
 	 * @param key the identity of the lock
 	 * @throws IllegalStateException if the application does not hold it
 	 */
@@ -147,27 +143,26 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Lets the store refuse the next operation of a kind with a failure that is not
-	 * retryable. The caller gets a {@link dev.distributedlock.LockStoreException}.
-	 * @param operation the operation to refuse
+	 * Makes the next store operation of the given type fail with a non-retryable error. The caller gets a {@link dev.distributedlock.LockStoreException}.
+	 * @param operation the operation that should fail
 	 */
 	public void failNext(StoreOperation operation) {
 		failNext(operation, 1);
 	}
 
 	/**
-	 * Lets the store refuse the next operations of a kind.
-	 * @param operation the operation to refuse
-	 * @param times how many of them
+	 * Makes the next store operations of the given type fail.
+	 * @param operation the operation that should fail
+	 * @param times the number of operations that should fail
 	 */
 	public void failNext(StoreOperation operation, int times) {
 		this.trouble.next(operation, StoreFaults.Kind.REFUSED, times);
 	}
 
 	/**
-	 * Discards the answer to the next operation of a kind, after the store has run it.
-	 * The library then finds out the outcome.
-	 * @param operation the operation whose answer is lost
+	 * Discards the response to the next operation of the given type, after the store has run it.
+	 * The library then has to determine the outcome.
+	 * @param operation the operation whose response is lost
 	 */
 	public void loseReply(StoreOperation operation) {
 		this.trouble.next(operation, StoreFaults.Kind.REPLY_LOST, 1);
@@ -192,26 +187,24 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Advances the clock, with everything that happens in that time: leases are renewed
-	 * or end, waiting callers try again and give up. All this is done when the method
+	 * Advances the clock, and runs everything that becomes due in that time: leases are renewed or expire, and waiting callers retry or time out. All this is done when the method
 	 * returns, except for work on the callers' own threads.
-	 * @param duration how long
+	 * @param duration the amount of time to advance the clock by
 	 */
 	public void advance(Duration duration) {
 		this.time.advance(duration);
 	}
 
 	/**
-	 * Advances the clock while the application is paused, as in a long garbage
-	 * collection. Locks with a shorter lease are lost. Other instances renew their locks.
-	 * @param duration how long
+	 * Advances the clock while the application is paused, as in a long GC pause. Locks with a shorter lease are lost. Other instances renew their locks.
+	 * @param duration the amount of time to advance the clock by
 	 */
 	public void stall(Duration duration) {
 		this.time.stall(duration);
 	}
 
 	/**
-	 * Lets every wait for a lock time out immediately, until the end of the test: the
+	 * Makes every wait for a lock time out immediately, until the end of the test: the
 	 * clock is advanced by the wait time, as far as needed. Intended for tests with one
 	 * caller; several competing callers would all give up.
 	 */
@@ -221,16 +214,16 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Returns the uses of locks by the application since the test began, in order.
-	 * @return the uses, without nested ones
+	 * @return the uses, excluding nested ones
 	 */
 	public List<LockUse> uses() {
 		return this.history.uses();
 	}
 
 	/**
-	 * Returns the locks that the application requested and did not get since the test
+	 * Returns the locks that the application requested but did not acquire since the test
 	 * began.
-	 * @return the refusals, in order
+	 * @return the rejections, in order
 	 */
 	public List<LockRejection> rejections() {
 		return this.history.rejections();
@@ -256,10 +249,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Resets what a test has set up, and clears the history: outages are healed, planned
-	 * failures are removed, other instances release their locks, and waits take their
-	 * time again. Locks that the test's own thread has not released are taken away, with
-	 * a warning. Runs after each test method, which fails if a lease was closed by
-	 * another thread than the one that acquired it without having been
+	 * failures are removed, other instances release their locks, and waits are no longer skipped. Locks that the test's own thread has not released are revoked with a warning. Runs after each test method. The test fails if a lease was closed by a thread other than the one that acquired it without having been
 	 * {@linkplain dev.distributedlock.LockLease#detach() detached}.
 	 */
 	public void reset() {
@@ -274,7 +264,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 		this.history.clear();
 	}
 
-	/** Returns the leases that another thread closed without a detach, for messages. */
+	/** Returns the leases that another thread closed without their being detached, for use in messages. */
 	List<String> closedElsewhere() {
 		return this.history.closedElsewhere();
 	}
@@ -287,7 +277,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 		return new TestLocksAssert(this);
 	}
 
-	/** Completes the releases that the library repeats for a while. */
+	/** Completes the releases that the library is still retrying. */
 	void settle() {
 		reset();
 		this.time.advance(RemoteHolder.LEASE);

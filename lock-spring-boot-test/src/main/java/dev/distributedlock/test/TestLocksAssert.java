@@ -60,7 +60,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	}
 
 	/**
-	 * Verifies that the application has requested a lock and not got it since the test
+	 * Verifies that the application has requested a lock but failed to acquire it since the test
 	 * began.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key
@@ -79,7 +79,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	}
 
 	/**
-	 * Verifies that the application holds a lock now.
+	 * Verifies that the application currently holds a lock.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key
 	 * @return this
@@ -132,7 +132,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	}
 
 	/**
-	 * Verifies that the application holds no lock now.
+	 * Verifies that the application currently holds no lock.
 	 * @return this
 	 */
 	public TestLocksAssert holdsNothing() {

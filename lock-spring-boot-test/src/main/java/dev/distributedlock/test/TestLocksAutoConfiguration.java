@@ -84,7 +84,7 @@ final class TestLocksAutoConfiguration {
 
 	/**
 	 * Replaces the stores that the application defines itself. Locks that name one of
-	 * them use the store of the test under that name.
+	 * them use the test store under that name.
 	 */
 	static final class OtherStores implements BeanDefinitionRegistryPostProcessor {
 

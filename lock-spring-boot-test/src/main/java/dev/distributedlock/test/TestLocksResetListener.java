@@ -13,8 +13,8 @@ import org.springframework.test.context.TestExecutionListener;
 
 /**
  * Resets {@link TestLocks} after each test method. Fails a test that leaves leases open
- * on its thread, from whatever registry, or whose leases are closed by other threads
- * without a detach.
+ * on its thread, from any registry, or whose leases are closed by other threads
+ * without being detached.
  */
 // The thread also runs later tests, including those of other contexts. They would appear
 // to hold the locks, and their transactions would be rolled back when such a lock is
@@ -25,7 +25,7 @@ final class TestLocksResetListener implements TestExecutionListener, Ordered {
 
 	@Override
 	public int getOrder() {
-		// Runs after the rollback of a test's transaction, which may release locks, and
+		// Runs after the test transaction is rolled back, which may release locks, and
 		// before @DirtiesContext closes the context, which releases forgotten leases.
 		return 3_500;
 	}
@@ -58,8 +58,7 @@ final class TestLocksResetListener implements TestExecutionListener, Ordered {
 	}
 
 	/**
-	 * Resets the locks, and returns the leases that other threads closed without a
-	 * detach.
+	 * Resets the locks, and returns the leases that other threads closed without being detached.
 	 */
 	private static List<String> reset(TestContext testContext) {
 		TestLocks locks = (testContext.hasApplicationContext())
@@ -77,7 +76,7 @@ final class TestLocksResetListener implements TestExecutionListener, Ordered {
 			lease.close();
 		}
 		catch (LockLostException ex) {
-			// Taken away by the reset.
+			// Revoked by the reset.
 		}
 	}
 

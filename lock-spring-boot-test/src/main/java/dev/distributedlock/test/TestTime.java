@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A clock that runs by itself and that a test can advance.
+ * A clock that runs in real time and that a test can advance.
  */
-// Each planned task has a time by this clock, and a timer in real time that fires if the
+// Each scheduled task has a due time on this clock, and a real-time timer that fires if the
 // clock is not advanced. The thread that removes the task from the plan runs it: either
 // the timer's thread, or the thread that advances the clock, which runs the tasks that
 // become due, each at its time and in order. The monitor guards the plan and is never
@@ -90,7 +90,7 @@ final class TestTime implements Timeline, AutoCloseable {
 			planned.timer = this.timer.schedule(() -> runInTime(planned), delay, TimeUnit.NANOSECONDS);
 		}
 		catch (RejectedExecutionException ex) {
-			// After the close, nothing runs any more.
+			// Nothing runs after the clock is closed.
 			take(planned);
 		}
 		return () -> take(planned);
@@ -134,7 +134,7 @@ final class TestTime implements Timeline, AutoCloseable {
 	/** Advances the clock; every task that becomes due runs at its time. */
 	void advance(Duration duration) {
 		advance(nanos() + duration.toNanos(), (planned) -> true, () -> false);
-		// What those tasks have planned for now, such as events for listeners.
+		// Runs what those tasks have scheduled for the current time, such as events for listeners.
 		advance(nanos(), (planned) -> true, () -> false);
 	}
 

@@ -1,6 +1,5 @@
 /**
- * Lock support for application tests: {@link dev.distributedlock.test.TestLocks} is the
- * store, the other instances and the clock; {@link dev.distributedlock.test.LockRace}
+ * Lock support for application tests: {@link dev.distributedlock.test.TestLocks} controls the store, the other instances and the clock; {@link dev.distributedlock.test.LockRace}
  * runs competing callers.
  */
 @NullMarked

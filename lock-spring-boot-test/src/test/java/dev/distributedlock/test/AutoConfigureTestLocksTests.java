@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.entry;
 
 /**
- * A whole application with test locks: what its locked methods do in a bad world.
+ * Tests how the locked methods of a whole application with test locks behave under faults.
  */
 @SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.store=redis")
 @AutoConfigureTestLocks

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * The race finds planted bugs, and nothing where there is none.
+ * Tests that the race finds planted bugs and reports no false positives.
  */
 @ExtendWith(SpringExtension.class)
 @ContextConfiguration
@@ -167,7 +167,7 @@ class LockRaceTests {
 			.withMessageContaining("frozen");
 	}
 
-	/** For callers that must meet although the machine is busy. */
+	/** For callers that must overlap even if the machine is busy. */
 	private static <T> LockRace<T> slowRace(T bean) {
 		return LockRace.on(bean).lingering(Duration.ofMillis(200));
 	}

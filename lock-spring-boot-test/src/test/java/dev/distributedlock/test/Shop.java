@@ -11,13 +11,13 @@ import dev.distributedlock.annotation.WhenBusy;
 import reactor.core.publisher.Mono;
 
 /**
- * What applications do with locks, right and wrong.
+ * Correct and incorrect uses of locks in an application.
  */
 class Shop {
 
 	private final List<String> paid = new ArrayList<>();
 
-	/** The mistake: two callers may be in here. */
+	/** Deliberate bug: two callers may be in here. */
 	void payUnlocked(String order) {
 		this.paid.add(order);
 	}
@@ -28,7 +28,7 @@ class Shop {
 		return this.paid.size();
 	}
 
-	/** The mistake: each call has a lock of its own. */
+	/** Deliberate bug: each call has a lock of its own. */
 	@DistributedLock(name = "calls", key = "#call")
 	public void payByCall(String order, int call) {
 		this.paid.add(order);

@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Each assertion holds when it should, and says enough when it does not.
+ * Tests that each assertion passes when it should, and has a useful message when it fails.
  */
 class TestLocksAssertTests {
 

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * How contexts are shared, reset and closed.
+ * Tests how contexts are shared, reset and closed.
  */
 class TestLocksContextTests {
 
@@ -52,7 +52,7 @@ class TestLocksContextTests {
 		ApplicationContext context = context(Closed.class);
 		TestLocks locks = context.getBean(TestLocks.class);
 		locks.holdElsewhere("orders", "42");
-		// Leaves a release behind that is repeated after the command timeout, in case the
+		// Leaves a release behind that is retried after the command timeout, in case the
 		// first attempt arrives later.
 		locks.loseReply(StoreOperation.ACQUIRE);
 		assertThat(context.getBean(Shop.class).pay("43")).isOne();

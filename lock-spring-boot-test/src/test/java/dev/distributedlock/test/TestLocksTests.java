@@ -105,7 +105,7 @@ class TestLocksTests {
 		this.locks.holdElsewhere("orders", 42);
 		CompletableFuture<Long> waiting = acquireInBackground();
 		Awaitility.await("the caller to wait").untilAsserted(() -> assertThat(this.locks).isWaitedFor("orders", 42));
-		// It may be between having begun to wait and waiting.
+		// The caller may have started its wait without being blocked yet.
 		Awaitility.await("the caller to give up").untilAsserted(() -> {
 			this.locks.advance(Duration.ofMinutes(5));
 			assertThat(waiting).isCompletedExceptionally();

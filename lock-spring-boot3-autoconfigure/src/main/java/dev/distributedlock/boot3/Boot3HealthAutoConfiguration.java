@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the health of the lock store on Spring
+ * {@link AutoConfiguration Auto-configuration} for the lock store health indicator on Spring
  * Boot 3.
  */
 @AutoConfiguration(afterName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration",

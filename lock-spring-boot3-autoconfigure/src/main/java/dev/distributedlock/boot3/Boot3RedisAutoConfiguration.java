@@ -20,11 +20,11 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} that reads the location of Redis from the
+ * {@link AutoConfiguration Auto-configuration} that reads the Redis address from the
  * {@link RedisConnectionDetails} of Spring Boot 3, which come from a service connection
  * or from {@code spring.data.redis.*}.
  */
-// Before the store, because the condition for the store no longer matches after it.
+// Ordered before the store, because the store condition no longer matches once the store is defined.
 @AutoConfiguration(after = RedisAutoConfiguration.class,
 		beforeName = "dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration")
 @ConditionalOnClass(RedisLocation.class)

@@ -1,6 +1,6 @@
 /**
  * Adapters for the APIs that differ between Spring Boot 3.5 and 4: health, Undertow,
- * error pages and the connection details of Redis. All other code is shared by both
+ * error pages and Redis connection details. All other code is shared by both
  * generations.
  */
 @Internal

@@ -7,7 +7,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.ErrorResponseException;
 
 /**
- * Thrown when the shop refuses a request: sold out, unknown product, stale token.
+ * Thrown when the shop rejects a request: sold out, unknown product, stale token.
  * Converted to a problem detail.
  */
 public final class RefusedException extends ErrorResponseException {
@@ -15,20 +15,20 @@ public final class RefusedException extends ErrorResponseException {
 	private static final long serialVersionUID = 1L;
 
 	/**
-	 * Creates the exception for a refused request.
+	 * Creates the exception for a rejected request.
 	 * @param status the status of the response
-	 * @param title the kind of refusal
-	 * @param detail what was refused, with the numbers
+	 * @param title the kind of rejection
+	 * @param detail what was rejected, including the relevant values
 	 */
 	public RefusedException(HttpStatus status, String title, String detail) {
 		this(status, title, detail, null);
 	}
 
 	/**
-	 * Creates the exception for a request that is refused because of a failure.
+	 * Creates the exception for a request that is rejected because of a failure.
 	 * @param status the status of the response
-	 * @param title the kind of refusal
-	 * @param detail what was refused, with the numbers
+	 * @param title the kind of rejection
+	 * @param detail what was rejected, including the relevant values
 	 * @param cause the failure
 	 */
 	public RefusedException(HttpStatus status, String title, String detail, @Nullable Throwable cause) {

@@ -29,7 +29,7 @@ final class Buyers {
 		this.instances = instances;
 	}
 
-	/** Let many buy at once, turn by turn through the instances. */
+	/** Sends many concurrent purchases, round-robin across the instances. */
 	List<Integer> buyAtOnce(int count, String path) {
 		return startBuying(count, path).stream().map((answer) -> answer.join().statusCode()).toList();
 	}

@@ -32,7 +32,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * What a test asks of one particular instance. The instances find this class because they
+ * Operations that a test invokes on one particular instance. The instances find this class because they
  * are started with the class path of the tests.
  */
 @RestController
@@ -73,7 +73,7 @@ final class Rehearsal {
 		}
 	}
 
-	/** Takes a lock away from its holder. */
+	/** Revokes a lock. */
 	@DeleteMapping
 	boolean revoke(@RequestParam String key, @RequestParam long token) {
 		return this.monitor.revokeGrant(LockKey.of(NAME, key), token);

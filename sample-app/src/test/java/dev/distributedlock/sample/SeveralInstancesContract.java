@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Several JVMs, one stock. The test itself opens the database first and so serves it to
- * all of them, so that killing an instance takes nothing away but that instance.
+ * all of them, so that killing an instance affects only that instance.
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
@@ -156,7 +156,7 @@ abstract class SeveralInstancesContract {
 		assertThat(holdUntilLost(buyers)).isGreaterThan(first);
 	}
 
-	/** Returns the token of the lock that was taken away. */
+	/** Returns the token of the lock that was revoked. */
 	private long holdUntilLost(Buyers buyers) {
 		CompletableFuture<HttpResponse<String>> holder = buyers.post(victim().uri(), "/rehearsal/loss?key=revoked", "");
 		// Messages reach a holder once it has renewed its lock.
@@ -170,7 +170,7 @@ abstract class SeveralInstancesContract {
 			.at("/stored/0/holders/0/instance")
 			.stringValue()).isEqualTo("shop-" + victim().uri().getPort());
 		assertThat(buyers.delete(survivor().uri(), "/rehearsal?key=revoked&token=" + token)).isEqualTo("true");
-		// Without messages, the next renewal finds out that the lock is gone.
+		// Without messages, the next renewal detects that the lock is gone.
 		assertThat(holder.join().body()).isIn("REVOKED", "NOT_HELD");
 		return token;
 	}
@@ -191,7 +191,7 @@ abstract class SeveralInstancesContract {
 			.satisfies((message) -> assertThat(message.split(", acquired by ", -1)).as(message).hasSize(4));
 	}
 
-	/** Starts the instance again that it has stopped, for the last test. */
+	/** Restarts the instance that it has stopped, for the last test. */
 	@Test
 	@Tag("proof")
 	@Order(Integer.MAX_VALUE - 1)
@@ -272,7 +272,7 @@ abstract class SeveralInstancesContract {
 	private CompletableFuture<HttpResponse<String>> holdByVictim(Buyers buyers, String time) {
 		CompletableFuture<HttpResponse<String>> answer = buyers.post(victim().uri(),
 				PRODUCT + "/purchases?holdFor=" + time, "");
-		// Not in the middle of that transaction: the database would wait for its end.
+		// Not in the middle of that transaction: the database would wait for it to end.
 		Awaitility.await("the victim has the lock and has read the stock, so that its token is in the database")
 			.atMost(Duration.ofSeconds(60))
 			.until(() -> buyers.get(victim().uri(), "/actuator/locks?name=stock").at("/held/0/token").asLong(0),

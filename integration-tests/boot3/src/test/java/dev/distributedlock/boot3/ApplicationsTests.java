@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.BDDMockito.given;
 
 /**
- * Tests of an application that has what only Spring Boot 3 offers.
+ * Tests for an application that uses features that only Spring Boot 3 has.
  */
 @SpringBootTest(classes = ApplicationsTests.Application.class, webEnvironment = WebEnvironment.RANDOM_PORT)
 @AutoConfigureTestLocks
@@ -57,7 +57,7 @@ class ApplicationsTests {
 		assertThat(this.payments.pay()).isEqualTo("mocked");
 	}
 
-	/** Spring Framework 7 would use the string of the value, and so another lock. */
+	/** Spring Framework 7 would use the value's string representation, and therefore a different lock. */
 	@Test
 	void stringOfAnOptionalIsNoKey() {
 		Optional<UUID> id = Optional.of(new UUID(0, 1));

@@ -30,13 +30,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that the shared modules use only what Spring Boot 3.5 and its libraries have,
- * also on paths that no other test takes.
+ * even on code paths that no other test takes.
  */
 class LinkageTests {
 
 	/**
-	 * The classes that may refer to what is missing, and the prefix of what they refer
-	 * to. Each is guarded by a condition or by a check for its presence.
+	 * The classes that may have unresolved references, and the prefix of those references. Each is guarded by a condition or by a check for its presence.
 	 */
 	private static final Map<String, String> GUARDED = Map.ofEntries(
 			Map.entry("LockHealthIndicator", "org/springframework/boot/health/"),

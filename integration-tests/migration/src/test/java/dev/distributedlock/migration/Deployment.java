@@ -93,7 +93,7 @@ final class Deployment implements AutoCloseable {
 
 	/**
 	 * Lets two instances update one row 20 times, and returns how many updates are
-	 * stored. In each of ten rounds, one of them stops before its commit until the other
+	 * stored. In each of ten rounds, one of them pauses before its commit until the other
 	 * one has read the row, waits for a lock, or has skipped its call. The result
 	 * therefore does not depend on timing.
 	 */

@@ -221,7 +221,7 @@ class DifferencesTests {
 
 	}
 
-	/** Stands for the response format of an application. */
+	/** Represents the response format of an application. */
 	interface Result {
 
 		static String error(int code) {

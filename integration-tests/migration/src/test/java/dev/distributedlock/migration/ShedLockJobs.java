@@ -48,7 +48,7 @@ final class ShedLockJobs {
 
 	}
 
-	/** Stands for the work of the jobs. */
+	/** Simulates the work of the jobs. */
 	static class Reports {
 
 		/** The work of the jobs that the current thread runs. */

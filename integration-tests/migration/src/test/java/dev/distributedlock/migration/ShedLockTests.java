@@ -157,7 +157,7 @@ class ShedLockTests {
 		return runs + " runs, " + stored + " stored";
 	}
 
-	/** Stands for the time until the next run. */
+	/** Simulates the time until the next run. */
 	private void endAllLocks() {
 		this.deployment.jdbc()
 			.sql("update shedlock set lock_until = '2000-01-01'; delete from distributed_lock")

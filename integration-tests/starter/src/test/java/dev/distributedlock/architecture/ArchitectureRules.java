@@ -96,7 +96,7 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * Module borders enforce most of this at compile time, but not within a module.
+	 * Module boundaries enforce most of this at compile time, but not within a module.
 	 */
 	ArchRule layersPointInward() {
 		return CompositeArchRule
@@ -120,7 +120,7 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * The floors of the house: the core without Spring, the library without Spring Boot,
+	 * The layers: the core without Spring, the library without Spring Boot,
 	 * the auto-configuration without stores, and the stores, which use Spring only to be
 	 * configured.
 	 */
@@ -238,7 +238,7 @@ final class ArchitectureRules {
 
 	/**
 	 * The exceptions poll on the calling thread: a database in its transaction, and a
-	 * store that is away when a job is due.
+	 * store that is unavailable when a job is due.
 	 */
 	ArchRule nobodySleeps() {
 		return ArchRuleDefinition.noClasses()
@@ -303,7 +303,7 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * Returns whether applications and stores of others may use a type.
+	 * Returns whether applications and third-party stores may use a type.
 	 * @param type the type
 	 * @return whether it is public and not marked as internal
 	 */

@@ -43,7 +43,7 @@ class ArchitectureTests {
 		assertThat(LIBRARY).noneMatch((type) -> type.getPackageName().startsWith(ROOT + ".architecture"));
 	}
 
-	/** Whoever forgets to mark a package adds it to the API. */
+	/** A package that is left unmarked becomes part of the API. */
 	@Test
 	void pageNamesThePackagesOfTheApi() throws IOException {
 		String page = Files.readString(Path.of("../../docs/compatibility.md"));

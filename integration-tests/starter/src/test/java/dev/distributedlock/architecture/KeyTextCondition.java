@@ -22,7 +22,7 @@ import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
 
 /**
- * Requires that a class does not convert a {@link LockKey} to text by itself. Keys may be
+ * Requires that a class does not convert a {@link LockKey} to a string by itself. Keys may be
  * personal data, and {@link LockKeyDisplay} decides how they are shown.
  */
 final class KeyTextCondition extends ArchCondition<JavaClass> {
@@ -53,7 +53,7 @@ final class KeyTextCondition extends ArchCondition<JavaClass> {
 
 	/**
 	 * Tracks keys from parameters, fields, methods and variables to the place where they
-	 * become text.
+	 * are converted to strings.
 	 */
 	private static final class KeyFollower extends MethodVisitor {
 

@@ -76,7 +76,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests whom the default limits on waiting callers serve and whom they reject, with
+ * Tests which callers are served and which are rejected under the default wait limits, with
  * Tomcat, Redis, HikariCP and PostgreSQL. Locks stay held until all callers wait, so no
  * result depends on timing.
  */
@@ -108,7 +108,7 @@ class DefaultWaitLimitsIntegrationTests {
 		Shop shop = bean(Shop.class);
 		assertAllServed(1_000, 1, this.threads, (i) -> shop.order(0));
 		assertAllServed(1_000, 1, this.threads, (i) -> {
-			// What a TaskDecorator does that copies the context of a request.
+			// Simulates a TaskDecorator that copies the request context.
 			RequestContextHolder.setRequestAttributes(new ServletRequestAttributes(new MockHttpServletRequest()));
 			shop.order(0);
 		});
@@ -132,7 +132,7 @@ class DefaultWaitLimitsIntegrationTests {
 		ExecutorService virtual = (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor")
 			.invoke(null);
 		assertAllServed(10_000, 100, virtual, (i) -> shop.order(i % 100));
-		// In waves, because each request takes two file descriptors of this process.
+		// In batches, because each request takes two file descriptors of this process.
 		for (int wave = 0; wave < 5; wave++) {
 			assertAllServedOverHttp(2_000, 100);
 		}
@@ -202,7 +202,7 @@ class DefaultWaitLimitsIntegrationTests {
 		held.forEach(LockLease::close);
 	}
 
-	/** The store in the database takes its connections from the same pool. */
+	/** The JDBC store takes its connections from the same pool. */
 	@ParameterizedTest
 	@ValueSource(strings = { "redis", "jdbc" })
 	void callersInTransactionsThatHaveAWaitTimeAreServed(String store, CapturedOutput output) throws Exception {
@@ -214,7 +214,7 @@ class DefaultWaitLimitsIntegrationTests {
 				(i) -> bean(TransactionTemplate.class).executeWithoutResult((status) -> shop.order(0)));
 		until(() -> credits.stream().anyMatch(Future::isDone) || (shop.inside() == 1 && waiting() > 10
 				&& bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections() == 20));
-		// A holder that is merely slow is no deadlock, however often it is inspected.
+		// A holder that is merely slow is not a deadlock, no matter how often it is inspected.
 		Awaitility.await()
 			.during(Duration.ofSeconds(2))
 			.atMost(PATIENCE)

@@ -60,7 +60,7 @@ class KeysAreNotShownIntegrationTests {
 		.withPropertyValues("spring.data.redis.url=" + this.server.url(),
 				"distributed-lock.key-prefix=" + this.keys.prefix(), "management.endpoints.web.exposure.include=locks",
 				"management.endpoints.jmx.exposure.include=locks",
-				// The first connection takes long on a busy machine.
+				// The first connection is slow on a busy machine.
 				"distributed-lock.command-timeout=5s", "distributed-lock.redis.connect-timeout=5s");
 
 	@Test

@@ -12,7 +12,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for misspelt properties that determine where a store keeps its locks.
+ * Tests for misspelled properties that determine where a store keeps its locks.
  */
 class MisspeltStorePropertyTests {
 

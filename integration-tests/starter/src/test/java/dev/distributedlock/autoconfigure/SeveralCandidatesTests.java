@@ -37,8 +37,8 @@ import org.springframework.core.io.support.SpringFactoriesLoader.FailureHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the start fails with both bean names if the library needs one bean of the
- * application and there are two, none of them primary.
+ * Tests that startup fails with both bean names if the library needs one bean of the
+ * application and there are two, neither of them primary.
  */
 class SeveralCandidatesTests {
 

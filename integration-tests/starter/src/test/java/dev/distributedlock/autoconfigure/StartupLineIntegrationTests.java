@@ -20,7 +20,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the line that is logged at every start.
+ * Tests for the line that is logged at startup.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StartupLineIntegrationTests {
@@ -37,7 +37,7 @@ class StartupLineIntegrationTests {
 		RedisServer server = RedisServer.shared();
 		this.application
 			.withPropertyValues("spring.data.redis.url=" + server.url(), "distributed-lock.key-prefix=startup",
-					// The first connection takes long on a busy machine.
+					// The first connection is slow on a busy machine.
 					"distributed-lock.command-timeout=15s", "distributed-lock.redis.connect-timeout=15s")
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofSeconds(60))

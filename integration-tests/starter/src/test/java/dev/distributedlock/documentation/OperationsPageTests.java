@@ -11,8 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/operations.md} names the markers of the log, on which alerts of
- * users depend.
+ * Tests that {@code docs/operations.md} names the log markers that users' alerts depend on.
  */
 class OperationsPageTests {
 

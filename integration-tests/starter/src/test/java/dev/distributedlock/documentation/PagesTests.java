@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that links have a target, that pages in two languages have the same sections, and
- * that the table of stores has the one in memory.
+ * that the store table lists the in-memory store.
  */
 class PagesTests {
 

@@ -60,7 +60,7 @@ abstract class BoundsContract {
 
 	private final List<DefaultLockRegistry> registries = new ArrayList<>();
 
-	/** Returns a separate store for each registry, in front of the same locks. */
+	/** Returns a separate store for each registry, backed by the same locks. */
 	abstract LockStore store();
 
 	/** Asserts that the store keeps no more than it may when nothing is locked. */
@@ -174,7 +174,7 @@ abstract class BoundsContract {
 		assertStoreIsEmpty();
 	}
 
-	/** Tests a line of waiters that all time out at the same moment. */
+	/** Tests a queue of waiters that all time out at the same moment. */
 	void waitInVain() {
 		List<LockLease> holders = hold(1);
 		DefaultLockRegistry registry = registry();

@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests the bounds on the store in memory, and that a leak is detected.
+ * Tests the bounds on the in-memory store, and that a leak is detected.
  */
 class BoundsTests extends BoundsContract {
 

@@ -19,7 +19,7 @@ import dev.distributedlock.LockRequest;
 
 /**
  * Threads that lock each of many keys once, in all possible ways: most of them
- * synchronously, some asynchronously, some with a time-out, some cancelled, some
+ * synchronously, some asynchronously, some with a timeout, some cancelled, some
  * interrupted.
  */
 final class ManyKeys {
@@ -107,8 +107,7 @@ final class ManyKeys {
 	}
 
 	/**
-	 * Interrupts a caller before its request or at any later moment, possibly after it
-	 * has got the lock.
+	 * Interrupts a caller before its request or at any later moment, possibly after it has acquired the lock.
 	 */
 	private void beInterrupted(int number, LockRequest request, boolean before) {
 		Thread self = Thread.currentThread();

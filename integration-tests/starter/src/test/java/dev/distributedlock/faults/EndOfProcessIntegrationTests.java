@@ -32,8 +32,7 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a locked method may end the application, which then ends as one without
- * locks. The shutdown timeout is too long to wait for.
+ * Tests that a locked method may shut down the application, which then exits just like one without locks. The shutdown timeout is too long to wait for.
  */
 @Tag("merge")
 class EndOfProcessIntegrationTests {
@@ -75,7 +74,7 @@ class EndOfProcessIntegrationTests {
 		}
 	}
 
-	/** What a locked method, or a listener of an election, does at its end. */
+	/** What a locked method, or an election listener, does at its end. */
 	enum Way {
 
 		EXITS(3), CLOSES(0), CLOSES_AND_EXITS(0), LEADER_EXITS(4);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the tests named in the table of faults exist.
+ * Tests that the tests named in the fault matrix exist.
  */
 class FaultMatrixTests {
 

@@ -57,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("merge")
 class RedisOutageIntegrationTests {
 
-	/** Time limits that a busy machine keeps, too. */
+	/** Timeouts that even a busy machine can meet. */
 	private static final String[] PATIENT = { "distributed-lock.command-timeout=15s",
 			"distributed-lock.redis.connect-timeout=15s", "management.health.distributedlock.timeout=15s" };
 
@@ -73,7 +73,7 @@ class RedisOutageIntegrationTests {
 		try (RedisServer redis = RedisServer.start()) {
 			ApplicationContextRunner instance = this.contexts.withPropertyValues(
 					"spring.data.redis.port=" + redis.port(), "distributed-lock.key-prefix=" + this.keys.prefix());
-			// Loads the client, which may take longer than the time limits below.
+			// Loads the client, which may take longer than the timeouts below.
 			instance.withPropertyValues(PATIENT).run((context) -> assertThat(context).hasNotFailed());
 			instance.withPropertyValues("distributed-lock.defaults.wait-time=1s", "distributed-lock.command-timeout=1s")
 				.run((context) -> {

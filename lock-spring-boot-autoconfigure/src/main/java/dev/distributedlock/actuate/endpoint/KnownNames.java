@@ -9,9 +9,7 @@ import dev.distributedlock.LockKeyDisplay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock names that this instance knows. A key from a store begins with the name of its
- * lock, unless the lock has none: its first part may then be personal data. It is
- * therefore shown as a name only if it is one of these.
+ * The lock names that this instance knows. A key read from a store starts with the lock name. If the lock is unnamed, however, the first part of the key may be personal data. That part is therefore shown as a name only if it is a known name.
  */
 final class KnownNames {
 

@@ -21,8 +21,8 @@ import org.slf4j.MarkerFactory;
 import org.springframework.boot.actuate.audit.AuditEvent;
 
 /**
- * Ends grants on behalf of operators. Each one is logged and reported as an
- * {@link AuditEvent}, also if the store did not confirm it.
+ * Revokes grants on behalf of operators. Each revocation is logged and reported as an
+ * {@link AuditEvent}, even if the store did not confirm it.
  */
 public final class LockRevocation {
 
@@ -36,7 +36,7 @@ public final class LockRevocation {
 
 	private static final String UNKNOWN = "unknown";
 
-	/** The maximum number of locks among which one with several holders is searched. */
+	/** The maximum number of locks to scan when looking for a lock with several holders. */
 	private static final int SEARCHED = 1000;
 
 	private final boolean enabled;
@@ -49,8 +49,8 @@ public final class LockRevocation {
 
 	/**
 	 * Creates an instance.
-	 * @param enabled whether grants may be ended
-	 * @param monitor ends them
+	 * @param enabled whether grants may be revoked
+	 * @param monitor performs the revocation
 	 * @param keys how keys are shown in the log and in audit events
 	 * @param audit receives the audit events
 	 */
@@ -66,11 +66,11 @@ public final class LockRevocation {
 	}
 
 	/**
-	 * Ends a grant.
+	 * Revokes a grant.
 	 * @param key the identity of the lock
 	 * @param names the names that may be logged
 	 * @param token a token of the grant
-	 * @param principal who asked for it, {@code null} if that is not known
+	 * @param principal the user who requested the revocation, {@code null} if unknown
 	 * @return the name of the instance that held the lock, empty if no grant has the
 	 * token
 	 */
@@ -121,8 +121,7 @@ public final class LockRevocation {
 				.orElse(UNKNOWN);
 		}
 		catch (LockStoreException ex) {
-			// With much other data, the store may be too slow to list locks, but not to
-			// end a grant.
+			// A store with a lot of other data may be too slow to list locks and still be able to revoke a grant.
 			return UNKNOWN;
 		}
 	}

@@ -16,23 +16,22 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
  * Description of the locks of this instance and, on request, of all instances. Durations
- * are written as ISO-8601 text.
+ * are written as ISO-8601 strings.
  *
  * @param store the name of the store
  * @param instance the name of this instance, {@code null} if it has none
  * @param definitions the declared locks, with the options that are in effect
- * @param held the grants held now, longest first, at most 1000
+ * @param held the grants currently held, longest first, at most 1000
  * @param waiting the pending acquisitions, longest first, at most 1000
  * @param instances the names of this instance and of those that hold or wait for a lock
- * in a store, {@code null} unless they were asked for
- * @param stored the locks of all instances, {@code null} unless they were asked for
- * @param truncated whether there are more of them, {@code null} unless they were asked
- * for
- * @param silentStores the names of the stores that did not answer, {@code null} if all
+ * in a store, {@code null} unless requested
+ * @param stored the locks of all instances, {@code null} unless requested
+ * @param truncated whether the list of stored locks is incomplete, {@code null} unless requested
+ * @param silentStores the names of the stores that did not respond, {@code null} if all
  * did
- * @param heldTotal the number of grants, {@code null} if {@code held} has all of them
+ * @param heldTotal the number of grants, {@code null} if {@code held} is complete
  * @param waitingTotal the number of pending acquisitions, {@code null} if {@code waiting}
- * has all of them
+ * is complete
  * @param deadlocks the latest deadlocks that this instance has detected, newest first;
  * {@code null} if there are none
  */
@@ -47,13 +46,13 @@ record LocksDescriptor(String store, @Nullable String instance, List<DefinitionD
 	 *
 	 * @param name the name of the lock
 	 * @param location where the lock is declared
-	 * @param key the expression of its key, empty if the lock has no key
+	 * @param key the key expression, empty if the lock has no key
 	 * @param mode {@code exclusive}, {@code shared} or {@code permits=n}
 	 * @param fair whether waiters are served in order across the cluster
 	 * @param whenBusy how a call that does not get the lock is handled
 	 * @param options the options in effect
-	 * @param configured those of them that {@code distributed-lock.locks.<name>} sets
-	 * @param declared the options of the annotation; the defaults apply to others
+	 * @param configured the options that {@code distributed-lock.locks.<name>} sets
+	 * @param declared the options of the annotation; the defaults apply to all other options
 	 */
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
 			@Nullable String whenBusy, LockOptions options, LockOptions configured, LockOptions declared) {

@@ -38,15 +38,13 @@ import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the declared locks and the locks that this
- * instance or any other holds or waits for. With the access {@code unrestricted}, it also
- * ends grants, provided that this is enabled.
+ * instance or any other holds or waits for. With {@code unrestricted} access, it can also revoke grants, provided that revocation is enabled.
  * <p>
  * Keys may be personal data. Unless values are shown, each key appears as a fingerprint;
  * equal keys have equal fingerprints (see {@link LockKeyDisplay}).
  */
 @Endpoint(id = "locks", defaultAccess = Access.READ_ONLY)
-// Spring Boot 3 recognizes optional parameters only by the deprecated @Nullable of
-// Spring.
+// Spring Boot 3 recognizes optional parameters only by Spring's deprecated @Nullable.
 @SuppressWarnings("deprecation")
 public final class LocksEndpoint {
 
@@ -78,7 +76,7 @@ public final class LocksEndpoint {
 	 * @param definitions provides the locks declared so far
 	 * @param instance the name of this instance, or {@code null} if it has none
 	 * @param showValues when to show keys
-	 * @param revocation ends grants
+	 * @param revocation revokes grants
 	 */
 	public LocksEndpoint(LockStore store, LockMonitor monitor, LockSettings settings,
 			Supplier<List<LockDefinition>> definitions, @Nullable String instance, Show showValues,
@@ -95,18 +93,18 @@ public final class LocksEndpoint {
 	/**
 	 * Describes the declared locks, the locks that this instance holds or waits for and,
 	 * on request, those of all instances.
-	 * @param cluster whether to ask the stores for the locks of all instances
-	 * @param name describes only locks with this name, {@code null} for all
+	 * @param cluster whether to query the stores for the locks of all instances
+	 * @param name the lock name to filter by, or {@code null} for all locks
 	 * @param state describes only locks that are held, or only those that are waited for,
 	 * among the first {@value #MAX_LIMIT} in each store; {@code null} for both
-	 * @param limit the maximum number of locks from the stores, 1 to {@value #MAX_LIMIT};
+	 * @param limit the maximum number of locks to return from the stores, 1 to {@value #MAX_LIMIT};
 	 * {@value #DEFAULT_LIMIT} if {@code null}
-	 * @param page the number of the page of that size, from 1, among the first
-	 * {@value #MAX_LIMIT} locks in each store; {@code null} for any locks
+	 * @param page the 1-based page number, with the limit as the page size, among the first
+	 * {@value #MAX_LIMIT} locks in each store; {@code null} for an arbitrary selection
 	 * @return the description
 	 * @throws InvalidEndpointRequestException if a parameter is invalid, or if no store
 	 * can list its locks
-	 * @throws dev.distributedlock.LockStoreException if no store answers
+	 * @throws dev.distributedlock.LockStoreException if no store responds
 	 */
 	@ReadOperation
 	public LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
@@ -115,20 +113,19 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Asks the store for the holder of a lock.
+	 * Queries the store for the holder of a lock.
 	 * <p>
 	 * A named lock is addressed by its name and the value of its key, such as
 	 * {@code locks/orders?key=42}, or by the name alone if it has no key. A lock without
 	 * a name is addressed by its key in place of the name, such as {@code locks/42}. A
-	 * key with more than one part is addressed by its whole {@linkplain LockKey#value()
-	 * identity}, such as {@code locks/orders?identity=orders:eu:42}; the name is then
-	 * only repeated in the answer.
+	 * key with more than one part is addressed by its full {@linkplain LockKey#value()
+	 * identity}, such as {@code locks/orders?identity=orders:eu:42}; the name is then only echoed in the response.
 	 * @param name the name of the lock
-	 * @param key the value of its key, if it has a single part
-	 * @param identity the whole identity, instead of a key
+	 * @param key the key value, if the key has a single part
+	 * @param identity the full identity, as an alternative to the key
 	 * @return the holder
 	 * @throws InvalidEndpointRequestException if the parameters do not identify a lock
-	 * @throws dev.distributedlock.LockStoreException if the store does not answer
+	 * @throws dev.distributedlock.LockStoreException if the store does not respond
 	 */
 	@ReadOperation
 	public HolderDescriptor holder(@Selector String name, @Nullable String key, @Nullable String identity) {
@@ -136,17 +133,15 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Ends a grant of any instance, as if its lease had expired. The lock is addressed as
+	 * Revokes a grant held by any instance, as if its lease had expired. The lock is addressed as
 	 * for {@link #holder(String, String, String)}.
 	 * @param name the name of the lock
 	 * @param token the fencing token of the grant
-	 * @param key the value of its key, if it has a single part
-	 * @param identity the whole identity, instead of a key
-	 * @return whether the grant was ended, and whose it was
-	 * @throws InvalidEndpointRequestException if grants may not be ended, if the store
-	 * cannot do so, or if the parameters do not identify a lock
-	 * @throws dev.distributedlock.LockStoreException if the store does not answer; the
-	 * grant may have ended
+	 * @param key the key value, if the key has a single part
+	 * @param identity the full identity, as an alternative to the key
+	 * @return whether the grant was revoked, and which instance held it
+	 * @throws InvalidEndpointRequestException if revocation is disabled, if the store does not support it, or if the parameters do not identify a lock
+	 * @throws dev.distributedlock.LockStoreException if the store does not respond; the grant may still have been revoked
 	 */
 	@DeleteOperation
 	public RevocationDescriptor revoke(@Selector String name, long token, @Nullable String key,
@@ -192,7 +187,7 @@ public final class LocksEndpoint {
 		}
 		LockKeyDisplay display = display(showKeys);
 		long before = (page != null) ? (page - 1L) * most : 0;
-		// One more than needed shows whether there are more.
+		// Fetch one extra lock to detect truncation.
 		int asked = 1 + ((state != null || page != null) ? MAX_LIMIT : most);
 		boolean all = Boolean.TRUE.equals(cluster);
 		List<String> silent = new ArrayList<>();
@@ -258,7 +253,7 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Sorts locks by their digests, since the order of their keys would tell about them.
+	 * Sorts locks by their digests, because sorting by key would leak information about the keys.
 	 */
 	private static Collection<StoredLock> inStableOrder(List<StoredLock> locks) {
 		Map<String, StoredLock> sorted = new TreeMap<>();
@@ -318,13 +313,13 @@ public final class LocksEndpoint {
 		return new InvalidEndpointRequestException(reason, reason, cause);
 	}
 
-	/** Selects locks by what happens to them. */
+	/** Filters locks by state. */
 	public enum State {
 
-		/** Somebody holds the lock. */
+		/** The lock is held. */
 		HELD,
 
-		/** Somebody waits for the lock. */
+		/** The lock has waiters. */
 		WAITING
 
 	}

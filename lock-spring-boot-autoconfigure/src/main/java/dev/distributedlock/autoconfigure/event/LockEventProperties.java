@@ -4,7 +4,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for application events of locks.
+ * Configuration properties for publishing lock events as application events.
  *
  * @param enabled Whether lock events are published as application events, provided that
  * they have listeners.

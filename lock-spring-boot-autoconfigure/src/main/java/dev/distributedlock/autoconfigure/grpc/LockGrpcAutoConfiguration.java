@@ -10,7 +10,7 @@ import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 /**
  * Auto-configuration of gRPC statuses for lock exceptions.
  */
-// Handlers of equal order are asked in the order of their definition, and the one that
+// Handlers with the same order are invoked in definition order, and the one that
 // calls the application's @GrpcAdvice must come first.
 @AutoConfiguration(afterName = "org.springframework.boot.grpc.server.autoconfigure.GrpcServerAutoConfiguration")
 @ConditionalOnClass({ GrpcExceptionHandler.class, Status.class })

@@ -17,8 +17,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 
 /**
- * Converts the exceptions after which the locked method has not run to gRPC statuses.
- * Their descriptions contain neither the lock, nor its holder, nor the store. All other
+ * Maps exceptions that guarantee that the locked method has not run to gRPC statuses. The status descriptions do not reveal the lock, its holder or the store. All other
  * exceptions stay {@code UNKNOWN}, which clients do not retry.
  */
 final class LockGrpcExceptionHandler implements GrpcExceptionHandler {
@@ -27,7 +26,7 @@ final class LockGrpcExceptionHandler implements GrpcExceptionHandler {
 
 	@Override
 	public @Nullable StatusException handleException(Throwable thrown) {
-		// An exception of the application is not unwrapped: work may have been done.
+		// An application exception is not unwrapped: work may have been done.
 		if (thrown instanceof CompletionException || thrown instanceof ExecutionException) {
 			return (thrown.getCause() != null) ? handleException(thrown.getCause()) : null;
 		}

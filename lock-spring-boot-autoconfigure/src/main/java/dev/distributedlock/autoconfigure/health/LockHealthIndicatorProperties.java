@@ -14,9 +14,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the health indicator of locks.
+ * Configuration properties for the lock health indicator.
  *
- * @param enabled Whether to enable the health check of the lock store.
+ * @param enabled Whether to enable the lock store health check.
  * @param timeout How long a health check waits for the store before reporting it as down.
  */
 @ConfigurationProperties("management.health.distributedlock")
@@ -26,8 +26,8 @@ public record LockHealthIndicatorProperties(@DefaultValue("true") boolean enable
 	/**
 	 * Creates the health check with these properties.
 	 * @param store the store
-	 * @param monitor provides the held and awaited locks
-	 * @param elections the elections of the application
+	 * @param monitor provides the held locks and the pending acquisitions
+	 * @param elections the application's leader elections
 	 * @return the health check
 	 */
 	public LockHealth health(LockStore store, LockMonitor monitor, ObjectProvider<LeaderElection> elections) {

@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 /**
- * The configured leader elections and what starts and ends them.
+ * Registers the configured leader elections and their lifecycle.
  */
 @Configuration(proxyBeanMethods = false)
 @Import(LeaderElectionRegistrar.class)

@@ -10,8 +10,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Joins the application's leader elections once it is ready to work and resigns before it
- * stops or is paused. Changes of leadership are published as events.
+ * Joins the application's leader elections once the application is ready, and resigns before it stops or is paused. Leadership changes are published as events.
  */
 final class LeaderElectionLifecycle implements SmartLifecycle {
 
@@ -32,7 +31,7 @@ final class LeaderElectionLifecycle implements SmartLifecycle {
 	public void start() {
 		this.running = true;
 		if (this.joined.isEmpty()) {
-			// Those of a parent context take part until that context stops.
+			// The elections of a parent context stay active until that context stops.
 			Collection<LeaderElection> own = this.context.getBeansOfType(LeaderElection.class).values();
 			this.joined = this.elections.stream().filter(own::contains).toList();
 			this.joined.forEach((election) -> election.onChange(this.context::publishEvent));

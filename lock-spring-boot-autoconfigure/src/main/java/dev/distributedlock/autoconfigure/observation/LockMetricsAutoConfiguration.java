@@ -22,7 +22,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the meters of locks.
+ * {@link AutoConfiguration Auto-configuration} for lock metrics.
  */
 @AutoConfiguration(afterName = { "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration",
 		"org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration",

@@ -14,7 +14,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the spans of locks, if Micrometer
+ * {@link AutoConfiguration Auto-configuration} for lock tracing, if Micrometer
  * Tracing is present.
  */
 @AutoConfiguration
@@ -23,7 +23,7 @@ public final class LockTracingAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockTracingAutoConfiguration.class);
 
-	// The tracer is looked up at the first lock. Its exporter may need the meter
+	// The tracer is looked up when a lock is first used. Its exporter may need the meter
 	// registry, whose binders need the lock registry.
 	@Bean("dev.distributedlock.spans")
 	LockSpans distributedLockSpans(ObjectProvider<Tracer> tracer, ObjectProvider<LockStore> store) {
@@ -31,7 +31,7 @@ public final class LockTracingAutoConfiguration {
 				SingletonSupplier.of(() -> store.getObject().name()));
 	}
 
-	/** Missing spans are no reason to fail the call that needs the lock. */
+	/** A tracing problem must not fail the call that needs the lock. */
 	private static Tracer find(ObjectProvider<Tracer> tracers) {
 		try {
 			return tracers.getIfAvailable(() -> Tracer.NOOP);

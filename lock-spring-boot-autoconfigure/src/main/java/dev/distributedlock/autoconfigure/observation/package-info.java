@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the meters.
+ * Auto-configuration for lock metrics and tracing.
  */
 @Internal
 @NullMarked

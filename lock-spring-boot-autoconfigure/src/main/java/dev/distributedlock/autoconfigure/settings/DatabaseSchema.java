@@ -16,7 +16,7 @@ import org.springframework.util.StringUtils;
  */
 public final class DatabaseSchema {
 
-	/** The property with the name of the schema. */
+	/** The property that holds the schema name. */
 	public static final String PROPERTY = "distributed-lock.jdbc.schema";
 
 	private DatabaseSchema() {
@@ -41,7 +41,7 @@ public final class DatabaseSchema {
 
 	/**
 	 * Returns a script that creates its table under another name.
-	 * @param script a script of the library
+	 * @param script a script bundled with the library
 	 * @param table the name of the table in the script
 	 * @param name the new name
 	 * @return the changed script

@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.env.Environment;
 
 /**
- * Rejects durations below {@code distributed-lock} that have no unit, as the annotations
+ * Rejects durations under {@code distributed-lock} that have no unit, as the annotations
  * do. Spring Boot reads {@code 5} as milliseconds.
  */
 public record DurationUnitCheck(Environment environment) implements ConfigurationPropertiesBindHandlerAdvisor {

@@ -30,7 +30,7 @@ public final class InstanceName {
 	}
 
 	private static String host() {
-		// Containers set it to the name that the orchestrator gave them.
+		// Containers set it to the name assigned by the orchestrator.
 		String host = System.getenv("HOSTNAME");
 		if (StringUtils.hasText(host)) {
 			return host;

@@ -1,5 +1,5 @@
 /**
- * The properties of the library, and what they become.
+ * Configuration properties and their mapping to lock settings.
  */
 @Internal
 @NullMarked

@@ -17,7 +17,7 @@ public final class ConfiguredValues {
 	}
 
 	/**
-	 * Creates an object. If it refuses its values, the exception names the property.
+	 * Creates an object. If the values are rejected, the exception names the property.
 	 * @param <T> the type of the object
 	 * @param property the property that has the values
 	 * @param values the values, without secrets

@@ -6,7 +6,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 /**
- * Auto-configuration of the store in memory, for
+ * Auto-configuration for the in-memory store, selected by
  * {@code distributed-lock.store=in-memory}.
  */
 @AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")

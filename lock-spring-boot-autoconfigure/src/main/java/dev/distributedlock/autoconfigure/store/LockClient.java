@@ -17,12 +17,12 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Holder of the client for locks. The bean has this type instead of the client's, so that
+ * Holder for the client that is used for locks. The bean has this type instead of the client's, so that
  * the client is never injected into other beans of the application.
  *
  * @param <C> the type of the client
  * @param client the client
- * @param target the target of the connection for messages, without secrets
+ * @param target the connection target to show in messages, without secrets
  * @param end closes the client together with the application context, unless it belongs
  * to the application
  */
@@ -38,7 +38,7 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	 * Returns the application's own client.
 	 * @param <C> the type of the client
 	 * @param clients the beans of that type
-	 * @param target the target of the connection for messages
+	 * @param target the connection target to show in messages
 	 * @return the client, {@code null} if there is none
 	 */
 	public static <C> @Nullable LockClient<C> ofTheApplication(ObjectProvider<C> clients, String target) {
@@ -54,8 +54,8 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	}
 
 	/**
-	 * Logs a warning if an address for locks is configured although the application's own
-	 * client is used. Another application with the same address would lock elsewhere.
+	 * Logs a warning if a lock store address is configured even though the application's own
+	 * client is used. Another application with the same address would keep its locks in a different place.
 	 * @param property the property with the address
 	 * @param environment the configuration
 	 * @param target the target of the application's client
@@ -68,10 +68,9 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	}
 
 	/**
-	 * Closes a client, but waits for a limited time only. Clients of Redis wait for the
-	 * end of their threads, one of which may be calling a listener that never returns. If
+	 * Closes a client, but waits for a limited time only. Redis clients wait for their threads to terminate, and one of those may be calling a listener that never returns. If
 	 * the calling thread holds locks, as in a locked method that closes the application,
-	 * the client is closed after their release.
+	 * the client is closed after they are released.
 	 * @param end closes the client
 	 */
 	public static void closeInTime(Runnable end) {
@@ -93,12 +92,12 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 		}
 	}
 
-	/** The leases are not renewed any more, so that this ends with the last of them. */
+	/** The leases are no longer renewed, so this wait ends when the last one does. */
 	private static void awaitRelease(List<LockLease> held) {
 		boolean valid = !held.isEmpty();
 		while (valid) {
 			valid = held.stream().anyMatch(LockLease::isValid);
-			// Once more at the end: the release is sent just after a lease was closed.
+			// Wait once more at the end: the release is sent just after a lease was closed.
 			LockSupport.parkNanos(LOOK_AGAIN_NANOS);
 		}
 	}

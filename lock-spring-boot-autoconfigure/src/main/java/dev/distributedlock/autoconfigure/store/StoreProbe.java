@@ -17,13 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks at start-up whether a store can grant locks.
+ * Checks at startup whether a store can grant locks.
  */
 public final class StoreProbe {
 
 	/**
-	 * The number of attempts for a store that reads a log before its first answer, which
-	 * may therefore take longer than later ones.
+	 * The number of attempts for a store that reads a log before it first responds, so that the first response may take longer than later ones.
 	 */
 	public static final int REPLAY_ATTEMPTS = 3;
 
@@ -33,13 +32,13 @@ public final class StoreProbe {
 	}
 
 	/**
-	 * Checks whether a new store can grant locks. If it cannot, the start-up fails and
+	 * Checks whether a new store can grant locks. If it cannot, startup fails and
 	 * the store is closed.
 	 * @param store the store
 	 * @param target the address of the store, without secrets
-	 * @param failFast whether the store must answer; if not, this method does not wait,
+	 * @param failFast whether the store must respond; if not, this method does not wait,
 	 * and a failure is only logged
-	 * @param budget how long to wait for the answer
+	 * @param budget how long to wait for the response
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
 	public static void check(LockStore store, String target, boolean failFast, Duration budget,
@@ -49,12 +48,11 @@ public final class StoreProbe {
 
 	/**
 	 * Checks a new store like
-	 * {@link #check(LockStore, String, boolean, Duration, BiFunction)}, in several
-	 * attempts.
+	 * {@link #check(LockStore, String, boolean, Duration, BiFunction)}, with retries.
 	 * @param store the store
 	 * @param target the address of the store, without secrets
-	 * @param failFast whether the store must answer
-	 * @param budget how long to wait for each answer
+	 * @param failFast whether the store must respond
+	 * @param budget how long to wait for each response
 	 * @param attempts the maximum number of attempts
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
@@ -76,11 +74,11 @@ public final class StoreProbe {
 
 	/**
 	 * Creates what a new store needs, such as its table, before the store is checked. If
-	 * that fails, the start-up fails and the store is closed.
+	 * that fails, startup fails and the store is closed.
 	 * @param store the store
 	 * @param creation creates what the store needs
 	 * @param target the address of the store, without secrets
-	 * @param failFast whether the start-up fails; if not, the check reports what is
+	 * @param failFast whether startup fails; if not, the check reports what is
 	 * missing
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
@@ -101,7 +99,7 @@ public final class StoreProbe {
 	/**
 	 * Returns why a store cannot grant locks now.
 	 * @param store the store
-	 * @param budget how long to wait for the answer
+	 * @param budget how long to wait for the response
 	 * @return the failure, {@code null} if the store can grant locks
 	 */
 	public static @Nullable Throwable problem(LockStore store, Duration budget) {
@@ -122,9 +120,9 @@ public final class StoreProbe {
 	}
 
 	/**
-	 * Returns whether a failure is a mistake that cannot be resolved by waiting.
+	 * Returns whether a failure is permanent, so that waiting does not resolve it.
 	 * @param failure the failure of a store, {@code null} if there was none
-	 * @return whether it is
+	 * @return {@code true} if the failure is permanent
 	 */
 	public static boolean isPermanent(@Nullable Throwable failure) {
 		return failure instanceof LockStoreException refusal && !refusal.isRetryable();
@@ -133,9 +131,9 @@ public final class StoreProbe {
 	/**
 	 * Finds an exception among the causes of a failure.
 	 * @param <T> the type of the exception
-	 * @param failure the failure, which is also considered itself
+	 * @param failure the failure, which is itself included in the search
 	 * @param type the type
-	 * @return the first one, {@code null} if there is none
+	 * @return the first match, {@code null} if there is none
 	 */
 	public static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
@@ -147,10 +145,10 @@ public final class StoreProbe {
 	}
 
 	/**
-	 * Returns whether a failure or one of its causes has a text in its message.
+	 * Returns whether a failure or one of its causes has a message that contains the given string.
 	 * @param failure the failure
-	 * @param text the text
-	 * @return whether it does
+	 * @param text the string to search for
+	 * @return {@code true} if the string was found
 	 */
 	public static boolean mentions(Throwable failure, String text) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
@@ -165,7 +163,7 @@ public final class StoreProbe {
 		try {
 			return store.probe();
 		}
-		// Also an Error, such as a missing class of the client: the store must be closed.
+		// The store must be closed even after an Error, such as a missing client class.
 		catch (Throwable ex) {
 			return CompletableFuture.failedStage(ex);
 		}

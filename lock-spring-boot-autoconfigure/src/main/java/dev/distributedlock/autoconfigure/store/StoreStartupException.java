@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 
 /**
- * Thrown when a store cannot be used at the start of the application.
+ * Thrown when a store cannot be used at application startup.
  */
 public final class StoreStartupException extends RuntimeException {
 
@@ -25,8 +25,7 @@ public final class StoreStartupException extends RuntimeException {
 	}
 
 	/**
-	 * Creates an exception for several clients or stores of which none is primary: locks
-	 * that are held through different ones may not exclude each other.
+	 * Creates an exception for several clients or stores when none is primary: locks held through different beans may not be mutually exclusive.
 	 * @param cause the failed lookup
 	 * @return the exception
 	 */
@@ -57,9 +56,9 @@ public final class StoreStartupException extends RuntimeException {
 
 	/**
 	 * Returns how to start without a store, as the last line of a suggested action.
-	 * @param product what a sentence calls the store
+	 * @param product the display name of the store
 	 * @param store its name in {@code distributed-lock.store}
-	 * @return the text, with a line separator before it
+	 * @return the hint, preceded by a line separator
 	 */
 	public static String wayOut(String product, String store) {
 		return System.lineSeparator() + "To start without " + product + ", set 'distributed-lock." + store
@@ -70,7 +69,7 @@ public final class StoreStartupException extends RuntimeException {
 
 	/**
 	 * Returns the suggested action.
-	 * @return the text
+	 * @return the action
 	 */
 	public String action() {
 		return this.action;

@@ -1,5 +1,5 @@
 /**
- * What every store needs to be configured, and the one in memory.
+ * Configuration support shared by all stores, and auto-configuration for the in-memory store.
  */
 @Internal
 @NullMarked

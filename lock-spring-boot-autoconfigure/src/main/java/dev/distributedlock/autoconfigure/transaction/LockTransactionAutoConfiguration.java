@@ -28,14 +28,13 @@ import org.springframework.transaction.interceptor.BeanFactoryTransactionAttribu
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for locks in the transactions of threads
- * and, with Reactor, of subscriptions.
+ * {@link AutoConfiguration Auto-configuration} for locks in thread-bound transactions and, with Reactor, in reactive transactions.
  */
 @AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
 @ConditionalOnClass({ TransactionSynchronizationManager.class, BeanFactoryTransactionAttributeSourceAdvisor.class })
 public final class LockTransactionAutoConfiguration {
 
-	// A child context uses the one of its parent, which knows what was committed there.
+	// A child context uses its parent's bean, which knows what was committed there.
 	@Bean("dev.distributedlock.lossCheck")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	@ConditionalOnMissingBean

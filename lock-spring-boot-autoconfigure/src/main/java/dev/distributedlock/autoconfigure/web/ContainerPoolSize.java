@@ -1,13 +1,13 @@
 package dev.distributedlock.autoconfigure.web;
 
 /**
- * Reads the size of the thread pool of a servlet container other than Tomcat and Jetty.
+ * Reads the thread pool size of a servlet container other than Tomcat and Jetty.
  */
 @FunctionalInterface
 public interface ContainerPoolSize {
 
 	/**
-	 * Returns the size of the pool of the current thread, which is serving a request.
+	 * Returns the size of the pool that the current request thread belongs to.
 	 * @return the maximum number of threads, 0 if it is unknown
 	 */
 	int ofCurrentThread();

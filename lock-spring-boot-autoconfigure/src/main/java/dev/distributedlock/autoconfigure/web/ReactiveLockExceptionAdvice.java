@@ -19,10 +19,7 @@ import org.springframework.web.reactive.HandlerResultHandler;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * Lets the {@link LockExceptionHandler} answer before the application's handlers for all
- * exceptions. Spring WebFlux has no other place for that. What belongs to the application
- * goes to its handlers, as if no controller had thrown it: this advice is only for
- * controllers, so it does not get the exception again.
+ * Lets the {@link LockExceptionHandler} respond before the application's catch-all handlers. Spring WebFlux has no other extension point for this. Exceptions that the application handles itself are passed to its handlers as if no controller had thrown them. This advice applies only to controllers, so it does not receive them again.
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)

@@ -24,8 +24,7 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Lets the {@link LockExceptionHandler} answer before the application's handlers for all
- * exceptions. Spring MVC asks a controller's own handlers first, so the exception is
+ * Lets the {@link LockExceptionHandler} respond before the application's catch-all handlers. Spring MVC consults a controller's own handlers first, so the exception is
  * passed on as if that handler were the controller. A browser gets the application's
  * error page.
  */
@@ -43,7 +42,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 
 	/**
 	 * Creates a resolver.
-	 * @param resolver that of Spring MVC
+	 * @param resolver Spring MVC's exception resolver
 	 */
 	ServletLockExceptionResolver(LockExceptionHandler handler, NamedExceptions named, HandlerExceptionResolver resolver,
 			ObjectProvider<ErrorPages> pages) {
@@ -88,7 +87,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 		return page;
 	}
 
-	/** That of Spring MVC has the order 0. */
+	/** Spring MVC's resolver has order 0. */
 	@Override
 	public int getOrder() {
 		return -1;

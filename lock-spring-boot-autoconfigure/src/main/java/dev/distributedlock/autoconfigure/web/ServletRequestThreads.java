@@ -29,11 +29,10 @@ final class ServletRequestThreads implements ServletRequestListener, RequestThre
 
 	/*-
 	 * Only a real container calls a request listener, on its own thread and before all filters.
-	 * A filter would also see the threads of MockMvc, and RequestContextHolder those of an
-	 * executor to which a TaskDecorator has copied the request.
+	 * A filter would also see MockMvc threads, and RequestContextHolder would also see executor threads to which a TaskDecorator has copied the request.
 	 */
 
-	/** The default of Tomcat and Jetty, assumed if the size of a pool is unknown. */
+	/** The Tomcat and Jetty default, assumed if the pool size is unknown. */
 	private static final int DEFAULT_SIZE = 200;
 
 	private static final boolean TOMCAT = isPresent("org.apache.catalina.WebResourceRoot");
@@ -100,7 +99,7 @@ final class ServletRequestThreads implements ServletRequestListener, RequestThre
 		return (size > 0) ? size : DEFAULT_SIZE;
 	}
 
-	/** Is only loaded if Tomcat is present. */
+	/** Loaded only if Tomcat is present. */
 	private static final class Tomcat {
 
 		static @Nullable Executor executor(ServletRequestEvent event) {
@@ -131,7 +130,7 @@ final class ServletRequestThreads implements ServletRequestListener, RequestThre
 
 	}
 
-	/** Is only loaded if Jetty is present. */
+	/** Loaded only if Jetty is present. */
 	private static final class Jetty {
 
 		static int size(Executor executor) {

@@ -21,7 +21,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for properties below the prefix that no module has.
+ * Tests for properties under the prefix that no module defines.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {

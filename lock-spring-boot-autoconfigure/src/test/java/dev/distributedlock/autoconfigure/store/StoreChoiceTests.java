@@ -37,7 +37,7 @@ class StoreChoiceTests {
 		lacksTheDefaultStore(this.runner);
 		lacksTheDefaultStore(this.runner.withBean("archiveStore", InMemoryLockStore.class, InMemoryLockStore::new,
 				(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false)));
-		// The only way to define a further store with a BeanRegistrar.
+		// The only way to define an additional store with a BeanRegistrar.
 		lacksTheDefaultStore(new ApplicationContextRunner()
 			.withBean("ledgerStore", InMemoryLockStore.class, InMemoryLockStore::new,
 					(bean) -> bean.setAutowireCandidate(false))

@@ -125,7 +125,7 @@ class LockProblemDetailsIntegrationTests {
 		}
 	}
 
-	/** The card was charged before the lock was refused. */
+	/** The card was charged before the lock was rejected. */
 	@ParameterizedTest
 	@ValueSource(classes = { ServletWithCatchAll.class, ReactiveWithCatchAll.class })
 	void exceptionOfTheApplicationStaysWithIt(Class<?> application) {

@@ -9,8 +9,8 @@ enum Accident {
 	/** Nothing. */
 	NONE(""),
 
-	/** The process stands still for longer than the lease of the lock. */
-	// The shell ignores Ctrl-C, because it has to wake this process again.
+	/** The process is paused for longer than the lease of the lock. */
+	// The shell ignores Ctrl-C, because it has to resume this process.
 	PAUSE("trap '' INT HUP; kill -STOP $PPID; sleep 15; kill -CONT $PPID"),
 
 	/** The process ends without cleaning up. */

@@ -13,8 +13,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Lets another instance have an accident while it holds the
- * lock of a product, and returns what that instance answers in the end.
+ * <strong>Demo only.</strong> Pauses or kills another instance while it holds a product's lock, and returns that instance's eventual response.
  */
 @RestController
 final class AccidentController {

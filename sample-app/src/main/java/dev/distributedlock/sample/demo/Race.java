@@ -14,7 +14,7 @@ import dev.distributedlock.sample.product.StockLevel;
  * @param refused how many buyers were told that the product is sold out
  * @param failed how many buyers got another response, or none
  * @param millis how long the race took
- * @param instances the instances that sold
+ * @param instances the instances that made sales
  * @param stock the stock in the database afterwards
  */
 record Race(boolean locked, int purchases, long bought, long refused, long failed, long millis, List<URI> instances,

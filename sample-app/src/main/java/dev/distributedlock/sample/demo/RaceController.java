@@ -19,8 +19,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Refills the stock and sends many purchases at the same
- * time, over HTTP, distributed over all instances.
+ * <strong>Demo only.</strong> Refills the stock and sends many concurrent purchase requests over HTTP, spread across all instances.
  */
 @RestController
 final class RaceController {
@@ -66,8 +65,7 @@ final class RaceController {
 	}
 
 	/**
-	 * Returns the status, or 0 for a busy lock. That is a 409 like "sold out", but the
-	 * purchase was not decided and can be retried.
+	 * Returns the status, or 0 for a busy lock. A busy lock is a 409 just like "sold out", but the purchase was not processed and can be retried.
 	 */
 	private static int status(HttpResponse<?> response) {
 		return response.headers().firstValue(HttpHeaders.RETRY_AFTER).isPresent() ? 0 : response.statusCode();

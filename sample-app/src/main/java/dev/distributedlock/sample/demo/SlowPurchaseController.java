@@ -27,7 +27,7 @@ import org.springframework.web.bind.annotation.RestController;
  * <strong>Demo only.</strong> A purchase that holds the lock for a requested time, for
  * experiments: this instance may have an {@linkplain Accident accident} while it holds
  * the lock. If it is killed, another one takes over. If it is paused, or Redis is
- * stopped, the lease is lost and the late write is refused because of its fencing token.
+ * stopped, the lease is lost and the late write is rejected because of its fencing token.
  * <p>
  * It also shows how to lock without the annotation. Unlike production code, it does not
  * call {@link LockLease#ensureValid()} before it writes. It simulates a holder that is

@@ -18,8 +18,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Ensures that the servers for the locks run before any bean is created, because the lock
- * client may require a connection at start-up. Registered in
+ * Ensures that the lock servers are running before any bean is created, because the lock
+ * client may require a connection at startup. Registered in
  * {@code META-INF/spring.factories}.
  * <p>
  * Only applies to servers on this machine. Does nothing if the configuration names
@@ -50,7 +50,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 			String name = "embeddedServer-" + program.port();
 			beans.registerSingleton(name, server);
 			// Disposable beans are destroyed in reverse order of registration. This is
-			// the first one, so the server is left after the lock client has released its
+			// the first one, so this instance disconnects from the server after the lock client has released its
 			// locks.
 			beans.registerDisposableBean(name, server::close);
 		}
@@ -64,7 +64,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 				&& programs(environment).stream().anyMatch((redis) -> !redis.answers());
 		if (wanted && RedisProgram.find().isEmpty()) {
 			logger.info(WITHOUT_REDIS);
-			// The page of the shop shows the sentence, too.
+			// The shop page also shows this message.
 			environment.getPropertySources()
 				.addFirst(new MapPropertySource("withoutRedis",
 						Map.of("distributed-lock.store", "jdbc", "info.shop.without-redis", WITHOUT_REDIS)));
@@ -78,7 +78,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 		}
 		return switch (environment.getProperty("distributed-lock.store", "redis")) {
 			case "redis" -> redis(environment);
-			// A server that loses no locks in a restart may vote as soon as it runs.
+			// A server that loses no locks in a restart may vote as soon as it starts.
 			case "redlock" -> addresses(environment, "distributed-lock.redlock.addresses")
 				.map((address) -> (ServerProgram) new RedisProgram(address.getPort(), true))
 				.toList();

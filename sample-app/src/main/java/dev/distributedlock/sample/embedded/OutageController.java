@@ -12,8 +12,7 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Takes the embedded server of the locks away for five
- * seconds. Responds when it is over.
+ * <strong>Demo only.</strong> Stops the embedded lock server for five seconds. Responds when the outage is over.
  */
 @RestController
 final class OutageController {

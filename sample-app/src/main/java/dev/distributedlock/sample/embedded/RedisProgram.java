@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The Redis or Valkey that is installed on this machine, or Redis from conda-forge.
  *
  * @param port its port
- * @param durable whether it writes each lock to the disk before it answers; otherwise its
+ * @param durable whether it writes each lock to disk before it responds; otherwise its
  * locks are lost in a restart
  */
 record RedisProgram(int port, boolean durable) implements ServerProgram {
@@ -41,13 +41,12 @@ record RedisProgram(int port, boolean durable) implements ServerProgram {
 	}
 
 	/**
-	 * Looks for the program on the path. If there is none, but {@code micromamba}, the
-	 * script {@code .ci/servers} of this repository fetches it.
+	 * Looks for the program on the path. If it is not found but {@code micromamba} is, this repository's {@code .ci/servers} script downloads it.
 	 * @return the program, if there is one
 	 */
 	static Optional<Path> find() {
 		Optional<Path> installed = onPath("redis-server", "valkey-server");
-		// Maven starts the shop in the folder of its module.
+		// Maven starts the shop in its module directory.
 		Optional<Path> script = Stream.of(".ci/servers", "../.ci/servers")
 			.map((file) -> Path.of(file).toAbsolutePath())
 			.filter(Files::isExecutable)
@@ -73,7 +72,7 @@ record RedisProgram(int port, boolean durable) implements ServerProgram {
 			.findFirst();
 	}
 
-	/** A request for a password also counts as an answer. */
+	/** An authentication error also counts as a response. */
 	@Override
 	public boolean answers() {
 		try (Socket socket = new Socket()) {

@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Starts a server under a small shell script, which stops it when no instance holds the
- * pipe open any more. Needs a POSIX shell and {@code mkfifo}, and therefore Linux or
+ * Starts a server under a small shell script, which stops it once no instance holds the pipe open. Needs a POSIX shell and {@code mkfifo}, and therefore Linux or
  * macOS.
  */
 final class ServerGuard {
@@ -17,7 +16,7 @@ final class ServerGuard {
 	// ends by itself, the reader is stopped as well, so that it cannot kill an unrelated
 	// process later. The pipe is opened first, because without an instance this would
 	// wait forever, and the server would not be stopped. The process id is stored before
-	// the server can answer, because an instance may stop it from then on. $1 is the
+	// the server can respond, because an instance may stop it from then on. $1 is the
 	// pipe, $2 a file for the process id, the rest is the command.
 	private static final String SCRIPT = """
 			pipe=$1; pid=$2; shift 2
@@ -72,7 +71,7 @@ final class ServerGuard {
 	 */
 	void start() throws IOException {
 		List<String> command = new ArrayList<>();
-		// In a session of its own, the server does not receive the Ctrl-C meant for the
+		// In its own session, the server does not receive the Ctrl-C meant for the
 		// first instance.
 		if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
 			command.add("/usr/bin/setsid");
@@ -88,7 +87,7 @@ final class ServerGuard {
 	}
 
 	/**
-	 * Stops the server, whichever instance has started it, and waits for its end.
+	 * Stops the server, regardless of which instance started it, and waits for it to exit.
 	 * @throws IOException if it is not known
 	 */
 	void stop() throws IOException {

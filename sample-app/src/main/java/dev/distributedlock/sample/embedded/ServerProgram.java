@@ -17,15 +17,15 @@ interface ServerProgram {
 
 	/**
 	 * Returns the command that starts the server.
-	 * @param directory where its files may be
+	 * @param directory the directory for its files
 	 * @return the command
 	 * @throws IOException if its files cannot be written
 	 */
 	List<String> command(Path directory) throws IOException;
 
 	/**
-	 * Checks once whether the server answers.
-	 * @return whether it does
+	 * Checks once whether the server responds.
+	 * @return {@code true} if it responds
 	 */
 	boolean answers();
 

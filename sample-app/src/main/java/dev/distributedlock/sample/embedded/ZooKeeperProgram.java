@@ -12,7 +12,7 @@ import java.util.List;
 import org.springframework.util.ClassUtils;
 
 /**
- * The ZooKeeper server in the jar of its client, in a JVM of its own.
+ * The ZooKeeper server contained in the client jar, running in a separate JVM.
  *
  * @param port its port
  */
@@ -20,7 +20,7 @@ record ZooKeeperProgram(int port) implements ServerProgram {
 
 	private static final String MAIN = "org.apache.zookeeper.server.ZooKeeperServerMain";
 
-	/** Starts a main class inside of the executable jar of Spring Boot. */
+	/** Starts a main class inside the Spring Boot executable jar. */
 	private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
 	private static final int TIMEOUT_MILLIS = 500;

@@ -1,6 +1,5 @@
 /**
- * Provides real servers for the locks on a machine without them, shared by all instances
- * on it.
+ * Starts real lock servers if none are running, and shares them among all instances on the machine.
  */
 @NullMarked
 package dev.distributedlock.sample.embedded;

@@ -25,8 +25,7 @@ class ChargeBook {
 	}
 
 	/**
-	 * Returns the charge of an order, if there is one. Must be called under the lock of
-	 * the order.
+	 * Returns the charge of an order, if there is one. Must be called while holding the order's lock.
 	 */
 	@Transactional
 	public Optional<Charge> look(long orderId) {
@@ -34,7 +33,7 @@ class ChargeBook {
 		return all(orderId).stream().findFirst();
 	}
 
-	/** Writes a charge. Must be called under the lock of its order. */
+	/** Writes a charge. Must be called while holding the order's lock. */
 	@Transactional
 	public Charge write(Charge charge) {
 		this.guard.check();

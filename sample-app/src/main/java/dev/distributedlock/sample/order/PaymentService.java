@@ -14,7 +14,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 /**
- * Charges orders. The check whether an order is paid and the charge are one step under
+ * Charges orders. Checking whether an order is paid and charging it happen as one step under
  * the lock, so that a repeated request finds the first charge.
  */
 @Service

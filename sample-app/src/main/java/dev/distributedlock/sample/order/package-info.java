@@ -1,5 +1,5 @@
 /**
- * Orders, which are charged once, however often a client sends the request.
+ * Orders, which are charged once, no matter how often a client sends the request.
  */
 @NullMarked
 package dev.distributedlock.sample.order;

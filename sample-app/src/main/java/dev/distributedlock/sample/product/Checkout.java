@@ -11,7 +11,7 @@ import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The steps of a sale, under the lock of the caller or without one.
+ * The steps of a sale, with or without the caller's lock.
  */
 @Service
 public class Checkout {
@@ -39,11 +39,10 @@ public class Checkout {
 	}
 
 	/**
-	 * Sells one item for each order, however often the order arrives. The sale and its
-	 * answer are committed together.
+	 * Sells one item for each order, no matter how often the order arrives. The sale and its response are committed together.
 	 * @param order identifies the order
 	 * @param sku the product
-	 * @return the purchase, for the same order always the same
+	 * @return the purchase, which is always the same for a given order
 	 */
 	@Transactional
 	@Idempotent(name = "purchases", key = "#order")

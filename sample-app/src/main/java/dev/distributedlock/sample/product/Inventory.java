@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Transactional;
 /**
  * The stock in the database, in short transactions. The transactions of a lock holder
  * begin with a check of its fencing token. Once a later holder has begun, the database
- * refuses the earlier one, even if that one still considers itself the holder.
+ * rejects the earlier one, even if that one still considers itself the holder.
  */
 @Service
 public class Inventory {
@@ -39,7 +39,7 @@ public class Inventory {
 
 	/**
 	 * Returns the SKU of a product as the database spells it, which is the key of its
-	 * lock. The database may accept other spellings, but for locks these are other keys.
+	 * lock. The database may accept other spellings, but they would be different lock keys.
 	 * @param spelling the SKU as a request spells it
 	 * @return the SKU
 	 * @throws RefusedException if the product is unknown
@@ -74,8 +74,7 @@ public class Inventory {
 	 * @param left how many are left
 	 * @param token the fencing token of the seller, {@code null} if it has no lock
 	 * @return the sale
-	 * @throws StaleTokenException if a later holder of the lock has begun; nothing is
-	 * written then
+	 * @throws StaleTokenException if a later holder of the lock has begun; in that case nothing is written
 	 */
 	@Transactional
 	public Sale sell(String sku, int left, @Nullable FencingToken token) {

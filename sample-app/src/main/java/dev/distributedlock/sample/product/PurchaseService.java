@@ -35,11 +35,10 @@ public class PurchaseService {
 	}
 
 	/**
-	 * Sells one item for each order. The second click waits for the lock, and not for the
-	 * transaction of the first one.
+	 * Sells one item for each order. A second click waits for the lock rather than for the first click's transaction.
 	 * @param sku the product
 	 * @param order identifies the order
-	 * @return the purchase, for the same order always the same
+	 * @return the purchase, which is always the same for a given order
 	 */
 	@DistributedLock(name = "stock", key = "#sku")
 	public Purchase purchaseOnce(String sku, UUID order) {

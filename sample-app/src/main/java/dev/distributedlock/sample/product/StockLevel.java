@@ -9,7 +9,7 @@ package dev.distributedlock.sample.product;
  * @param remaining the remaining stock, as written by the last purchase
  * @param sold the number of sales
  * @param oversold the number of sales that exceed the initial stock
- * @param lostUpdates the number of sales that are missing in the written stock
+ * @param lostUpdates the number of sales that are missing from the written stock
  */
 public record StockLevel(String sku, String name, int initialStock, int remaining, int sold, int oversold,
 		int lostUpdates) {

@@ -11,7 +11,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
 /**
- * Logs a summary of the sales each minute, on one of the instances.
+ * Logs a summary of the sales every minute, on one of the instances.
  */
 @Service
 public class SalesReport {

@@ -3,10 +3,9 @@ package dev.distributedlock.autoconfigure.actuate.endpoint;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Configuration properties for ending grants of other instances.
+ * Configuration properties for revoking locks held by other instances.
  *
- * @param enabled Whether authorized users can end a grant of any instance through the
- * locks endpoint, whose access must also be unrestricted.
+ * @param enabled Whether authorized users can revoke a lock held by any instance through the locks endpoint. Also requires unrestricted access to the endpoint.
  */
 @ConfigurationProperties("distributed-lock.revocation")
 record LockRevocationProperties(boolean enabled) {

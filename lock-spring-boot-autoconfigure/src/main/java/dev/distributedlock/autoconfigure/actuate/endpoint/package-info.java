@@ -1,5 +1,5 @@
 /**
- * Auto-configuration of the endpoint.
+ * Auto-configuration for the locks endpoint.
  */
 @Internal
 @NullMarked

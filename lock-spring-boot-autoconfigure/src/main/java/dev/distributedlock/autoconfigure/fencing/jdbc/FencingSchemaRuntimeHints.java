@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
-/** Includes the schema scripts of the guard in native images. */
+/** Includes the fencing guard's schema scripts in native images. */
 final class FencingSchemaRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
