@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # 200 concurrent buyers for a stock of 100, without the lock and with it, through one or two instances.
-# Usage: sample-app/race.sh [PORT...]     default: those of 8080 and 8081 that answer
+# Usage: sample-app/race.sh [PORT...]     default: whichever of 8080 and 8081 respond
 # BUYERS=200 SKU=espresso-machine can be set in the environment. Needs bash and curl.
 set -euo pipefail
 
@@ -15,7 +15,7 @@ if ((${#ports[@]} == 0)); then
 		if curl -sf -o /dev/null --max-time 20 "http://127.0.0.1:$port/api/products"; then ports+=("$port"); fi
 	done
 fi
-((${#ports[@]} > 0)) || { echo "No instance answers on port 8080 or 8081. Start one: ./mvnw -q -pl sample-app -am -Dmaven.test.skip spring-boot:run" >&2; exit 1; }
+((${#ports[@]} > 0)) || { echo "No instance responds on port 8080 or 8081. Start one: ./mvnw -q -pl sample-app -am -Dmaven.test.skip spring-boot:run" >&2; exit 1; }
 
 number() { # number FIELD JSON
 	sed -E "s/.*\"$1\":([0-9]+).*/\1/" <<<"$2"

@@ -1,30 +1,30 @@
 shop:
-  # The name of this instance in answers, in sales and to operators who ask who holds a lock.
+  # The name of this instance in responses and sales, and as the lock holder that operators see.
   instance: ${spring.application.name}-${server.port}
   # Database and embedded servers live here. Instances that share the directory share the stock.
   data-dir: ./data
-  # The time of the price calculation and the payment provider, between reading and writing the stock.
+  # How long the price calculation and the payment provider take, between reading and writing the stock.
   work-time: 50ms
-  # Other instances that take part in a race if they answer.
+  # Other instances that take part in a race if they are reachable.
   instances: http://127.0.0.1:8080, http://127.0.0.1:8081
-  # Start the server of the locks (Redis, ZooKeeper) if none answers at its address. Only on this machine.
+  # Start the lock server (Redis, ZooKeeper) if none responds at its address. Applies only to local addresses.
   embedded-servers: true
 
-# Settings of the locks. All others have their defaults.
+# Lock settings. Everything else uses the defaults.
 distributed-lock:
   instance-name: ${shop.instance}
   key-prefix: shop
-  # One call of a deadlock fails, also if the calls run on different instances.
+  # In a deadlock, one of the calls fails, even if the calls run on different instances.
   deadlock-detection: fail
   defaults:
     # How long a call waits for a lock, and how long Redis keeps it for an instance that does not renew it.
     wait-time: 5s
     lease-time: 30s
   jdbc:
-    # The tables of idempotent purchases. A real shop creates them by a migration.
+    # The tables for idempotent purchases. A real shop would create them in a migration.
     initialize-schema: always
   locks:
-    # By the name in the annotation, which it overrides, so that operators can change it without a build.
+    # Options by lock name. They override the annotation, so operators can change them without a rebuild.
     stock:
       wait-time: 20s
       lease-time: 10s
@@ -36,7 +36,7 @@ distributed-lock:
 server:
   port: 8080
   shutdown: graceful
-  # Before Java 21, each buyer who waits occupies one of them.
+  # Before Java 21, each waiting buyer occupies a request thread.
   tomcat:
     threads:
       max: 400
@@ -59,7 +59,7 @@ spring:
       initialization-fail-timeout: 30000
   sql:
     init:
-      # SchemaInitializer does this, on one instance after another.
+      # SchemaInitializer does this, on one instance at a time.
       mode: never
   data:
     redis:
@@ -107,7 +107,7 @@ shop:
   embedded-servers: false
 
 ---
-# Redis by the client Lettuce: build the shop with -Dstore=redis.
+# Redis through the Lettuce client: build the shop with -Dstore=redis.
 spring:
   config:
     activate:
@@ -119,8 +119,8 @@ distributed-lock:
 # Other stores: build the shop with, for example, -Dstore=etcd, and start it with the profile of the same
 # name. etcd, consul, kafka, rabbitmq, cassandra and mongodb need a server, which compose.yaml has under the same name.
 ---
-# In a majority of three Redis servers, which the shop starts. They write each lock to the disk before
-# they answer, so they may vote as soon as they run.
+# Locks in a quorum of three Redis servers, which the shop starts. They write each lock to disk before
+# they respond, so they may vote as soon as they start.
 spring:
   config:
     activate:
@@ -131,7 +131,7 @@ distributed-lock:
     addresses: redis://127.0.0.1:6391, redis://127.0.0.1:6392, redis://127.0.0.1:6393
     restart-delay: 0s
 ---
-# In the shop's own database.
+# Locks in the shop's own database.
 spring:
   config:
     activate:
@@ -166,7 +166,7 @@ distributed-lock:
   consul:
     url: http://127.0.0.1:8500
 ---
-# In Leases, with the Role of docs/stores/kubernetes.md. A pod needs nothing else. Outside a cluster, run "kubectl proxy" and add
+# Locks in Leases, with the Role from docs/stores/kubernetes.md. A pod needs nothing else. Outside a cluster, run "kubectl proxy" and add
 # --distributed-lock.kubernetes.url=http://127.0.0.1:8001 --distributed-lock.kubernetes.namespace=default
 spring:
   config:
@@ -202,7 +202,7 @@ logging:
   level:
     com.rabbitmq.stream: warn
 ---
-# Three instances are three servers: SERVER_PORT=8080, 8081 and 8082. Two of them are enough for a lock.
+# Each of the three instances is a Raft server: SERVER_PORT=8080, 8081 and 8082. Two of them are enough for a lock.
 spring:
   config:
     activate:

@@ -60,7 +60,7 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 			String needed = boot3 ? "lock-spring-boot3" : "lock-spring-boot";
 			throw new StoreStartupException(
 					"This application runs on Spring Boot " + version + ", which needs dev.distributedlock:" + needed
-							+ "-starter, but it has the distributed locks for Spring Boot " + (boot3 ? 4 : 3) + ".",
+							+ "-starter, but it has the distributed lock modules for Spring Boot " + (boot3 ? 4 : 3) + ".",
 					"Replace the dependency " + present + "-starter with " + needed + "-starter, or " + present
 							+ "-autoconfigure with " + needed + "-autoconfigure.",
 					null);

@@ -48,7 +48,7 @@ final class StartupLine {
 				+ ", instance '" + this.instance + "', " + declared();
 		if (store.traits().has(StoreFeature.PROBE)) {
 			store.probe()
-				.whenComplete((facts, failure) -> write(store, (failure != null) ? " (does not answer)" : facts(facts),
+				.whenComplete((facts, failure) -> write(store, (failure != null) ? " (not responding)" : facts(facts),
 						rest));
 		}
 		else {

@@ -67,7 +67,7 @@ public final class LockHealth {
 			return new Result("UP", all, null);
 		}
 		catch (TimeoutException ex) {
-			all.put("error", "No answer within " + this.timeout.toMillis() + " ms");
+			all.put("error", "No response within " + this.timeout.toMillis() + " ms");
 			return new Result("DOWN", all, null);
 		}
 		catch (ExecutionException ex) {

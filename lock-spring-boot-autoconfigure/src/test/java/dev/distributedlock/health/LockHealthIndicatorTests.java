@@ -64,7 +64,7 @@ class LockHealthIndicatorTests {
 	@Test
 	void hangingStoreIsDownWithinTheTimeout() {
 		this.locks.answer = CompletableFuture::new;
-		assertThat(this.health.health().getDetails()).containsEntry("error", "No answer within 100 ms");
+		assertThat(this.health.health().getDetails()).containsEntry("error", "No response within 100 ms");
 	}
 
 	@Test

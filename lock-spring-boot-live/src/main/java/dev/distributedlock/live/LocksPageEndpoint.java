@@ -54,7 +54,7 @@ final class LocksPageEndpoint {
 			return page.getContentAsString(StandardCharsets.UTF_8).replace("\r\n", "\n");
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("The page of locks cannot be read: " + LOCATION, ex);
+			throw new UncheckedIOException("The locks page cannot be read: " + LOCATION, ex);
 		}
 	}
 

@@ -144,7 +144,7 @@ class LocksOfTheClusterTests {
 				assertThat(event.getData()).containsAllEntriesOf(Map.of("name", "orders", "token", lease.token()));
 			});
 		});
-		assertThat(output).contains("Lock orders:sha256/8314733e was taken away", "requested by 'bob'")
+		assertThat(output).contains("Lock orders:sha256/8314733e was revoked", "requested by 'bob'")
 			.doesNotContain("alice");
 	}
 

@@ -30,7 +30,7 @@ final class Evictions {
 		List<LockLease> held = this.history.leases().stream().filter((lease) -> lease.key().equals(key)).toList();
 		if (held.isEmpty()) {
 			throw new IllegalStateException(
-					"The application does not hold '" + key.value() + "', so it cannot be taken away; it holds "
+					"The application does not hold '" + key.value() + "', so it cannot be revoked; it holds "
 							+ this.history.uses().stream().filter(LockUse::isHeld).toList());
 		}
 		held.forEach(this::takeAway);
@@ -42,7 +42,7 @@ final class Evictions {
 	 */
 	void evictForgotten() {
 		for (LockLease lease : this.history.forgotten()) {
-			logger.warn("Lock '{}' was not released by the test and is taken away from it", lease.key().value());
+			logger.warn("Lock '{}' was not released by the test and is being revoked", lease.key().value());
 			takeAway(lease);
 			try {
 				lease.detach().close();
@@ -60,7 +60,7 @@ final class Evictions {
 			lease.extend(LockOptions.MIN_LEASE);
 		}
 		catch (LockLostException | IllegalStateException ex) {
-			logger.debug("Lock '{}' was taken away", lease.key(), ex);
+			logger.debug("Lock '{}' was revoked", lease.key(), ex);
 		}
 	}
 

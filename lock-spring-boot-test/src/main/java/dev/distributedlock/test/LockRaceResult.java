@@ -48,7 +48,7 @@ public record LockRaceResult(int callers, List<Throwable> failures, int entries,
 		if (this.insideTogether.size() > permits) {
 			throw failure("was entered by " + this.insideTogether.size() + " of " + this.callers
 					+ " callers at the same time: " + this.insideTogether
-					+ ". Do the calls request the same lock, and do they pass the bean's proxy?");
+					+ ". Do the calls request the same lock, and do they go through the bean's proxy?");
 		}
 		return this;
 	}

@@ -55,7 +55,7 @@ final class StoreFaults {
 			if (kind == Kind.REPLY_LOST) {
 				return command.get()
 					.thenCompose((done) -> failed(
-							"The answer to " + operation + " was lost after execution, as requested by the test",
+							"The response to " + operation + " was lost after execution, as requested by the test",
 							true));
 			}
 		}

@@ -118,7 +118,7 @@ final class TestTime implements Timeline, AutoCloseable {
 				planned.task.run();
 			}
 			catch (RuntimeException | Error ex) {
-				logger.warn("A task of the locks failed", ex);
+				logger.warn("A scheduled lock task failed", ex);
 			}
 		}
 	}

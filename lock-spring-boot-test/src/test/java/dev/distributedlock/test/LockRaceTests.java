@@ -61,7 +61,7 @@ class LockRaceTests {
 
 	@Test
 	void objectWithoutProxyIsCaught() {
-		overlapIsFound(slowRace(new Shop()).run(8, (shop) -> shop.pay("42")), "pay", "pass the bean's proxy?");
+		overlapIsFound(slowRace(new Shop()).run(8, (shop) -> shop.pay("42")), "pay", "go through the bean's proxy?");
 	}
 
 	@Test

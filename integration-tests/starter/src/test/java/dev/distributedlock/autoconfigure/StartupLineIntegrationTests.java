@@ -51,7 +51,7 @@ class StartupLineIntegrationTests {
 		this.application.withPropertyValues("spring.data.redis.port=1")
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofSeconds(60))
-				.untilAsserted(() -> assertThat(output).contains("Distributed locks: redis (does not answer) at ")));
+				.untilAsserted(() -> assertThat(output).contains("Distributed locks: redis (not responding) at ")));
 	}
 
 	@Test

@@ -84,12 +84,12 @@ public final class LockRevocation {
 			}
 		}
 		catch (LockStoreException ex) {
-			logger.warn(REVOKED, "Lock {} may have been taken away from its holder: the store did not confirm it "
+			logger.warn(REVOKED, "Lock {} may have been revoked: the store did not confirm it "
 					+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 			publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ false);
 			throw ex;
 		}
-		logger.warn(REVOKED, "Lock {} was taken away from its holder, which may still be working "
+		logger.warn(REVOKED, "Lock {} was revoked, but its holder may still be working "
 				+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 		publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ true);
 		return Optional.of(holder);

@@ -52,7 +52,7 @@ public final class LocksEndpoint {
 
 	static final int MAX_LIMIT = 1000;
 
-	static final String REVOCATION_DISABLED = "Grants are only ended with distributed-lock.revocation.enabled=true";
+	static final String REVOCATION_DISABLED = "Revoking a lock requires distributed-lock.revocation.enabled=true";
 
 	private final LockStore store;
 
@@ -183,7 +183,7 @@ public final class LocksEndpoint {
 			throw invalid("'page' must be at least 1 but was " + page, null);
 		}
 		if (name != null && !showKeys && LockKeyDisplay.hasSecret() && !isDeclared(name)) {
-			throw invalid("'name' must be that of a declared lock: fingerprints of guesses are secret", null);
+			throw invalid("'name' must be the name of a declared lock, so that fingerprints of guessed keys stay secret", null);
 		}
 		LockKeyDisplay display = display(showKeys);
 		long before = (page != null) ? (page - 1L) * most : 0;
@@ -296,7 +296,7 @@ public final class LocksEndpoint {
 
 	private static LockKey lockKey(String name, @Nullable String key, @Nullable String identity) {
 		if (key != null && identity != null) {
-			throw invalid("Either 'key' or 'identity' can be given, not both", null);
+			throw invalid("Specify either 'key' or 'identity', not both", null);
 		}
 		try {
 			if (identity != null) {
@@ -305,7 +305,7 @@ public final class LocksEndpoint {
 			return (key != null) ? LockKey.of(name, key) : LockKey.of(name);
 		}
 		catch (InvalidLockKeyException ex) {
-			throw invalid("Not the identity of a lock", ex);
+			throw invalid("Not a valid lock identity", ex);
 		}
 	}
 

@@ -63,7 +63,7 @@ final class LeaderElectionRegistrar implements ImportBeanDefinitionRegistrar {
 		}
 		catch (InvalidLockKeyException ex) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, this.names,
-					"'" + name + "' cannot name an election: " + ex.getMessage());
+					"'" + name + "' is not a valid election name: " + ex.getMessage());
 		}
 	}
 

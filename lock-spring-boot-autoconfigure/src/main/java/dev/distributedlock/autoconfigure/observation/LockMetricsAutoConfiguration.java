@@ -60,7 +60,7 @@ public final class LockMetricsAutoConfiguration {
 	MeterBinder distributedLockLeaderMeters(ObjectProvider<LeaderElection> elections) {
 		return (registry) -> elections
 			.forEach((election) -> Gauge.builder("distributed.lock.leader", election, (it) -> it.isLeader() ? 1 : 0)
-				.description("Whether this instance leads")
+				.description("Whether this instance is the leader")
 				.tag("lock.name", election.name())
 				.register(registry));
 	}

@@ -37,7 +37,7 @@ public final class LockTracingAutoConfiguration {
 			return tracers.getIfAvailable(() -> Tracer.NOOP);
 		}
 		catch (NoUniqueBeanDefinitionException ex) {
-			logger.warn("Locks have no spans, because there are several Tracer beans: {}. Mark one as @Primary.",
+			logger.warn("Locks are not traced because there are several Tracer beans: {}. Mark one as @Primary.",
 					ex.getBeanNamesFound());
 			return Tracer.NOOP;
 		}

@@ -34,7 +34,7 @@ public final class DatabaseSchema {
 		}
 		if (!schema.matches("[A-Za-z_][A-Za-z0-9_]*")) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, schema,
-					"It must be the name of a database schema that consists of letters, digits and '_'.");
+					"It must be a database schema name that contains only letters, digits and '_'.");
 		}
 		return table.contains(".") ? table : schema + '.' + table;
 	}

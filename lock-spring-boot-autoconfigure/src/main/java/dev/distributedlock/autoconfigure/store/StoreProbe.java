@@ -111,7 +111,7 @@ public final class StoreProbe {
 			return (ex.getCause() != null) ? ex.getCause() : ex;
 		}
 		catch (TimeoutException ex) {
-			return new TimeoutException("The servers did not answer within " + budget.toMillis() + "ms");
+			return new TimeoutException("The servers did not respond within " + budget.toMillis() + "ms");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

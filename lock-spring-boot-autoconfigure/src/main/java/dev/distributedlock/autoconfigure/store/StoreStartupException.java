@@ -34,8 +34,8 @@ public final class StoreStartupException extends RuntimeException {
 		return new StoreStartupException(
 				"There are several " + ((type != null) ? type.getSimpleName() : "client")
 						+ " beans and none is primary: " + cause.getBeanNamesFound()
-						+ ". Locks that are held through different ones may not exclude " + "each other.",
-				"Mark the one for locks as @Primary, or the others with defaultCandidate = false, or define a "
+						+ ". Locks that are held through different beans may not exclude each other.",
+				"Mark the bean to use for locks as @Primary, mark the others with defaultCandidate = false, or define a "
 						+ "LockStore bean with the right one.",
 				cause);
 	}
@@ -50,7 +50,7 @@ public final class StoreStartupException extends RuntimeException {
 	 */
 	public static StoreStartupException credentials(String addresses, String username, String password) {
 		return new StoreStartupException(
-				"An address must not contain a user or password: one in '" + addresses + "' does, and is not shown.",
+				"An address must not contain a user or password: one in '" + addresses + "' does (the value is not shown).",
 				"Use '" + username + "' and '" + password + "', and remove them from the address.", null);
 	}
 
@@ -63,7 +63,7 @@ public final class StoreStartupException extends RuntimeException {
 	public static String wayOut(String product, String store) {
 		return System.lineSeparator() + "To start without " + product + ", set 'distributed-lock." + store
 				+ ".fail-fast' to false: the store is reported as down, and locks work as soon as " + product
-				+ " does. To use another store, set 'distributed-lock.store', for example to "
+				+ " is available. To use another store, set 'distributed-lock.store', for example to "
 				+ "'in-memory' for tests, or to 'none' if all locks have inTransaction = true.";
 	}
 

@@ -70,7 +70,7 @@ class LockHealthContributorAutoConfigurationTests {
 		this.withLocks.withPropertyValues("management.health.distributedlock.timeout=30ms").run((context) -> {
 			context.getBean(FixedLocks.class).answer = CompletableFuture::new;
 			assertThat(context.getBean(LockHealthIndicator.class).health().getDetails()).containsEntry("error",
-					"No answer within 30 ms");
+					"No response within 30 ms");
 		});
 	}
 

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {
 
-	private static final String REPORT = "These properties do not exist";
+	private static final String REPORT = "These properties are not defined";
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=100ms")

@@ -42,7 +42,7 @@ class StoreProbeTests {
 	void silentStoreIsReportedWithTheTime() {
 		Store store = new Store(List.of(new CompletableFuture<>()));
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> check(store, true, 1))
-			.withMessage("db:1: The servers did not answer within 50ms");
+			.withMessage("db:1: The servers did not respond within 50ms");
 		assertThat(store.closed).isTrue();
 	}
 

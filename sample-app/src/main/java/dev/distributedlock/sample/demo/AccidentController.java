@@ -35,7 +35,7 @@ final class AccidentController {
 		URI other = this.instances.others()
 			.stream()
 			.findFirst()
-			.orElseThrow(() -> refused("This takes a second instance. Start one with SERVER_PORT=8081"));
+			.orElseThrow(() -> refused("This requires a second instance. Start one with SERVER_PORT=8081"));
 		if (!this.database.sql(SERVES_DATABASE).query(Boolean.class).single()) {
 			throw refused(
 					"The database runs in the instance that was started first. Use the page of that one: " + other);

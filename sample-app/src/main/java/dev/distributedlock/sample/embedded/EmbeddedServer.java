@@ -84,7 +84,7 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(
-					"No answer of " + program + " on this machine, and none could be started in " + directory, ex);
+					"No response from " + program + " on this machine, and none could be started in " + directory, ex);
 		}
 	}
 
@@ -106,7 +106,7 @@ final class EmbeddedServer implements AutoCloseable {
 			}
 		}
 		catch (IOException | RuntimeException ex) {
-			logger.warn("{} does not answer and could not be started, trying again in a second", this.program, ex);
+			logger.warn("{} is not responding and could not be started; retrying in a second", this.program, ex);
 		}
 	}
 
@@ -148,7 +148,7 @@ final class EmbeddedServer implements AutoCloseable {
 		long start = System.nanoTime();
 		while (!this.program.answers()) {
 			if (System.nanoTime() - start > START_TIMEOUT.toNanos() || Thread.currentThread().isInterrupted()) {
-				throw new IOException(this.program + " did not answer within " + START_TIMEOUT
+				throw new IOException(this.program + " did not respond within " + START_TIMEOUT
 						+ "; is another server using the port?");
 			}
 			LockSupport.parkNanos(PAUSE.toNanos());

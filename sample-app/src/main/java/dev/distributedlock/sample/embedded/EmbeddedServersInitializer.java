@@ -32,7 +32,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 
 	private static final String REDIS = "spring.data.redis.";
 
-	private static final String WITHOUT_REDIS = "No Redis here: the locks are in the shop's own database (H2). "
+	private static final String WITHOUT_REDIS = "Redis is not installed: the locks are in the shop's own database (H2). "
 			+ "For Redis, install redis-server and restart all instances.";
 
 	private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");

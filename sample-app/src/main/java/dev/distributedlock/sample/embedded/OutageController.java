@@ -31,7 +31,7 @@ final class OutageController {
 		EmbeddedServer own = this.servers.getIfUnique();
 		if (own == null) {
 			throw new RefusedException(HttpStatus.CONFLICT, "Not possible now",
-					"The locks are not in a single server that the shop starts itself. Stop their store by hand");
+					"The locks are not in a single server that the shop starts itself. Stop the store manually");
 		}
 		own.stopFor(OUTAGE);
 	}
