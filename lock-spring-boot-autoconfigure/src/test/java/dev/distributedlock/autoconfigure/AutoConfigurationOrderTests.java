@@ -25,7 +25,7 @@ class AutoConfigurationOrderTests {
 	private static final Predicate<Class<?>> OURS = (type) -> type.getName().startsWith("dev.distributedlock.");
 
 	@Test
-	void thoseThatWantToBeLateComeAfterTheSameOthersAsWithoutThisLibrary() {
+	void lateAutoConfigurationsKeepTheirRelativeOrder() {
 		List<Class<?>> all = new ArrayList<>();
 		for (String name : ImportCandidates.load(AutoConfiguration.class, getClass().getClassLoader())) {
 			all.add(ClassUtils.resolveClassName(name, getClass().getClassLoader()));

@@ -34,7 +34,7 @@ class DistributedLockAopAutoConfigurationTests {
 		.withUserConfiguration(Application.class);
 
 	@Test
-	void isListedForBoot() {
+	void isRegisteredAsAutoConfiguration() {
 		assertThat(ImportCandidates.load(AutoConfiguration.class, getClass().getClassLoader()))
 			.contains(DistributedLockAopAutoConfiguration.class.getName());
 	}
@@ -57,7 +57,7 @@ class DistributedLockAopAutoConfigurationTests {
 	}
 
 	@Test
-	void needsNoAutoProxyingOfBoot() {
+	void worksWithoutBootAutoProxying() {
 		this.runner.withPropertyValues("spring.aop.auto=false").run((context) -> {
 			context.getBean(Service.class).run("1");
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "UNLOCK");
@@ -65,7 +65,7 @@ class DistributedLockAopAutoConfigurationTests {
 	}
 
 	@Test
-	void registryIsMadeByTheFirstCallAndOnce() {
+	void registryIsCreatedOnceOnFirstCall() {
 		AtomicInteger made = new AtomicInteger();
 		new ApplicationContextRunner()
 			.withConfiguration(
@@ -84,7 +84,7 @@ class DistributedLockAopAutoConfigurationTests {
 	}
 
 	@Test
-	void nothingIsMadeTooEarlyForPostProcessorsOfTheApplication(CapturedOutput output) {
+	void noBeanIsCreatedBeforeApplicationPostProcessors(CapturedOutput output) {
 		this.runner.withUserConfiguration(PostProcessors.class, Properties.class).run((context) -> {
 			context.getBean(Service.class).run("1");
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "UNLOCK");
@@ -93,7 +93,7 @@ class DistributedLockAopAutoConfigurationTests {
 	}
 
 	@Test
-	void earlyBeansAreReportedByTheCaptureThatProvesTheirAbsence(CapturedOutput output) {
+	void outputCaptureDetectsEarlyBeans(CapturedOutput output) {
 		this.runner.withUserConfiguration(EarlyBeans.class)
 			.run((context) -> assertThat(output)
 				.contains("not eligible for getting processed by all BeanPostProcessors"));

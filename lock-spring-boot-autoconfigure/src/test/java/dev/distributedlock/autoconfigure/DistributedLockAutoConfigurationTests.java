@@ -110,7 +110,7 @@ class DistributedLockAutoConfigurationTests {
 	}
 
 	@Test
-	void clockOfTheUserIsRead() {
+	void userDefinedClockIsUsed() {
 		AtomicLong ahead = new AtomicLong();
 		Ticker clock = () -> Ticker.system().nanos() + ahead.get();
 		this.inMemory.withBean(Ticker.class, () -> clock).run((context) -> {
@@ -122,7 +122,7 @@ class DistributedLockAutoConfigurationTests {
 	}
 
 	@Test
-	void listenersAreTold() {
+	void listenersAreNotified() {
 		StringBuilder told = new StringBuilder();
 		this.inMemory.withBean(LockListener.class, () -> new LockListener() {
 
@@ -146,7 +146,7 @@ class DistributedLockAutoConfigurationTests {
 	}
 
 	@Test
-	void applicationWithOnlyJedisIsToldWhichClientToAdd() {
+	void failureWithOnlyJedisNamesTheClientToAdd() {
 		this.runner.withClassLoader(new FilteredClassLoader("org.redisson", "io.lettuce")).run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
 			assertThat(analysis.getDescription()).contains("Jedis");
@@ -165,7 +165,7 @@ class DistributedLockAutoConfigurationTests {
 	}
 
 	@Test
-	void wrongValueIsToldWithItsProperty() {
+	void invalidValueIsReportedWithItsProperty() {
 		this.inMemory.withPropertyValues("distributed-lock.locks.orders.lease-time=1ms")
 			.run((context) -> assertThat(context.getStartupFailure())
 				.hasStackTraceContaining("'distributed-lock.locks.orders'")
@@ -200,7 +200,7 @@ class DistributedLockAutoConfigurationTests {
 
 	/** Not even the one that the application defines, which may be down. */
 	@Test
-	void switchedOffLocksUseNoStoreAndSaySo(CapturedOutput output) {
+	void disabledLocksUseNoStoreAndLogAWarning(CapturedOutput output) {
 		InMemoryLockStore own = new InMemoryLockStore();
 		this.runner.withPropertyValues("distributed-lock.enabled=false")
 			.withBean("own", LockStore.class, () -> own)

@@ -60,7 +60,7 @@ class FingerprintSecretTests {
 	}
 
 	@Test
-	void blankSecretIsRefused() {
+	void blankSecretIsRejected() {
 		this.application.withPropertyValues(PROPERTY + "=")
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining(PROPERTY));
 	}

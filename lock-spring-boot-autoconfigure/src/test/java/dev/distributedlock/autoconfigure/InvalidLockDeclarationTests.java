@@ -70,26 +70,26 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void unknownVariableWithoutParameterNamesTellsOfTheCompilerOption() {
+	void unknownVariableWithoutParameterNamesSuggestsTheCompilerOption() {
 		Object bean = GeneratedBeans.withoutParameterNames();
 		explains(bean.getClass(), () -> bean, "run(String)", "unknown variable '#id'", "#p0, #a0, #root",
 				"-parameters");
 	}
 
 	@Test
-	void variableThatMeansDifferentParametersIsRefused() {
+	void variableThatMeansDifferentParametersIsRejected() {
 		explains(Swapped.class, "transfer(String, String)", "key = \"#from\"", "different parameters", "#root.args[0]");
 	}
 
 	@Test
-	void propertyOfTheCallThatDoesNotExistIsRefused() {
+	void propertyOfTheCallThatDoesNotExistIsRejected() {
 		explains(Unquoted.class, "run()", "key = \"nightly-job\"", "property 'nightly'", "in quotes", "'nightly'");
 		explains(ConstantAsKey.class, "run()", "key = \"orders\"", "\"'orders'\"", "name = \"orders\"");
 		explains(NoHash.class, "run(String)", "key = \"id\"", "property 'id'", "written as #id");
 	}
 
 	@Test
-	void propertyThatAFinalTypeLacksIsRefusedWithThoseItHas() {
+	void propertyThatAFinalTypeLacksIsRejectedWithThoseItHas() {
 		explains(UnknownProperty.class, "run(InvalidLockDeclarationTests.Order)", "key = \"#order.idd\"",
 				"reads the property 'idd' (at position 7)", "Order does not have", "customer, id.");
 		explains(UnknownNestedProperty.class, "run(InvalidLockDeclarationTests.Box)", "property 'nam'",
@@ -97,13 +97,13 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void declarationsThatExcludeNobodyAreRefused() {
+	void declarationsWithoutMutualExclusionAreRejected() {
 		explains(Reader.class, "run()", "mode = \"SHARED\"", "no writer", "the same name");
 		explains(ByConvention.class, "@Exclusive", "run(String)", "'key' has no effect", "@AliasFor");
 	}
 
 	@Test
-	void durationsThatAreNoneAreRefused() {
+	void invalidDurationsAreRejected() {
 		explains(BadDuration.class, "run()", "waitTime = \"5 parsecs\"", "cannot be used", "Use a time such as");
 		explains(NoUnit.class, "run()", "waitTime = \"5\"", "no unit", "Use a time such as");
 		explains(Negative.class, "run()", "waitTime = \"-5s\"", "must not be negative", "Use 0 to try once");
@@ -112,7 +112,7 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void leaseOutsideItsBoundsIsRefused() {
+	void leaseOutsideItsBoundsIsRejected() {
 		explains(ShortLease.class, "run()", "leaseTime = \"1ms\"", "must be between 10ms and 24h");
 		explains(LongLease.class, "run()", "leaseTime = \"P2D\"", "must be between 10ms and 24h but was 48h",
 				"Use a time within these limits");
@@ -135,7 +135,7 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void blankNamesAndKeysAreRefused() {
+	void blankNamesAndKeysAreRejected() {
 		explains(BlankName.class, "run()", "name = \" \"", "is blank", "Give the lock a name");
 		explains(this.runner.withPropertyValues("app.name="), NamePlaceholder.class, null, "run()",
 				"name = \"${app.name}\"", "is blank");
@@ -145,12 +145,12 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void keyThatIsSetTwiceDifferentlyIsRefused() {
+	void keyThatIsSetTwiceDifferentlyIsRejected() {
 		explains(KeyAndValue.class, "run(String)", "contradicts itself", "'key'", "#id", "#p0", "not both");
 	}
 
 	@Test
-	void methodsThatNoProxyInterceptsAreRefused() {
+	void methodsThatNoProxyInterceptsAreRejected() {
 		explains(PrivateMethod.class, "run()", "is private", "run without the lock", "Make it a public");
 		explains(StaticMethod.class, "run()", "is static", "run without the lock");
 		explains(FinalMethod.class, "run()", "is final", "run without the lock");
@@ -177,21 +177,21 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void methodOutsideOfProxiedInterfacesIsRefused() {
+	void methodOutsideOfProxiedInterfacesIsRejected() {
 		explains(this.runner.withPropertyValues("spring.aop.proxy-target-class=false"), NotInInterface.class, null,
 				"other()", "cannot be overridden");
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { OwnStage.class, PlainFuture.class, OwnPublisher.class, OwnFlowPublisher.class })
-	void methodsThatReturnBeforeTheirWorkIsDoneAreRefused(Class<?> type) {
+	void methodsThatReturnBeforeTheirWorkIsDoneAreRejected(Class<?> type) {
 		explains(type, "run(", "released before the work is done", "acquireAsync");
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { ResponseOfMono.class, FutureOfFlux.class, MonoOfFlux.class, LaterOnThread.class,
 			LaterInServlet.class })
-	void methodsThatReturnSomethingThatGoesOnAreRefused(Class<?> type) {
+	void methodsThatReturnOngoingWorkAreRejected(Class<?> type) {
 		explains(type, "run(", "released before the work is done", "CompletableFuture");
 	}
 
@@ -201,12 +201,12 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void skippingWhatCannotBeEmptyIsRefused() {
+	void skippingWhatCannotBeEmptyIsRejected() {
 		explains(SkippedSingle.class, "run()", "whenBusy = \"SKIP\"", "Single cannot be empty", "LockBusyException");
 	}
 
 	@Test
-	void mistakesOfAllBeansAreToldTogether() {
+	void errorsOfAllBeansAreReportedTogether() {
 		this.runner.withBean(FinalMethod.class)
 			.withBean(Several.class)
 			.withBean(Negative.class)
@@ -227,7 +227,7 @@ class InvalidLockDeclarationTests {
 	}
 
 	@Test
-	void actionForSeveralMistakesIsToldOnce() {
+	void actionForSeveralErrorsIsReportedOnce() {
 		this.runner.withBean(FinalMethod.class).withBean(AsScheduled.class).withBean(Several.class).run((context) -> {
 			FailureAnalysis analysis = analyze(context.getStartupFailure());
 			assertThat(analysis.getAction()).containsSubsequence("1, 2. Make it", "3. Use the name")

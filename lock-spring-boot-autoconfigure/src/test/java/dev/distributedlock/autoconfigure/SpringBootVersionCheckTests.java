@@ -25,7 +25,7 @@ class SpringBootVersionCheckTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2.3.12.RELEASE", "2.7.18", "3.0.0", "3.4.13" })
-	void olderVersionIsRefused(String version) {
+	void olderVersionIsRejected(String version) {
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> SpringBootVersionCheck.checkMinimum(version))
 			.withMessageContainingAll("3.5 or later", version)
@@ -39,7 +39,7 @@ class SpringBootVersionCheckTests {
 	}
 
 	@Test
-	void starterForBoot4IsRefusedOnBoot3() {
+	void starterForBoot4IsRejectedOnBoot3() {
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> SpringBootVersionCheck.checkModules("3.5.16", List.of(SHARED)))
 			.withMessageContainingAll("3.5.16", "lock-spring-boot3-starter")
@@ -48,7 +48,7 @@ class SpringBootVersionCheckTests {
 	}
 
 	@Test
-	void starterForBoot3IsRefusedOnBoot4() {
+	void starterForBoot3IsRejectedOnBoot4() {
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, ADAPTER)))
 			.withMessageContainingAll("4.0.0", "lock-spring-boot-starter")
@@ -66,7 +66,7 @@ class SpringBootVersionCheckTests {
 	}
 
 	@Test
-	void matchingModulesAndThoseOfOtherAuthorsAreAccepted() {
+	void matchingAndThirdPartyModulesAreAccepted() {
 		assertThatNoException().isThrownBy(() -> {
 			SpringBootVersionCheck.checkModules("3.5.0",
 					List.of(SHARED, ADAPTER, store("redis"), "com.example.store.s3.S3AutoConfiguration"));

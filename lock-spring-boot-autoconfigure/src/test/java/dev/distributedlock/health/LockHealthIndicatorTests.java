@@ -28,7 +28,7 @@ class LockHealthIndicatorTests {
 	private final LockHealthIndicator health = indicator(this.locks);
 
 	@Test
-	void answerOfTheStoreIsUpWithDetails() {
+	void responsiveStoreIsUpWithDetails() {
 		Health up = this.health.health();
 		assertThat(up.getStatus()).isEqualTo(Status.UP);
 		assertThat(up.getDetails()).containsOnly(Map.entry("version", "7.2"), Map.entry("store", "fixed"),

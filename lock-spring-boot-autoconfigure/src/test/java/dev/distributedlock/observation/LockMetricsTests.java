@@ -144,7 +144,7 @@ class LockMetricsTests {
 	}
 
 	@Test
-	void gaugesKnowWhatWasBeforeBinding() {
+	void gaugesIncludeStateFromBeforeBinding() {
 		this.metrics.waitStarted(this.orders);
 		this.metrics.acquired(this.lease, SECOND);
 		this.metrics.bindTo(this.registry);

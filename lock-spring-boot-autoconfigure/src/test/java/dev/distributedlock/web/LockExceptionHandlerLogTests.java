@@ -23,7 +23,7 @@ class LockExceptionHandlerLogTests {
 
 	/** While the store is unavailable, all requests end like this. */
 	@Test
-	void unavailableStoreIsALineForARequestAndNoStackTrace(CapturedOutput output) throws Exception {
+	void unavailableStoreLogsOneLinePerRequestWithoutStackTrace(CapturedOutput output) throws Exception {
 		LockStoreException failure = new LockStoreException("Lock 'orders' not acquired: the store is away",
 				new IllegalStateException("Connection refused"), /* retryable= */ true);
 		new LockExceptionHandler(false, Stream.empty()).answer(failure);
@@ -37,7 +37,7 @@ class LockExceptionHandlerLogTests {
 	 * The card was charged before the lock was rejected, so the client must not retry.
 	 */
 	@Test
-	void exceptionOfTheApplicationIsNotAnsweredAsUnprocessed() throws Exception {
+	void applicationExceptionIsNotReportedAsUnprocessed() throws Exception {
 		LockExceptionHandler handler = new LockExceptionHandler(false, Stream.empty());
 		LockBusyException busy = new LockBusyException("busy");
 		IllegalStateException own = new IllegalStateException("charged, but not booked", busy);

@@ -97,7 +97,7 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void pageFollowsAClockThatIsSet() {
+	void pageFollowsClockAdjustments() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			browser.evaluate("reporters.get(own).offset -= 3600000");
@@ -106,7 +106,7 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void storeThatIsSilentForLongerThanThePageWaitsIsNotAnApplicationThatIsAway() {
+	void storeTimeoutIsNotShownAsApplicationOutage() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			browser.evaluate("{ const real = fetch; fetch = (path, options) => /cluster/.test(path) "
@@ -128,7 +128,7 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void lockOfUnknownNameIsTakenAwayByItsKey() {
+	void lockOfUnknownNameIsRevokedByItsKey() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.show(context);
 			String sent = browser.evaluate("{ const lane = laneOf(null, 'sha256/01234567'), real = fetch; let path; "
@@ -141,7 +141,7 @@ class LivePageIntegrationTests {
 	}
 
 	@Test
-	void detailsOfALockFitAPhoneAndAreOpenedByKeys() {
+	void lockDetailsFitAPhoneAndOpenWithTheKeyboard() {
 		try (ConfigurableApplicationContext context = start()) {
 			browser.send("Emulation.setDeviceMetricsOverride",
 					"{\"width\":390,\"height\":844,\"deviceScaleFactor\":1,\"mobile\":true}");

@@ -64,7 +64,7 @@ class LockEventRingTests {
 	}
 
 	@Test
-	void refusedWriteIsRecorded() {
+	void rejectedWriteIsRecorded() {
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore())
 			.listener(this.ring)
 			.build(); LockLease lease = registry.acquire(STOCK)) {
@@ -76,7 +76,7 @@ class LockEventRingTests {
 	}
 
 	@Test
-	void answerContinuesAfterTheGivenNumber() {
+	void responseContinuesAfterTheGivenNumber() {
 		lose(1, 2, 3);
 		assertThat(tokens(after(1))).containsExactly(2L, 3L);
 		assertThat(after(3)).isEqualTo(new LockEventsDescriptor("shop-1", NOW, 3, List.of()));

@@ -101,7 +101,7 @@ class LocksPageEndpointTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void colorsStandOutFromTheirBackground(boolean dark) {
+	void colorsHaveSufficientContrast(boolean dark) {
 		String style = page().split("prefers-color-scheme: dark|box-sizing")[dark ? 1 : 0];
 		List<MatchResult> colors = Pattern.compile("--(\\w+): (#\\w+)").matcher(style).results().toList();
 		assertThat(colors).hasSize(15);

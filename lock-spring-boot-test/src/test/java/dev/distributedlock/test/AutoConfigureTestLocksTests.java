@@ -33,7 +33,7 @@ class AutoConfigureTestLocksTests {
 	private TestLocks locks;
 
 	@Test
-	void storeOfTheApplicationIsLeftOut(@Autowired ApplicationContext context) {
+	void applicationStoreIsNotUsed(@Autowired ApplicationContext context) {
 		LockStore store = context.getBean(LockStore.class);
 		assertThat(context.getBeansOfType(LockStore.class)).containsOnly(entry("dev.distributedlock.store", store),
 				entry("productionStore", store), entry("secondStore", store));
@@ -58,7 +58,7 @@ class AutoConfigureTestLocksTests {
 	}
 
 	@Test
-	void methodIsToldThatItsLockWasLost() {
+	void methodIsNotifiedThatItsLockWasLost() {
 		assertThatExceptionOfType(LockLostException.class)
 			.isThrownBy(() -> this.shop.payDuring("42", () -> this.locks.expire("orders", "42")));
 		assertThatExceptionOfType(LockLostException.class)
@@ -68,7 +68,7 @@ class AutoConfigureTestLocksTests {
 	}
 
 	@Test
-	void troubleOfTheStoreIsNotTakenForABusyLock() {
+	void storeFailureIsNotMistakenForABusyLock() {
 		this.locks.failNext(StoreOperation.ACQUIRE);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.shop.pay("42"));
 		this.locks.skipWaits();
@@ -92,7 +92,7 @@ class AutoConfigureTestLocksTests {
 	}
 
 	@RepeatedTest(2)
-	void testsDoNotSeeWhatOthersHaveDone() {
+	void testsAreIsolatedFromEachOther() {
 		assertThat(this.locks.uses()).isEmpty();
 		assertThat(this.locks.rejections()).isEmpty();
 		this.shop.pay("42");

@@ -70,12 +70,12 @@ class LockRaceTests {
 	}
 
 	@Test
-	void differentOrdersArePaidSideBySide() {
+	void differentOrdersArePaidConcurrently() {
 		slowRace(this.shop).run(4, (shop, caller) -> shop.pay("order-" + caller)).assertOverlap();
 	}
 
 	@Test
-	void whoDoesNotGetTheLockIsNotInside() {
+	void callerWithoutTheLockIsNotInside() {
 		LockRaceResult result = LockRace.on(this.shop).run(8, (shop) -> shop.tryPay("42")).assertNoOverlap();
 		assertThat(result.entries()).isBetween(1, 8);
 	}
@@ -89,7 +89,7 @@ class LockRaceTests {
 	}
 
 	@Test
-	void failuresAreToldAndProveNothing() {
+	void failuresAreReportedAndProveNothing() {
 		this.locks.failNext(StoreOperation.ACQUIRE, 100);
 		LockRaceResult result = LockRace.on(this.shop).run(4, (shop) -> shop.pay("42"));
 		assertThat(result.failures()).hasSize(4);
@@ -102,7 +102,7 @@ class LockRaceTests {
 	}
 
 	@Test
-	void lockByHandIsWatchedWhereTheCodeSaysSo() {
+	void programmaticLockIsObservedInTheMarkedSection() {
 		LockRace.byHand(4, (section) -> this.locks.operations().execute(LockRequest.of("by-hand"), (lease) -> {
 			try (LockRace.Inside inside = section.enter()) {
 				return inside;
@@ -132,14 +132,14 @@ class LockRaceTests {
 	}
 
 	@Test
-	void probeIsTakenOutOfTheBean() {
+	void probeIsRemovedFromTheBean() {
 		int before = ((Advised) this.shop).getAdvisors().length;
 		LockRace.on(this.shop).run(2, (shop) -> shop.pay("42"));
 		assertThat(((Advised) this.shop).getAdvisors()).hasSize(before);
 	}
 
 	@Test
-	void callersThatNeverGetDoneAreAnError() {
+	void callersThatNeverFinishAreAnError() {
 		CountDownLatch never = new CountDownLatch(1);
 		LockRace<Shop> race = LockRace.on(this.shop).atMost(Duration.ofMillis(100));
 		assertThatExceptionOfType(AssertionError.class)
@@ -148,7 +148,7 @@ class LockRaceTests {
 	}
 
 	@Test
-	void whatCannotBeWatchedIsRefused() {
+	void unobservableBeanIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> LockRace.on(this.shop).run(1, (shop) -> shop.pay("42")))
 			.withMessageContaining("at least 2");
 		assertThatIllegalArgumentException()

@@ -62,7 +62,7 @@ class TestLocksContextTests {
 	}
 
 	@Test
-	void endOfAChildContextResetsNothing() {
+	void closingAChildContextResetsNothing() {
 		ApplicationContext context = context(First.class);
 		TestLocks locks = context.getBean(TestLocks.class);
 		try (RemoteHolder other = locks.holdElsewhere("orders", "42")) {

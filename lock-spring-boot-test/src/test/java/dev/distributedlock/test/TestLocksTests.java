@@ -55,7 +55,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void lockOfInstanceThatDiesIsFreeWhenItsLeaseEnds() {
+	void lockOfCrashedInstanceIsFreeWhenItsLeaseExpires() {
 		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
 		this.locks.advance(RemoteHolder.LEASE.multipliedBy(10));
 		other.crash();
@@ -90,7 +90,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void waitIsOverAtOnceWhereWaitsAreSkipped() {
+	void waitEndsImmediatelyWhenWaitsAreSkipped() {
 		this.locks.holdElsewhere("orders", 42);
 		this.locks.skipWaits();
 		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.locks.registry().acquire(ORDER))
@@ -101,7 +101,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void waitIsOverWhenTheClockIsPutForward() {
+	void waitEndsWhenTheClockIsAdvanced() {
 		this.locks.holdElsewhere("orders", 42);
 		CompletableFuture<Long> waiting = acquireInBackground();
 		Awaitility.await("the caller to wait").untilAsserted(() -> assertThat(this.locks).isWaitedFor("orders", 42));
@@ -114,7 +114,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void holderIsRenewedWhileTimePassesAndLosesTheLockWhenItStandsStill() {
+	void holderIsRenewedWhileTimePassesAndLosesTheLockWhenPaused() {
 		LockLease lease = this.locks.registry().acquire(ORDER.leaseTime(Duration.ofSeconds(10)));
 		this.locks.advance(Duration.ofHours(1));
 		assertThat(lease.isValid()).isTrue();
@@ -137,7 +137,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void operatorCanTakeALockAwayFromEveryInstance() {
+	void operatorCanRevokeALockOfAnyInstance() {
 		LockMonitor operator = (LockMonitor) this.locks.registry();
 		RemoteHolder other = this.locks.holdElsewhere("orders", 42);
 		assertThat(operator.revokeGrant(other.key(), other.token())).isTrue();
@@ -177,7 +177,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void refusedRenewalIsRepeated() {
+	void failedRenewalIsRetried() {
 		try (LockLease lease = this.locks.registry().acquire(ORDER)) {
 			this.locks.failNext(StoreOperation.RENEW, 2);
 			this.locks.advance(Duration.ofMinutes(1));
@@ -215,7 +215,7 @@ class TestLocksTests {
 	}
 
 	@Test
-	void resetEndsAllThatTheTestHasSetUp() throws InterruptedException {
+	void resetUndoesEverythingThatTheTestHasSetUp() throws InterruptedException {
 		this.locks.holdElsewhere("orders", 42);
 		this.locks.failNext(StoreOperation.ACQUIRE, 100);
 		this.locks.partition();

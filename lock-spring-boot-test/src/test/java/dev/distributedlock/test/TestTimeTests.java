@@ -26,7 +26,7 @@ class TestTimeTests {
 	}
 
 	@Test
-	void tasksRunInOrderAtTheirTimeWhenTheClockIsPutForward() {
+	void tasksRunInOrderWhenDueAsTheClockIsAdvanced() {
 		long start = this.time.nanos();
 		this.time.after(TimeUnit.HOURS.toNanos(2), () -> this.ran.add("second at " + hoursSince(start)));
 		this.time.after(TimeUnit.HOURS.toNanos(1), () -> {
@@ -78,7 +78,7 @@ class TestTimeTests {
 	}
 
 	@Test
-	void whatStallsIsLateAndWhatIsElsewhereIsNot() {
+	void pauseDelaysLocalTasksButNotRemoteOnes() {
 		long start = this.time.nanos();
 		this.time.after(TimeUnit.HOURS.toNanos(1), () -> this.ran.add("here at " + hoursSince(start)));
 		this.time.elsewhereAfter(Duration.ofHours(2), () -> this.ran.add("elsewhere at " + hoursSince(start)));
@@ -99,7 +99,7 @@ class TestTimeTests {
 	}
 
 	@Test
-	void skippedWaitPutsTheClockForwardNoFurtherThanNeeded() throws InterruptedException {
+	void skippedWaitAdvancesTheClockNoFurtherThanNeeded() throws InterruptedException {
 		long start = this.time.nanos();
 		CompletableFuture<String> result = new CompletableFuture<>();
 		this.time.after(TimeUnit.HOURS.toNanos(1), () -> result.complete("done"));

@@ -130,7 +130,7 @@ abstract class SeveralInstancesContract {
 
 	@Test
 	@Tag("proof")
-	void writeOfAPausedHolderIsRefusedByItsToken() throws Exception {
+	void writeOfAPausedHolderIsRejectedByItsToken() throws Exception {
 		Buyers buyers = startRace();
 		CompletableFuture<HttpResponse<String>> paused = holdByVictim(buyers, "15s");
 		victim().signal("STOP");
@@ -149,7 +149,7 @@ abstract class SeveralInstancesContract {
 
 	@Test
 	@Tag("proof")
-	void holderIsToldThatAnotherInstanceHasTakenItsLockAway() {
+	void holderIsNotifiedWhenAnotherInstanceRevokesItsLock() {
 		assume(StoreFeature.ADMINISTRATION);
 		Buyers buyers = buyers();
 		long first = holdUntilLost(buyers);

@@ -113,7 +113,7 @@ class AdaptersTests {
 	}
 
 	@Test
-	void errorPagesAreThoseOfTheApplication() {
+	void applicationErrorPagesAreUsed() {
 		new WebApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(Boot3ErrorPagesAutoConfiguration.class))
 			.withBean("none", ErrorViewResolver.class, () -> (request, status, model) -> null)

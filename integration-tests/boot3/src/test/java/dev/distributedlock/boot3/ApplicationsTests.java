@@ -59,7 +59,7 @@ class ApplicationsTests {
 
 	/** Spring Framework 7 would use the value's string representation, and therefore a different lock. */
 	@Test
-	void stringOfAnOptionalIsNoKey() {
+	void optionalToStringIsNotUsedAsAKey() {
 		Optional<UUID> id = Optional.of(new UUID(0, 1));
 		assertThat(this.orders.plain(id)).isEqualTo(id.get().toString());
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> this.orders.navigated(id))
@@ -69,7 +69,7 @@ class ApplicationsTests {
 	}
 
 	@Test
-	void waitersAreLimitedByTheWorkerPoolOfUndertow() {
+	void waitersAreLimitedByUndertowWorkerPool() {
 		String waiters = new RestTemplate().getForObject(URI.create("http://127.0.0.1:" + this.port), String.class);
 		assertThat(waiters).isEqualTo(String.valueOf(Api.admitted(new RequestThreads(WORKERS))));
 	}

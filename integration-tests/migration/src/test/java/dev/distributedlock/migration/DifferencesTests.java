@@ -99,7 +99,7 @@ class DifferencesTests {
 	}
 
 	@Test
-	void handlerForAllExceptionsNeedsTheProperty() {
+	void catchAllHandlerNeedsTheProperty() {
 		assertThat(response(List.of(), CatchAll.class)).startsWith("409");
 		assertThat(response(List.of("distributed-lock.web.problem-details.enabled=false"), CatchAll.class))
 			.isEqualTo("200 code=500");

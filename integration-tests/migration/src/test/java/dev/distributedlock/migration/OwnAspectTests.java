@@ -70,7 +70,7 @@ class OwnAspectTests {
 
 	/** The old lock is released before the commit, in the five rounds that it begins. */
 	@Test
-	void transactionThatLeavesAnAspectWithoutOrderTooEarlyLosesUpdates() {
+	void movingTransactionOutOfUnorderedAspectTooEarlyLosesUpdates() {
 		Service early = start(BothWithTransaction.class, LockAspect.class, NoTransaction.class);
 		assertThat(this.deployment.storedOf20(this.before::issue, early::issue)).isEqualTo(15);
 	}

@@ -35,7 +35,7 @@ class ArchitectureTests {
 	private static final JavaClasses VIOLATIONS = new ClassFileImporter().importPackages(PLANTED);
 
 	@Test
-	void theLibraryIsWhatIsChecked() {
+	void rulesAreCheckedAgainstTheLibrary() {
 		assertThat(LIBRARY.contain(ROOT + ".LockRegistry")).isTrue();
 		assertThat(LIBRARY.contain(ROOT + ".engine.DefaultLockRegistry")).isTrue();
 		assertThat(LIBRARY.contain(ROOT + ".store.redis.RedissonLockStore")).isTrue();
@@ -45,7 +45,7 @@ class ArchitectureTests {
 
 	/** A package that is left unmarked becomes part of the API. */
 	@Test
-	void pageNamesThePackagesOfTheApi() throws IOException {
+	void guideListsTheApiPackages() throws IOException {
 		String page = Files.readString(Path.of("../../docs/compatibility.md"));
 		assertThat(LIBRARY.stream()
 			.filter(ArchitectureRules::isApi)

@@ -47,7 +47,7 @@ class StartupLineIntegrationTests {
 	}
 
 	@Test
-	void storeThatDoesNotAnswerIsNamedAsThat(CapturedOutput output) {
+	void unresponsiveStoreIsReported(CapturedOutput output) {
 		this.application.withPropertyValues("spring.data.redis.port=1")
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofSeconds(60))
@@ -55,14 +55,14 @@ class StartupLineIntegrationTests {
 	}
 
 	@Test
-	void storeThatTellsNothingIsNamed(CapturedOutput output) {
+	void storeWithoutDetailsIsNamed(CapturedOutput output) {
 		this.application.withPropertyValues("distributed-lock.store=in-memory")
 			.run((context) -> assertThat(output)
 				.contains("Distributed locks: in-memory, instance 'shop-1', 2 declared: orders, stock"));
 	}
 
 	@Test
-	void misspeltNameInTheConfigurationIsReported(CapturedOutput output) {
+	void misspelledNameInTheConfigurationIsReported(CapturedOutput output) {
 		this.application
 			.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.locks.order.wait-time=1s",
 					"distributed-lock.locks.exports.wait-time=1s")

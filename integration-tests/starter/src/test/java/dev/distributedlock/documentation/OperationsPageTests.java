@@ -21,7 +21,7 @@ class OperationsPageTests {
 			"engine", "LockLog.java");
 
 	@Test
-	void allMarkersAreOnThePage() throws IOException {
+	void allMarkersAreDocumented() throws IOException {
 		String page = Files.readString(Path.of("../..", "docs", "operations.md"));
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map(MatchResult::group)).hasSizeGreaterThan(10);
 		assertThat(MARKER.matcher(Files.readString(LOG)).results().map((marker) -> '`' + marker.group(1) + '`'))

@@ -48,7 +48,7 @@ class PagesTests {
 	}
 
 	@Test
-	void linkThatLeadsNowhereIsFound() {
+	void brokenLinkIsDetected() {
 		Path page = PROJECT.resolve("README.md");
 		assertThat(leads(page, "docs/fencing.md#limits")).isTrue();
 		assertThat(leads(page, "docs/fencing.md#no-such-heading")).isFalse();
@@ -56,7 +56,7 @@ class PagesTests {
 	}
 
 	@Test
-	void storeInMemoryIsInTheTable() throws IOException {
+	void inMemoryStoreIsInTheTable() throws IOException {
 		StoreMatrix.assertDescribes(new InMemoryLockStore());
 	}
 

@@ -48,7 +48,7 @@ class PropertiesPageTests {
 	}
 
 	@Test
-	void pageOfAStoreNamesItsProperties() throws IOException {
+	void storeGuideListsItsProperties() throws IOException {
 		int named = 0;
 		for (String name : properties().keySet()) {
 			Path page = page(name);

@@ -42,19 +42,19 @@ class BoundsTests extends BoundsContract {
 	}
 
 	@Test
-	void waitersWhoseTimeIsUpAtOnceAreTold() {
+	void waitersThatTimeOutTogetherAreNotified() {
 		waitInVain();
 	}
 
 	@Test
-	void numberThatIsKeptOfEachKeyIsFound() {
+	void leakOfOneNumberPerKeyIsDetected() {
 		Set<Long> kept = ConcurrentHashMap.newKeySet();
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> lockAll((lease) -> kept.add(lease.token())))
 			.withMessageContaining("bytes kept of 100000 keys");
 	}
 
 	@Test
-	void leaseThatIsKeptNowAndThenIsFound() {
+	void occasionalLeaseLeakIsDetected() {
 		List<LockLease> kept = new ArrayList<>();
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> lockAll((lease) -> {
 			if (lease.token() % 200 == 0) {

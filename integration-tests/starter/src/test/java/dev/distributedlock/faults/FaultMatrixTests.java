@@ -44,7 +44,7 @@ class FaultMatrixTests {
 	}
 
 	@Test
-	void everyRowNamesATestOrIsSaidNotToBeCovered() throws Exception {
+	void everyRowNamesATestOrIsMarkedAsNotCovered() throws Exception {
 		String covered = Files.readString(TABLE).split("## Not covered")[0];
 		assertThat(covered.lines().filter((line) -> line.startsWith("|")))
 			.filteredOn((line) -> !line.startsWith("| ---") && !line.startsWith("| fault"))

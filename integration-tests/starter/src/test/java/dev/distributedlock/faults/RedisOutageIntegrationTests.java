@@ -101,7 +101,7 @@ class RedisOutageIntegrationTests {
 	}
 
 	@Test
-	void jobWhoseStoreIsAwayAtItsTimeRunsOnceWhenItIsBack(CapturedOutput output) {
+	void jobThatIsDueDuringAnOutageRunsOnceAfterRecovery(CapturedOutput output) {
 		AtomicInteger runs = new AtomicInteger();
 		try (RedisServer redis = RedisServer.start()) {
 			ApplicationContextRunner instance = this.contexts
@@ -133,7 +133,7 @@ class RedisOutageIntegrationTests {
 	}
 
 	@Test
-	void busyLocksAreNotTroubleWithTheStore() {
+	void busyLocksAreNotStoreFailures() {
 		RedisServer redis = RedisServer.shared();
 		ApplicationContextRunner instance = this.contexts.withPropertyValues(PATIENT)
 			.withPropertyValues("spring.data.redis.port=" + redis.port(),

@@ -94,7 +94,7 @@ class LocksEndpointTests {
 	}
 
 	@Test
-	void firstPartOfAKeyIsNoNameUnlessItIsKnown() {
+	void firstKeyPartIsShownAsANameOnlyIfKnown() {
 		LockRequest nameless = new LockRequest("Accounts.change", LockKey.of("alice", "1"), LockOptions.NONE);
 		try (LockLease ignored = this.there.acquire(nameless)) {
 			assertThat(endpoint().locks(true, null, null, null, null).stored()).singleElement()
@@ -122,7 +122,7 @@ class LocksEndpointTests {
 	}
 
 	@Test
-	void answerTellsWhetherThereAreMoreLocks() {
+	void responseIndicatesTruncation() {
 		try (LockLease ignored = this.there.acquire(ORDER);
 				LockLease other = this.there.acquire(LockRequest.of("orders", "bob"))) {
 			assertThat(endpoint().locks(true, null, null, 1, null)).satisfies((shown) -> {
@@ -166,7 +166,7 @@ class LocksEndpointTests {
 	}
 
 	@Test
-	void pageOutOfRangeIsRefused() {
+	void pageOutOfRangeIsRejected() {
 		assertThatExceptionOfType(InvalidEndpointRequestException.class)
 			.isThrownBy(() -> endpoint().locks(true, null, null, null, 0))
 			.withMessageContaining("'page' must be at least 1 but was 0");
@@ -214,14 +214,14 @@ class LocksEndpointTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 1001 })
-	void limitOutOfRangeIsRefused(int limit) {
+	void limitOutOfRangeIsRejected(int limit) {
 		assertThatExceptionOfType(InvalidEndpointRequestException.class)
 			.isThrownBy(() -> endpoint().locks(true, null, null, limit, null))
 			.withMessageContainingAll("'limit'", "1000", String.valueOf(limit));
 	}
 
 	@Test
-	void silentStoreIsServiceUnavailable() {
+	void unresponsiveStoreIsServiceUnavailable() {
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(new SilentStore(this.store))
 			.commandTimeout(Duration.ofMillis(50))
 			.build()) {
@@ -233,7 +233,7 @@ class LocksEndpointTests {
 	}
 
 	@Test
-	void revokedGrantOfAnotherInstanceIsOver() {
+	void grantOfAnotherInstanceCanBeRevoked() {
 		LockLease lease = this.there.acquire(ORDER);
 		assertThat(endpoint().revoke("orders", lease.token() - 1, "alice", null).revoked()).isFalse();
 		assertThat(this.here.tryAcquire(ORDER)).isEmpty();
@@ -319,7 +319,7 @@ class LocksEndpointTests {
 
 	@ParameterizedTest
 	@MethodSource("callers")
-	void nothingIsRevokedWithoutALogin(Principal principal, int status) {
+	void nothingIsRevokedWithoutAuthentication(Principal principal, int status) {
 		SecurityContext caller = caller(principal);
 		LockLease lease = this.there.acquire(ORDER);
 		LocksEndpointWebExtension extension = new LocksEndpointWebExtension(endpoint(), Show.NEVER, Set.of());
@@ -329,7 +329,7 @@ class LocksEndpointTests {
 
 	@ParameterizedTest
 	@MethodSource("callers")
-	void keysAreNotShownWithoutALogin(Principal principal, int status) {
+	void keysAreNotShownWithoutAuthentication(Principal principal, int status) {
 		var locks = new LocksEndpointWebExtension(endpoint(), Show.WHEN_AUTHORIZED, Set.of());
 		String asked = locks.holder(caller(principal), "orders", "alice", null).getBody().key();
 		assertThat(asked.contains("alice")).isEqualTo(status == 200);

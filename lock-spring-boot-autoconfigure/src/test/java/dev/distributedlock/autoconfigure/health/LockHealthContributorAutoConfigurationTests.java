@@ -46,7 +46,7 @@ class LockHealthContributorAutoConfigurationTests {
 	}
 
 	@Test
-	void propertySwitchesItOff() {
+	void propertyDisablesIndicator() {
 		this.withLocks.withPropertyValues("management.health.distributedlock.enabled=false")
 			.run((context) -> assertThat(context).doesNotHaveBean(LockHealthIndicator.class));
 	}

@@ -57,7 +57,7 @@ class LeaderElectionLifecycleTests {
 	}
 
 	@Test
-	void eventsTellWhoLeads() {
+	void eventsReportLeadershipChanges() {
 		List<LeadershipEvent> events = new CopyOnWriteArrayList<>();
 		this.runner.run((context) -> {
 			awaitLeader(context.getBean(LeaderElection.class));

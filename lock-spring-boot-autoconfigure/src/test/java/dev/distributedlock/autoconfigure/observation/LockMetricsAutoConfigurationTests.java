@@ -39,7 +39,7 @@ class LockMetricsAutoConfigurationTests {
 		.withBean(SimpleMeterRegistry.class, SimpleMeterRegistry::new);
 
 	@Test
-	void declaredAndConfiguredLocksHaveMetersAtStart() {
+	void declaredAndConfiguredLocksHaveMetersAtStartup() {
 		this.withLocks
 			.withBean(LockDefinitions.class,
 					() -> () -> List.of(new LockDefinition("orders", "OrderService.pay", "#id", LockOptions.NONE)))
@@ -57,7 +57,7 @@ class LockMetricsAutoConfigurationTests {
 	}
 
 	@Test
-	void locksDeclaredLateInTheStartHaveMeters() {
+	void locksDeclaredLateDuringStartupHaveMeters() {
 		LateDefinitions late = new LateDefinitions();
 		this.withLocks.withBean(LockDefinitions.class, () -> late)
 			.run((context) -> assertThat(context.getBean(MeterRegistry.class)
@@ -89,7 +89,7 @@ class LockMetricsAutoConfigurationTests {
 	}
 
 	@Test
-	void metersAreSwitchedOffInBootsManner() {
+	void metersCanBeDisabledWithBootProperties() {
 		this.withLocks.withPropertyValues("management.metrics.enable.distributed.lock=false")
 			.withBean(LockSettings.class, () -> new LockSettings(LockOptions.NONE, Map.of("stock", LockOptions.NONE)))
 			.run((context) -> assertThat(context.getBean(SimpleMeterRegistry.class).getMeters()).isEmpty());

@@ -199,7 +199,7 @@ class LockTracingAutoConfigurationTests {
 	}
 
 	@Test
-	void busyLockIsAnOutcomeAndNoError() {
+	void busyLockIsAnOutcomeNotAnError() {
 		withLocks((locks) -> {
 			try (LockLease other = locks.acquire(ORDER).detach()) {
 				assertThat(inRequest(() -> locks.tryAcquire(ORDER.waitTime(Duration.ofMillis(10))))).isEmpty();
@@ -295,7 +295,7 @@ class LockTracingAutoConfigurationTests {
 	}
 
 	@Test
-	void metersAreNotDoubled() {
+	void metersAreNotDuplicated() {
 		this.runner.run((context) -> {
 			context.getBean(LockMetrics.class).bindTo(this.meters);
 			Orders orders = context.getBean(Orders.class);

@@ -24,7 +24,7 @@ class DurationUnitCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "defaults.wait-time=5", "defaults.waitTime=${patience}", "locks.orders.lease-time=5",
 			"command-timeout=5", "hand-over.max-time=5" })
-	void numberStopsTheStart(String property) {
+	void numberWithoutUnitFailsAtStartup(String property) {
 		this.runner.withPropertyValues("distributed-lock." + property)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

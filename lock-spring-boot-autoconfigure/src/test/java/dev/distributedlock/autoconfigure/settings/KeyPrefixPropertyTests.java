@@ -55,7 +55,7 @@ class KeyPrefixPropertyTests {
 	}
 
 	@Test
-	void blankPrefixStopsTheStart() {
+	void blankPrefixFailsAtStartup() {
 		application(new Shared(), " ").run((context) -> assertThat(context).getFailure()
 			.rootCause()
 			.hasMessageContaining("distributed-lock.key-prefix")

@@ -41,7 +41,7 @@ class UnknownPropertiesTests {
 			"distributed-lock.defaults.wait-tme, distributed-lock.defaults.wait-time",
 			"distributed-lock.hand-ovr.max-passes, distributed-lock.hand-over.max-passes",
 			"distributed-lock.locks.orders.waittme, distributed-lock.locks.orders.wait-time" })
-	void misspeltPropertyStopsTheStartWithTheOneThatWasMeant(String property, String meant) {
+	void misspelledPropertyFailsAtStartupWithASuggestion(String property, String meant) {
 		this.runner.withPropertyValues(property + "=1")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll(property, "did you mean '" + meant + "'"));

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class KnownStoresTests {
 
 	@Test
-	void editorsSuggestAllOfThemAndNoOther() throws IOException {
+	void metadataHintsListExactlyTheKnownStores() throws IOException {
 		String metadata = new FileSystemResource(
 				"src/main/resources/META-INF/additional-spring-configuration-metadata.json")
 			.getContentAsString(StandardCharsets.UTF_8);

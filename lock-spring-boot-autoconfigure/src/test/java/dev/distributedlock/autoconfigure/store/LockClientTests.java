@@ -14,7 +14,7 @@ class LockClientTests {
 
 	/** As if a listener on a thread of the client had called {@link System#exit}. */
 	@Test
-	void clientWhoseThreadsDoNotEndDoesNotStopTheShutdown() {
+	void clientWithHangingThreadsDoesNotBlockShutdown() {
 		CompletableFuture<Void> never = new CompletableFuture<>();
 		assertThat(CompletableFuture.runAsync(() -> LockClient.closeInTime(never::join)))
 			.succeedsWithin(Duration.ofSeconds(60));

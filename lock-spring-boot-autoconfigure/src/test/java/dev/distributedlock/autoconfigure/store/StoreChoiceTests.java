@@ -33,7 +33,7 @@ class StoreChoiceTests {
 
 	/** As when the client of the store is no longer on the class path. */
 	@Test
-	void furtherStoresDoNotReplaceTheDefaultOne() {
+	void additionalStoresDoNotReplaceTheDefaultOne() {
 		lacksTheDefaultStore(this.runner);
 		lacksTheDefaultStore(this.runner.withBean("archiveStore", InMemoryLockStore.class, InMemoryLockStore::new,
 				(bean) -> ((AbstractBeanDefinition) bean).setDefaultCandidate(false)));
@@ -53,7 +53,7 @@ class StoreChoiceTests {
 
 	/** For locks in code, as docs/stores/moving.md shows. */
 	@Test
-	void secondRegistryLeavesThatOfAnnotationsInPlace() {
+	void secondRegistryDoesNotReplaceTheOneForAnnotations() {
 		this.runner
 			.withBean("archiveLocks", LockRegistry.class,
 					() -> DefaultLockRegistry.builder(new InMemoryLockStore()).build(),
@@ -70,7 +70,7 @@ class StoreChoiceTests {
 	}
 
 	@Test
-	void severalDefaultStoresStopTheStartWithTheirNames() {
+	void severalDefaultStoresFailAtStartupWithTheirNames() {
 		this.runner.withBean("one", InMemoryLockStore.class).withBean("two", InMemoryLockStore.class).run((context) -> {
 			var analysis = new StoreStartupFailureAnalyzer().analyze(context.getStartupFailure());
 			assertThat(analysis.getDescription()).contains("LockStore", "one", "two");

@@ -39,7 +39,7 @@ class StoreProbeTests {
 	}
 
 	@Test
-	void silentStoreIsReportedWithTheTime() {
+	void unresponsiveStoreIsReportedWithTheTimeout() {
 		Store store = new Store(List.of(new CompletableFuture<>()));
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> check(store, true, 1))
 			.withMessage("db:1: The servers did not respond within 50ms");
@@ -47,7 +47,7 @@ class StoreProbeTests {
 	}
 
 	@Test
-	void passingFailureIsFollowedByAnotherAttempt() {
+	void transientFailureIsRetried() {
 		Store store = new Store(
 				List.of(CompletableFuture.failedStage(PASSING), CompletableFuture.completedStage(Map.of())));
 		check(store, true, 2);
@@ -56,7 +56,7 @@ class StoreProbeTests {
 	}
 
 	@Test
-	void mistakeIsReportedWithoutAnotherAttempt() {
+	void permanentFailureIsNotRetried() {
 		Store store = new Store(
 				List.of(CompletableFuture.failedStage(MISTAKE), CompletableFuture.completedStage(Map.of())));
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> check(store, true, 2))
@@ -65,7 +65,7 @@ class StoreProbeTests {
 	}
 
 	@Test
-	void storeThatNeedNotAnswerStaysOpen() {
+	void storeStaysOpenWithoutFailFast() {
 		Store store = new Store(List.of(CompletableFuture.failedStage(PASSING)));
 		check(store, false, 1);
 		assertThat(store.closed).isFalse();

@@ -44,13 +44,13 @@ class LockTransactionAutoConfigurationTests {
 				InMemoryLockStoreAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@Test
-	void isListedForBoot() {
+	void isRegisteredAsAutoConfiguration() {
 		assertThat(ImportCandidates.load(AutoConfiguration.class, getClass().getClassLoader()))
 			.contains(LockTransactionAutoConfiguration.class.getName());
 	}
 
 	@Test
-	void everythingIsThereByDefault() {
+	void allBeansAreConfiguredByDefault() {
 		this.runner.run((context) -> assertThat(context).hasSingleBean(SpringLockTransactions.class)
 			.hasSingleBean(SpringReactiveLockTransactions.class)
 			.hasSingleBean(CommitCheckRegistration.class)
@@ -58,7 +58,7 @@ class LockTransactionAutoConfigurationTests {
 	}
 
 	@Test
-	void beansOfTheUserWin() {
+	void userDefinedBeansTakePrecedence() {
 		this.runner.withBean(LockTransactions.class, () -> LockTransactions.NONE)
 			.withBean(ReactiveLockTransactions.class, () -> ReactiveLockTransactions.NONE)
 			.run((context) -> {

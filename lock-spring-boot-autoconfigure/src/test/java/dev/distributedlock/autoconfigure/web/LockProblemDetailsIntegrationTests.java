@@ -79,7 +79,7 @@ class LockProblemDetailsIntegrationTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void messageIsThereWhenAskedFor(Class<?> application) {
+	void messageIsIncludedWhenConfigured(Class<?> application) {
 		try (Running running = new Running(application,
 				"--distributed-lock.web.problem-details.include-message=true")) {
 			running.get("/fail/busy")
@@ -91,7 +91,7 @@ class LockProblemDetailsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Servlet.class, Reactive.class })
-	void switchedOffItLeavesExceptionsAlone(Class<?> application) {
+	void exceptionsAreNotHandledWhenDisabled(Class<?> application) {
 		try (Running running = new Running(application, "--distributed-lock.web.problem-details.enabled=false")) {
 			running.get("/fail/busy").expectStatus().isEqualTo(500);
 		}
@@ -110,7 +110,7 @@ class LockProblemDetailsIntegrationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Servlet.class, ServletWithCatchAll.class })
-	void browserGetsThePageForErrors(Class<?> application) {
+	void browserGetsTheErrorPage(Class<?> application) {
 		try (Running running = new Running(application)) {
 			WebTestClient.ResponseSpec page = running.client.get()
 				.uri("/fail/busy")
@@ -128,7 +128,7 @@ class LockProblemDetailsIntegrationTests {
 	/** The card was charged before the lock was rejected. */
 	@ParameterizedTest
 	@ValueSource(classes = { ServletWithCatchAll.class, ReactiveWithCatchAll.class })
-	void exceptionOfTheApplicationStaysWithIt(Class<?> application) {
+	void applicationExceptionIsLeftToTheApplication(Class<?> application) {
 		try (Running running = new Running(application)) {
 			for (String path : List.of("/own/busy", "/own/later/busy")) {
 				running.get(path)

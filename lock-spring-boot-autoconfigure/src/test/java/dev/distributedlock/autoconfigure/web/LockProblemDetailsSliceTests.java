@@ -23,7 +23,7 @@ class LockProblemDetailsSliceTests {
 	private MockMvcTester mvc;
 
 	@Test
-	void sliceOfControllersHasTheProblemDetails() {
+	void controllerSliceHasProblemDetails() {
 		assertThat(this.mvc.get().uri("/fail/busy")).hasStatus(409)
 			.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
 			.hasHeader(HttpHeaders.RETRY_AFTER, "3")

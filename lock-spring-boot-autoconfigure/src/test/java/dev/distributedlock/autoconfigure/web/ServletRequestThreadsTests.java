@@ -30,7 +30,7 @@ class ServletRequestThreadsTests {
 	private final ServletRequestThreads threads = new ServletRequestThreads(() -> 0);
 
 	@Test
-	void poolOfJettyDoesNotIncludeItsAcceptorAndSelector() throws Exception {
+	void jettyPoolSizeExcludesAcceptorAndSelector() throws Exception {
 		QueuedThreadPool pool = new QueuedThreadPool(30);
 		pool.setReservedThreads(0);
 		Server server = new Server(pool);
@@ -61,7 +61,7 @@ class ServletRequestThreadsTests {
 	}
 
 	@Test
-	void poolOfAnUnknownContainerHasTheUsualSize() {
+	void unknownContainerHasTheDefaultPoolSize() {
 		this.threads
 			.requestInitialized(new ServletRequestEvent(new MockServletContext(), new MockHttpServletRequest()));
 		assertThat(poolOf(Thread.currentThread()).rejection("orders")).contains("200 request threads");

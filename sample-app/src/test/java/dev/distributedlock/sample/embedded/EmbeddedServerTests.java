@@ -44,7 +44,7 @@ class EmbeddedServerTests {
 	}
 
 	@Test
-	void isStartedAgainWhenItEnds() throws IOException {
+	void isRestartedWhenItExits() throws IOException {
 		RedisVersion.REDIS_6.assumePresent();
 		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory)) {
 			String first = ask("INFO server").replaceAll("(?s).*run_id:(\\w+).*", "$1");
@@ -59,7 +59,7 @@ class EmbeddedServerTests {
 	}
 
 	@Test
-	void staysAwayForAsLongAsItIsStopped() {
+	void staysDownWhileItIsStopped() {
 		RedisVersion.REDIS_6.assumePresent();
 		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory);
 				EmbeddedServer other = EmbeddedServer.join(this.program, this.directory)) {
@@ -83,7 +83,7 @@ class EmbeddedServerTests {
 	@ValueSource(strings = { "shop.embedded-servers=false", "spring.data.redis.host=redis.example.org",
 			"spring.data.redis.url=redis://localhost", "spring.data.redis.sentinel.nodes=localhost:26379",
 			"spring.data.redis.cluster.nodes[0]=localhost:7000", "distributed-lock.store=jdbc" })
-	void isNotWantedWhereRedisIsSomebodyElses(String property) {
+	void isNotStartedForAnExternalRedis(String property) {
 		MockEnvironment environment = new MockEnvironment().withProperty("spring.data.redis.host", "127.0.0.1");
 		assertThat(EmbeddedServersInitializer.programs(environment)).containsExactly(new RedisProgram(6379, false));
 		String[] parts = property.split("=", 2);

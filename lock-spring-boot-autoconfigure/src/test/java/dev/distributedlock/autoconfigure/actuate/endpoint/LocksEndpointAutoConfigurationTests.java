@@ -43,7 +43,7 @@ class LocksEndpointAutoConfigurationTests {
 	}
 
 	@Test
-	void accessSwitchesItOff() {
+	void accessPropertyDisablesEndpoint() {
 		this.exposed.withPropertyValues("management.endpoint.locks.access=NONE")
 			.run((context) -> assertThat(context).doesNotHaveBean(LocksEndpoint.class));
 	}

@@ -102,7 +102,7 @@ class LocksEndpointWebIntegrationTests {
 	}
 
 	@Test
-	void nobodyCanCompareSecretFingerprintsWithThoseOfGuesses() throws Exception {
+	void secretFingerprintsCannotBeProbedWithGuessedKeys() throws Exception {
 		LockKeyDisplay.useSecret("known to few");
 		try {
 			assertThat(get("/actuator/locks/orders?key=alice").statusCode()).isEqualTo(403);
@@ -115,7 +115,7 @@ class LocksEndpointWebIntegrationTests {
 	}
 
 	@Test
-	void partsWithSeparatorsAreNoOtherIdentity() throws Exception {
+	void partsWithSeparatorsDoNotMatchAnotherIdentity() throws Exception {
 		hold(LockKey.of("orders", "eu", "42"));
 		assertThat(get("/actuator/locks/orders?key=eu:42").body()).contains("\"held\":false");
 		assertThat(get("/actuator/locks/orders?identity=orders:eu:42").body()).contains("\"held\":true");
@@ -135,14 +135,14 @@ class LocksEndpointWebIntegrationTests {
 	}
 
 	@Test
-	void whatIsNoIdentityIsABadRequest() throws Exception {
+	void invalidIdentityIsABadRequest() throws Exception {
 		assertThat(get("/actuator/locks/orders?key=").statusCode()).isEqualTo(400);
 		assertThat(get("/actuator/locks/orders?identity=a%7Bb").statusCode()).isEqualTo(400);
 		assertThat(get("/actuator/locks/orders?key=a&identity=b").statusCode()).isEqualTo(400);
 	}
 
 	@Test
-	void storeThatDoesNotAnswerIsServiceUnavailable() throws Exception {
+	void unresponsiveStoreIsServiceUnavailable() throws Exception {
 		this.locks.lookupFailure = new LockStoreException("gone", null, true);
 		assertThat(get("/actuator/locks/orders?key=alice").statusCode()).isEqualTo(503);
 	}
@@ -161,7 +161,7 @@ class LocksEndpointWebIntegrationTests {
 	}
 
 	@Test
-	void healthHasTheComponentAndLivenessHasNot() throws Exception {
+	void componentIsInHealthButNotInLiveness() throws Exception {
 		String health = get("/actuator/health/distributedLock").body();
 		assertThat(this.json.from(health)).extractingJsonPathValue("$.status").isEqualTo("UP");
 		assertThat(this.json.from(health)).extractingJsonPathValue("$.details.store").isEqualTo("fixed");
@@ -197,7 +197,7 @@ class LocksEndpointWebIntegrationTests {
 		private FixedLocks locks;
 
 		@Test
-		void keysAreShownWhenAskedFor() throws Exception {
+		void keysAreShownWhenConfigured() throws Exception {
 			this.locks.contend("orders", "alice");
 			assertThat(send(this.port, "/actuator/locks").body()).contains("\"key\":\"orders:alice\"")
 				.doesNotContain("sha256");

@@ -37,7 +37,7 @@ class JdbcFencingGuardAutoConfigurationTests {
 				DataSourceTransactionManagerAutoConfiguration.class, JdbcFencingGuardAutoConfiguration.class));
 
 	@Test
-	void guardIsThereAndCreatesNoTableUnasked() {
+	void guardIsConfiguredAndCreatesNoTableByDefault() {
 		this.contexts.run((context) -> {
 			assertThat(context).hasSingleBean(JdbcFencingGuard.class)
 				.doesNotHaveBean(DataSourceScriptDatabaseInitializer.class);
@@ -48,7 +48,7 @@ class JdbcFencingGuardAutoConfigurationTests {
 	}
 
 	@Test
-	void tableIsCreatedWhereThatIsAskedFor() {
+	void tableIsCreatedWhenConfigured() {
 		this.contexts.withPropertyValues(INITIALIZE + "always")
 			.run((context) -> assertThatNoException().isThrownBy(() -> check(context)));
 		this.contexts.withPropertyValues(INITIALIZE + "embedded")
@@ -56,7 +56,7 @@ class JdbcFencingGuardAutoConfigurationTests {
 	}
 
 	@Test
-	void neverMeansThatNoInitializerAsksTheDatabase() {
+	void neverMeansThatNoInitializerQueriesTheDatabase() {
 		this.contexts.withPropertyValues(INITIALIZE + "never")
 			.run((context) -> assertThat(context).doesNotHaveBean(DataSourceScriptDatabaseInitializer.class));
 	}
