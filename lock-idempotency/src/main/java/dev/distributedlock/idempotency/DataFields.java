@@ -23,7 +23,7 @@ import org.springframework.util.StringUtils;
 
 /**
  * The fields that hold the data of a class, as opposed to caches and bookkeeping. When in
- * doubt, a field is data: comparing too much refuses a call, but comparing too little
+ * doubt, a field is data: comparing too much rejects a call, but comparing too little
  * returns the result of another request.
  *
  * @param fields the fields, including inherited ones, in the same order in every JVM
@@ -57,7 +57,9 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 		return new DataFields(fields, getters);
 	}
 
-	/** By class loader, so that {@code --add-opens} does not change any digest. */
+	/**
+	 * Decided by class loader, so that {@code --add-opens} does not change any digest.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	static boolean isJdk(Class<?> type) {
 		return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
@@ -119,7 +121,7 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 				getter.invoke(owner);
 			}
 			catch (ReflectiveOperationException ex) {
-				// A getter may refuse a field that is not set. The field still counts.
+				// A getter may throw if its field is not set. The field still counts.
 			}
 		}
 	}

@@ -22,8 +22,7 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
- * Runs methods with {@link Idempotent} once for each key. The transaction has begun, and
- * the lock of the key is held, when this advice runs.
+ * Runs methods with {@link Idempotent} once for each key. When this advice runs, the transaction has begun and the key's lock is held.
  */
 // Has the same order as the advice for the transaction and for the lock. Among advisors
 // with equal order, the one defined first runs first, and this one is defined last.
@@ -31,7 +30,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	private static final long serialVersionUID = 1L;
 
-	/** A row that was changed after the snapshot of the transaction. */
+	/** A row that was changed after the transaction's snapshot. */
 	private static final int MARIADB_CHANGED = 1020;
 
 	private final transient LockedMethodSource operations;
@@ -69,7 +68,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	/**
 	 * Returns the advice around the transaction. At higher isolation levels, databases
-	 * roll back one of two equal calls, at any statement or at the end.
+	 * roll back one of two identical calls, at any statement or at commit.
 	 */
 	Advisor aroundTransaction() {
 		DefaultPointcutAdvisor around = new DefaultPointcutAdvisor(getPointcut(), (MethodInterceptor) (call) -> {

@@ -44,7 +44,7 @@ final class JdkValues {
 	 */
 	@SuppressWarnings("JavaUtilDate")
 	static String text(Object value) {
-		// The decimal digits of some values have changed in JDK 19.
+		// The decimal digits of some values changed in JDK 19.
 		if (value instanceof Double || value instanceof Float) {
 			return Double.toHexString(((Number) value).doubleValue());
 		}

@@ -28,7 +28,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * Computes digests of all data that is reachable from a value: its actual classes, their
+ * Computes digests of all data that is reachable from a value: its runtime classes, their
  * {@link DataFields fields} and the elements of collections. Values have equal digests,
  * in any JVM, if and only if they have the same data.
  */
@@ -36,18 +36,18 @@ import org.springframework.util.ClassUtils;
  * There is a digest for each path of fields, such as "payment.card.number", so that a
  * deployment can add a field without changing the digests of the others. Indexes and map
  * keys are not part of a path, because clients choose them. All values at a path go into
- * its digest in the order of the walk. This is unambiguous because every token has a
+ * its digest in traversal order. This is unambiguous because every token has a
  * length, and the classes and sizes in the shorter paths determine where a value belongs.
  */
 final class ObjectGraph {
 
-	/** A type may contain itself, as often as a client likes. */
+	/** A recursive type can be nested as deeply as a client likes. */
 	private static final int MAX_PATH = 200;
 
 	/** As in Jackson, and well below what overflows the stack. */
 	private static final int MAX_DEPTH = 500;
 
-	/** Shared objects are visited once for each way to them, which can be exponential. */
+	/** Shared objects are visited once for each path to them, which can be exponential. */
 	private static final int MAX_REVISITS = 1_000_000;
 
 	/** Types whose fields change with use, and the methods that lead to their data. */
@@ -180,7 +180,7 @@ final class ObjectGraph {
 	}
 
 	private void addElements(String path, ResolvableType declared, Object value) {
-		// The comparator of a result is not stored, so its copy may have another order.
+		// The comparator of a result is not stored, so its copy may have a different order.
 		if (this.result && (SortedSet.class.isAssignableFrom(declared.toClass())
 				|| SortedMap.class.isAssignableFrom(declared.toClass()))) {
 			for (Object each : (value instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) value) {
@@ -313,7 +313,7 @@ final class ObjectGraph {
 				"'" + path + "' is a " + value.getClass().getName() + ", whose data cannot be read", cause);
 	}
 
-	/** Names the path and the class of a part that is not a value, but no content. */
+	/** Names the path and the class of a part that is not a value, but never its content. */
 	static final class UnreadableException extends RuntimeException {
 
 		private static final long serialVersionUID = 1L;

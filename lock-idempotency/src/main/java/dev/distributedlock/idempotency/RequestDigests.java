@@ -28,7 +28,7 @@ final class RequestDigests {
 	private static final boolean SECURITY = ClassUtils.isPresent(
 			"org.springframework.security.core.context.SecurityContextHolder", RequestDigests.class.getClassLoader());
 
-	/** Only the client that chose such a key knows it, whatever its user is called. */
+	/** Only the client that chose such a key knows it, regardless of its user name. */
 	private static final Pattern SECRET = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private static final int DIGEST_LENGTH = 16;
@@ -72,15 +72,14 @@ final class RequestDigests {
 	/**
 	 * Returns whether two requests differ at most by parameters and fields that a
 	 * deployment has added. Within one version they are then equal, because a request
-	 * with more paths has another class, size or {@code null} at a path that both have.
+	 * with more paths has a different class, size or {@code null} at a path that both have.
 	 */
 	static boolean isSame(String request, String other) {
 		return isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
 	}
 
 	/**
-	 * Returns whether a version of the application may just have added something. If both
-	 * have what the other one lacks, it was renamed, or is something else.
+	 * Returns whether the difference could result from a newer application version only adding something. If each side has something that the other lacks, it was renamed or is different.
 	 */
 	static boolean isExtended(Set<String> one, Set<String> other) {
 		return one.containsAll(other) || other.containsAll(one);
@@ -95,7 +94,8 @@ final class RequestDigests {
 		String name = user.getName();
 		Object principal = user.getPrincipal();
 		if (principal != null && name.equals(ObjectUtils.identityToString(principal))) {
-			throw new IllegalStateException("A repeated call cannot be recognized as one of the same user: let "
+			throw new IllegalStateException("A repeated call cannot be recognized as coming from the same user: "
+					+ "make "
 					+ principal.getClass().getName() + " implement AuthenticatedPrincipal");
 		}
 		return name;

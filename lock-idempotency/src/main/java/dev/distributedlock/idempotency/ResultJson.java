@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * Converts answers to JSON and back. An answer is accepted only if the copy that a
+ * Converts results to JSON and back. A result is accepted only if the copy that a
  * repeated call would get has the same {@link ObjectGraph data}.
  */
 final class ResultJson {
@@ -47,13 +47,13 @@ final class ResultJson {
 						"Return a record or a class with a constructor that Jackson can use, or add @JsonTypeInfo.");
 		}
 		catch (RuntimeException ex) {
-			// Jackson can create the type, only not from an empty object.
+			// Jackson can create the type, just not from an empty object.
 		}
 	}
 
 	/**
-	 * Returns the JSON of an answer.
-	 * @throws IllegalStateException if the answer cannot be restored from it
+	 * Returns the JSON of a result.
+	 * @throws IllegalStateException if the result cannot be restored from it
 	 */
 	String write(IdempotentMethod method, @Nullable Object answer) {
 		try {
@@ -64,7 +64,7 @@ final class ResultJson {
 			Map<String, String> restored = ObjectGraph.ofResult(declared, read(method, json));
 			ObjectGraph.ofResult(declared, answer).forEach((path, digest) -> {
 				if (!digest.equals(restored.get(path))) {
-					throw unkept(method, "a repeated call would get another value or class for '" + path + "'", null);
+					throw unkept(method, "a repeated call would get a different value or class for '" + path + "'", null);
 				}
 			});
 			return json;
@@ -78,8 +78,8 @@ final class ResultJson {
 	}
 
 	/**
-	 * Restores an answer, perhaps of another version of the application.
-	 * @throws IllegalStateException if that version has other names for its content
+	 * Restores a result, possibly stored by another version of the application.
+	 * @throws IllegalStateException if that version uses different names for its content
 	 */
 	@Nullable Object read(IdempotentMethod method, String json) {
 		try {
@@ -88,7 +88,7 @@ final class ResultJson {
 			if (RequestDigests.isExtended(names(json), names(again))) {
 				return answer;
 			}
-			throw unkept(method, "the copy has other properties", null);
+			throw unkept(method, "the copy has different properties", null);
 		}
 		catch (JacksonException ex) {
 			throw unkept(method, "Jackson cannot read it", ex);
@@ -114,7 +114,8 @@ final class ResultJson {
 	}
 
 	private static IllegalStateException unkept(IdempotentMethod method, String reason, @Nullable Throwable cause) {
-		return new IllegalStateException("The answer of '" + method.name() + "' cannot be kept as JSON and restored as "
+		return new IllegalStateException("The result of '" + method.name() + "' cannot be stored as JSON and "
+				+ "restored as "
 				+ method.answerType().getTypeName() + ", because " + reason + ": return a record whose components are "
 				+ "declared with their actual classes, without annotations that hide or mask them", cause);
 	}

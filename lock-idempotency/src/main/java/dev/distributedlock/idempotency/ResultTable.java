@@ -18,8 +18,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The answers, in the database of the work. All methods except those that purge take part
- * in the transaction of the caller.
+ * The stored results, in the same database as the method's work. All methods except the purge methods participate in the caller's transaction.
  */
 record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
 
@@ -37,19 +36,21 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 		this.jdbc.setMaxRows(BATCH);
 	}
 
-	/** Refuses a transaction of another data source, which commits without the answer. */
+	/**
+	 * Rejects a transaction on another data source, which would commit without the result.
+	 */
 	void checkIncludedIn(TransactionStatus transaction) {
 		Object bound = TransactionSynchronizationManager.getResource(Objects.requireNonNull(this.jdbc.getDataSource()));
 		if (transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
 				&& status.getTransaction() instanceof JdbcTransactionObjectSupport its
 				&& (!its.hasConnectionHolder() || its.getConnectionHolder() != bound)) {
-			throw new IllegalTransactionStateException("The transaction of an idempotent method is on another data "
-					+ "source than its answers: set 'distributed-lock.jdbc.data-source' to that data source, or name "
-					+ "another transaction manager in @Transactional");
+			throw new IllegalTransactionStateException("The transaction of an idempotent method uses a different "
+					+ "data source than its stored results: set 'distributed-lock.jdbc.data-source' to that data "
+					+ "source, or name another transaction manager in @Transactional");
 		}
 	}
 
-	/** Returns the answer to a call, which may have expired. */
+	/** Returns the stored result of a call, which may have expired. */
 	Optional<Answer> find(String id) {
 		return this.jdbc
 			.query("select request, answer, expires_at from " + this.name + " where id = ?",
@@ -61,26 +62,26 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/**
-	 * Removes the answer that was found expired, and not a new one that the transaction
-	 * cannot see. If there were none, MySQL would lock the place where the answers to
-	 * other calls are added.
+	 * Removes the result that was found to be expired, but not a new one that the transaction cannot see. If there were no such row, MySQL would lock the gap into which the results of other calls are inserted.
 	 */
 	void removeExpired(String id) {
 		this.jdbc.update("delete from " + this.name + " where id = ? and expires_at <= ?", id, this.clock.millis());
 	}
 
-	/** Adds an answer. Fails if there is one, even if the transaction cannot see it. */
+	/**
+	 * Inserts a result. Fails if one already exists, even if the transaction cannot see it.
+	 */
 	void add(String id, IdempotentMethod method, String request, String json) {
 		int bytes = json.getBytes(StandardCharsets.UTF_8).length;
 		if (bytes > LARGEST) {
-			throw new IllegalStateException("The answer of '" + method.name() + "' has " + bytes
-					+ " bytes as JSON, and " + LARGEST + " can be kept: return less, such as an id");
+			throw new IllegalStateException("The result of '" + method.name() + "' is " + bytes
+					+ " bytes as JSON, but at most " + LARGEST + " can be stored: return a smaller result, such as an id");
 		}
 		this.jdbc.update("insert into " + this.name + " (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
 				id, method.name(), request, json, this.clock.millis() + method.retention().toMillis());
 	}
 
-	/** Deletes all expired answers, a few in each transaction. */
+	/** Deletes all expired results, one batch per transaction. */
 	void purge() {
 		boolean more = true;
 		while (more) {
@@ -88,12 +89,14 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 		}
 	}
 
-	/** Deletes a few expired answers, and returns whether there may be more. */
+	/** Deletes a batch of expired results, and returns whether there may be more. */
 	boolean purgeBatch() {
 		return Boolean.TRUE.equals(this.transactions.execute((status) -> deleteSome()));
 	}
 
-	/** By id, as a range would also lock the place where answers are added. */
+	/**
+	 * Deletes by id, because a range delete would also lock the gap into which results are inserted.
+	 */
 	private boolean deleteSome() {
 		long now = this.clock.millis();
 		List<Object[]> expired = this.jdbc.query(
@@ -103,7 +106,7 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 		return expired.size() == BATCH;
 	}
 
-	/** What is kept of a call. */
+	/** The stored data of a call. */
 	record Answer(String request, String json, boolean expired) {
 	}
 

@@ -56,10 +56,10 @@ import tools.jackson.databind.ser.std.SimpleFilterProvider;
 import tools.jackson.databind.ser.std.ToStringSerializerBase;
 
 /**
- * Derives the mapper for stored answers from that of the application, whose modules it
+ * Derives the mapper for stored results from the application's mapper, whose modules it
  * needs. Settings for HTTP responses lose data, often only for some values: a date format
  * drops fractions of a second, and a small {@code Long} in a map becomes an
- * {@code Integer}. {@link ResultJson} would refuse those answers after the method has
+ * {@code Integer}. {@link ResultJson} would reject those results after the method has
  * run, so this mapper avoids the common losses.
  */
 final class StorageMapper {
@@ -88,7 +88,7 @@ final class StorageMapper {
 
 	static JsonMapper from(JsonMapper application) {
 		// The next version may name the properties of its responses differently.
-		// It may also have more of them, and an answer must not lack any.
+		// It may also have more of them, and a stored result must not lack any.
 		JsonMapper.Builder builder = application.rebuild()
 			.propertyNamingStrategy(null)
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,

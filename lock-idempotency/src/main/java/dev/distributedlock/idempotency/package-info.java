@@ -1,7 +1,6 @@
 /**
- * Transactional methods that run once for each key: a repeated call gets the answer of
- * the first one. A lock in the transaction puts equal calls in line, and a row that is
- * committed together with the work remembers the answer.
+ * Transactional methods that run once for each key: a repeated call gets the result of the first one. A transaction-scoped lock serializes calls with the same key, and a row that is
+ * committed together with the work stores the result.
  */
 @NullMarked
 package dev.distributedlock.idempotency;

@@ -137,7 +137,7 @@ class IdempotencyAutoConfigurationTests {
 
 	@Test
 	void methodsWithOneNameAreRefusedAtTheStart() {
-		refuses(Twins.class, "name = \"orders\"", "Twins.", "a name of its own");
+		refuses(Twins.class, "name = \"orders\"", "Twins.", "a unique name");
 	}
 
 	/** They could be in different packages. */

@@ -12,7 +12,7 @@ import dev.distributedlock.LockRequest
  * val receipt = locks.withLock(LockRequest.of("orders", order.id)) { lease -> pay(order, lease.token()) }
  * ```
  *
- * The lock belongs to the thread, so [body] cannot suspend. Suspending code uses the function of the same name for a
+ * The lock belongs to the thread, so [body] cannot suspend. Suspending code uses the function of the same name on
  * [LockRegistry][dev.distributedlock.LockRegistry].
  *
  * @throws LockLostException if the lock was lost while [body] ran

@@ -14,7 +14,7 @@ import kotlinx.coroutines.withContext
 import java.util.concurrent.CompletionStage
 
 /**
- * Runs [body] under a lock, in the context of the caller. Waits and releases without blocking a thread.
+ * Runs [body] under a lock, in the caller's context. Waits and releases without blocking a thread.
  *
  * ```kotlin
  * val receipt = locks.withLock(LockRequest.of("orders", order.id)) { lease -> pay(order, lease.token()) }
@@ -23,13 +23,14 @@ import java.util.concurrent.CompletionStage
  * The lock belongs to the coroutine, not to its thread. Coroutines that share a thread exclude each other, and a coroutine
  * that continues on another thread is still the holder.
  *
- * Locked calls in [body] are re-entrant. This applies to further calls of this function, to locked methods of beans,
+ * Locked calls in [body] are reentrant. This applies to further calls to this function, to locked methods of beans,
  * suspending or not, and to blocking acquisitions. It also applies in coroutines that [body] starts in its own scope
  * (`coroutineScope`, `withContext`), which do not exclude each other. [LockContext] contains the lease while [body] runs, on
  * any thread.
  *
- * The lock is released when [body] and the coroutines of its scope have ended, also after a cancellation. An exception of
- * [body] is rethrown; if the lock was lost as well, that exception is added as suppressed.
+ * The lock is released when [body] and the coroutines of its scope have ended, even after cancellation. An
+ * exception thrown by [body] is rethrown; if the lock was lost as well, the [LockLostException] is added as a
+ * suppressed exception.
  *
  * Transactions must begin in [body], so that they end before the lock is released.
  *
@@ -47,7 +48,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 				lease.name(),
 			)
 		}
-		// There may be no memory for this, and the lease must be closed then, too.
+		// This may run out of memory, and the lease must still be closed in that case.
 		val leases = (currentCoroutineContext()[LeasesOfCoroutine] ?: LeasesOfCoroutine.NONE).with(lease)
 		withContext(leases) {
 			began = true
@@ -67,7 +68,7 @@ public suspend fun <T> LockRegistry.withLock(request: LockRequest, body: suspend
 	return result
 }
 
-/** Waits for a lease. Releases a lease that is granted after the coroutine was cancelled. */
+/** Waits for a lease. Releases a lease that is granted after the coroutine was canceled. */
 private suspend fun LockRegistry.acquireOrRelease(request: LockRequest): LockLease {
 	val grant = acquireAsync(request)
 	return try {

@@ -104,8 +104,8 @@ class InvalidLockDeclarationTests {
 
 	@Test
 	void invalidDurationsAreRejected() {
-		explains(BadDuration.class, "run()", "waitTime = \"5 parsecs\"", "cannot be used", "Use a time such as");
-		explains(NoUnit.class, "run()", "waitTime = \"5\"", "no unit", "Use a time such as");
+		explains(BadDuration.class, "run()", "waitTime = \"5 parsecs\"", "cannot be used", "Use a duration such as");
+		explains(NoUnit.class, "run()", "waitTime = \"5\"", "no unit", "Use a duration such as");
 		explains(Negative.class, "run()", "waitTime = \"-5s\"", "must not be negative", "Use 0 to try once");
 		explains(Overflow.class, "run()", "waitTime = \"99999999999999999999s\"", "cannot be used");
 		explains(BlankDuration.class, "run()", "waitTime = \" \"", "cannot be used");
@@ -115,7 +115,7 @@ class InvalidLockDeclarationTests {
 	void leaseOutsideItsBoundsIsRejected() {
 		explains(ShortLease.class, "run()", "leaseTime = \"1ms\"", "must be between 10ms and 24h");
 		explains(LongLease.class, "run()", "leaseTime = \"P2D\"", "must be between 10ms and 24h but was 48h",
-				"Use a time within these limits");
+				"Use a duration within these limits");
 	}
 
 	@Test
@@ -220,7 +220,7 @@ class InvalidLockDeclarationTests {
 							"4. @DistributedLock on", "Several.lazily() cannot work:", "permits = \"0\"",
 							"5. @DistributedLock on", "Several.time() cannot work:", "waitTime = \"5sec\"");
 				assertThat(analysis.getAction()).containsSubsequence("1. Make it", "2. Use 0", "3. Use the name",
-						"4. Use 1 or more", "5. Use a time");
+						"4. Use 1 or more", "5. Use a duration");
 				assertThat(analysis.getCause()).hasMessageStartingWith("5 methods cannot be locked:")
 					.hasMessageContaining("\n- @DistributedLock on ");
 			});

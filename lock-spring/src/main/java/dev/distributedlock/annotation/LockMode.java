@@ -9,8 +9,7 @@ public enum LockMode {
 	EXCLUSIVE,
 
 	/**
-	 * Allows any number of shared holders but no exclusive one: a read lock. Readers that
-	 * arrive later do not overtake a waiting writer. On etcd, ZooKeeper, Consul and
+	 * Allows any number of shared holders but no exclusive one: a read lock. New readers do not overtake a waiting writer. On etcd, ZooKeeper, Consul and
 	 * MongoDB, that applies to the first two waiting writers.
 	 */
 	SHARED

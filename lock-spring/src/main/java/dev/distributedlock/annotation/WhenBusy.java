@@ -1,7 +1,7 @@
 package dev.distributedlock.annotation;
 
 /**
- * How to handle a call that timed out waiting for its lock. Failures of the store are not
+ * How to handle a call that timed out waiting for its lock. Store failures are not
  * affected by this setting and are always thrown.
  */
 public enum WhenBusy {
@@ -12,7 +12,7 @@ public enum WhenBusy {
 	/**
 	 * Return without running the method. The result is an empty
 	 * {@link java.util.Optional}, the default value of a primitive type, or {@code null}.
-	 * Stages complete with that value, and reactive types are empty.
+	 * Completion stages complete with that value, and reactive types complete empty.
 	 */
 	SKIP
 

@@ -1,5 +1,5 @@
 /**
- * The annotations of the library. The package depends only on {@code spring-core}.
+ * Annotations for declarative locking. This package depends only on {@code spring-core}.
  */
 @NullMarked
 package dev.distributedlock.annotation;

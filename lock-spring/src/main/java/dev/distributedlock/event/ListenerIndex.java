@@ -34,8 +34,7 @@ final class ListenerIndex {
 		ResolvableType event = ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, type);
 		for (@Nullable
 		ApplicationContext each = context; each != null; each = each.getParent()) {
-			// Listeners of an unknown kind of context cannot be listed, so assume that
-			// there are some.
+			// The listeners of an unknown context type cannot be listed, so assume that some exist.
 			if (!(each instanceof AbstractApplicationContext known)
 					|| known.getApplicationListeners().stream().anyMatch((listener) -> supports(listener, event))
 					|| lazyListeners(known.getBeanFactory()).anyMatch((declared) -> isAbove(declared, event))) {

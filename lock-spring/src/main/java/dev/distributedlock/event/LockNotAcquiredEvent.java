@@ -6,7 +6,7 @@ import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockKey;
 
 /**
- * Published when a lock is not granted. The type of the failure gives the reason: busy
+ * Published when a lock is not granted. The exception type indicates the reason: busy
  * ({@link dev.distributedlock.LockBusyException}), interrupted, store failure
  * ({@link dev.distributedlock.LockStoreException}) or shutdown.
  *

@@ -11,7 +11,7 @@ import dev.distributedlock.LockKey;
  * @param name the name of the lock
  * @param key the identity of the lock
  * @param token the fencing token of the grant
- * @param remaining the remaining time of the lease
+ * @param remaining the remaining lease time
  * @param failure the failure reported by the store
  */
 public record LockRenewalFailedEvent(String name, LockKey key, long token, Duration remaining, Throwable failure) {

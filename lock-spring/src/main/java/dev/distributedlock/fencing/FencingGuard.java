@@ -9,22 +9,20 @@ import dev.distributedlock.StaleTokenException;
  * of times, so that a holder may write repeatedly.
  * <p>
  * <strong>Check first, then read, then write.</strong> Once a holder has been checked,
- * all earlier holders are rejected. What it reads afterwards can therefore not be changed
- * by their late writes. A check immediately before the write is weaker: it prevents a
+ * all earlier holders are rejected. Their late writes therefore cannot change what it reads afterward. A check immediately before the write is weaker: it prevents a
  * stale holder from writing after its successor, but not between the successor's read and
  * write.
  * <p>
  * Whether another holder can be accepted between the check and the write depends on the
  * guard and is documented there.
  * <p>
- * Guards are meant for exclusive locks. Holders of a shared lock have different tokens at
- * the same time and would reject each other.
+ * Guards are meant for exclusive locks. Concurrent holders of a shared lock have different tokens and would reject each other.
  */
 @FunctionalInterface
 public interface FencingGuard {
 
 	/**
-	 * Accepts and remembers a token, unless a larger one of the same key has been
+	 * Accepts and remembers a token, unless a larger token for the same key has been
 	 * accepted.
 	 * @param token the token of the holder that wants to write
 	 * @throws StaleTokenException if a larger token has been accepted; nothing is
@@ -34,8 +32,7 @@ public interface FencingGuard {
 
 	/**
 	 * Checks the token of a remote caller that holds a lock. The called service
-	 * determines the lock from what it writes. A caller must not choose it, because it
-	 * could present the token of another lock.
+	 * derives the lock from the resource that it writes. The caller must not choose the lock, because it could then present the token of another lock.
 	 * @param lock the lock that protects the resource
 	 * @param token the token of the caller
 	 * @throws StaleTokenException as for {@link #check(FencingToken)}
@@ -46,7 +43,7 @@ public interface FencingGuard {
 	}
 
 	/**
-	 * Checks the token of the innermost lock of the current thread.
+	 * Checks the token of the current thread's innermost lock.
 	 * @throws StaleTokenException as for {@link #check(FencingToken)}
 	 * @throws IllegalStateException if the thread has no fencing token
 	 * @see FencingToken#current()
@@ -56,8 +53,7 @@ public interface FencingGuard {
 	}
 
 	/**
-	 * Checks the tokens of all locks of the current thread, for a resource that several
-	 * of them protect.
+	 * Checks the tokens of all locks that the current thread holds, for a resource that is protected by more than one lock.
 	 * @throws StaleTokenException if one of them is rejected
 	 * @throws IllegalStateException if the thread has no fencing token
 	 * @see FencingToken#all()

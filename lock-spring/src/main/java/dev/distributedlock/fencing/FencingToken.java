@@ -28,7 +28,7 @@ import dev.distributedlock.internal.LeaseHooks;
  *
  * @param lockName the name of the lock
  * @param key the identity of the lock
- * @param value the token, larger than that of each earlier grant of the key
+ * @param value the token, larger than that of every earlier grant of the key
  */
 public record FencingToken(String lockName, LockKey key, long value) {
 
@@ -40,8 +40,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 		.comparing((token) -> token.key.value().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
 	/**
-	 * Stores count tokens in microseconds since 1970, which exceed this in the year 2255,
-	 * or from an offset.
+	 * Stores count tokens from an offset or in microseconds since 1970, which do not exceed this value until the year 2255.
 	 */
 	private static final long LARGEST = 1L << 53;
 
@@ -55,19 +54,19 @@ public record FencingToken(String lockName, LockKey key, long value) {
 
 	/**
 	 * Returns the token that a remote caller has presented. A number that no store issues
-	 * is a mistake, after which a guard would refuse all real holders.
+	 * is an error: accepting it would make the guard reject all legitimate holders.
 	 */
 	static FencingToken presented(LockRequest lock, long value) {
 		if (value > LARGEST) {
 			throw new IllegalArgumentException("The fencing token " + value + " for a lock named '" + lock.name()
-					+ "' is larger than any that a store issues. Let the caller send the token of its lease");
+					+ "' is larger than any that a store issues. The caller must send the token from its lease");
 		}
 		return new FencingToken(lock.name(), lock.key(), value);
 	}
 
 	/**
 	 * Returns the token of a lease.
-	 * @param lease the lease, which need not be valid any more
+	 * @param lease the lease, which may no longer be valid
 	 * @return its token
 	 */
 	public static FencingToken of(LockLease lease) {
@@ -81,8 +80,8 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 */
 	public static FencingToken current() {
 		return find().orElseThrow(() -> new IllegalStateException("Thread '" + Thread.currentThread().getName()
-				+ "' has no fencing token, because it holds no distributed lock. Call "
-				+ "the locked method through its Spring proxy, or pass the token of the lease"));
+				+ "' has no fencing token, because it holds no distributed lock. Call the locked method through "
+				+ "its Spring proxy, or pass the lease's token"));
 	}
 
 	/**
@@ -110,7 +109,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 
 	/**
 	 * Returns the tokens of all locks that the current thread runs under, one for each
-	 * key. They are in the canonical order of their keys, so that guards that use locks
+	 * key. They are in the canonical key order, so that guards that use locks
 	 * themselves do not cause deadlocks.
 	 * @return the tokens
 	 */
@@ -129,7 +128,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	public void ensureWritten(int rows) {
 		if (rows == 0) {
 			throw reported(new StaleTokenException(
-					"Write under lock " + lock() + " refused: the row has seen a larger fencing token than "
+					"Write under lock " + lock() + " rejected: the row has seen a larger fencing token than "
 							+ this.value + ", or does not exist. Nothing was written by this statement",
 					this.lockName, this.value, null));
 		}
@@ -137,15 +136,16 @@ public record FencingToken(String lockName, LockKey key, long value) {
 
 	/**
 	 * Creates the exception with which a guard rejects this token, and reports the
-	 * rejection to the listeners of the lock.
-	 * @param guard what has seen a larger token, for the message
+	 * rejection to the lock's listeners.
+	 * @param guard a description of the guard that has seen a larger token, used in the message
 	 * @param seen the larger token
 	 * @return the exception, to be thrown by the caller
 	 */
 	public StaleTokenException refusedBy(String guard, long seen) {
 		return reported(new StaleTokenException(
-				"Write under lock " + lock() + " refused: its fencing token " + this.value + " is stale: " + guard
-						+ " has seen " + seen + ". There has been a later holder; acquire the lock again",
+				"Write under lock " + lock() + " rejected: its fencing token " + this.value + " is stale: " + guard
+						+ " has seen " + seen + ". Another holder has acquired the lock since; acquire the lock "
+						+ "again",
 				this.lockName, this.value, seen));
 	}
 
@@ -156,7 +156,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	}
 
 	/**
-	 * Always uses the fingerprint of the key, because the message may be sent to another
+	 * Always uses the key's fingerprint, because the message may be sent to another
 	 * service.
 	 */
 	private String lock() {

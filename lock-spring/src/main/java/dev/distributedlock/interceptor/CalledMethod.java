@@ -17,7 +17,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * Finds the method that a call arrives at, which declares how it is locked.
+ * Resolves the target method of a call, which declares how the call is locked.
  */
 public final class CalledMethod {
 
@@ -25,13 +25,12 @@ public final class CalledMethod {
 	}
 
 	/**
-	 * Returns all methods that calls of a class arrive at.
+	 * Returns all target methods of a class.
 	 * @param targetClass the class
 	 * @return the methods
 	 */
 	public static Set<Method> allOf(Class<?> targetClass) {
-		// The introspector may return the bridge that a public class has for a method of
-		// its non-public superclass.
+		// The introspector may return the bridge method that a public class has for a method inherited from a non-public superclass.
 		return MethodIntrospector.selectMethods(targetClass, (Method candidate) -> true)
 			.stream()
 			.map((candidate) -> of(candidate, targetClass))
@@ -52,12 +51,11 @@ public final class CalledMethod {
 	}
 
 	/**
-	 * Returns the methods whose calls arrive at a method: those that it overrides, and
-	 * the method itself.
+	 * Returns the methods whose calls are dispatched to the given method: those that it overrides, and the method itself.
 	 * @param method the method
 	 * @param targetClass the class that it is called on, which may implement interfaces
-	 * that the class of the method does not know
-	 * @return the methods, that of the most specific class first
+	 * that the declaring class does not implement
+	 * @return the methods, most specific class first
 	 */
 	public static Stream<Method> overriddenBy(Method method, Class<?> targetClass) {
 		Method called = of(method, targetClass);
@@ -69,8 +67,8 @@ public final class CalledMethod {
 	}
 
 	private static Method ofInterfaces(Method method, Class<?> proxyClass) {
-		// A call through a generic interface arrives at the bridge of the overriding
-		// method, or at the generic method if the compiler has generated no bridge, as in
+		// A call through a generic interface is dispatched to the bridge of the overriding
+		// method, or to the generic method if the compiler has generated no bridge, as in
 		// Kotlin.
 		Method called = BridgeMethodResolver.findBridgedMethod(method);
 		return TypeHierarchy.of(proxyClass)
@@ -99,9 +97,9 @@ public final class CalledMethod {
 
 	/**
 	 * Returns whether a method may override a generic one with a primitive parameter, as
-	 * in Kotlin. In Java, it would be another method.
+	 * in Kotlin. In Java, it would be a different method.
 	 * @param method the method
-	 * @return whether it may
+	 * @return whether the method may be such an override
 	 */
 	public static boolean hasPrimitiveOfKotlin(Method method) {
 		return Arrays.stream(method.getParameterTypes()).anyMatch(Class::isPrimitive)

@@ -14,14 +14,13 @@ import org.springframework.util.ClassUtils;
  * The place where a lock is declared, for lock names and messages.
  *
  * @param method the locked method
- * @param type the class of the bean, which may inherit the method
+ * @param type the bean class, which may inherit the method
  * @param annotation the annotation as written, such as {@code @ScheduledLock}
  */
 public record DeclarationSite(Method method, Class<?> type, String annotation) {
 
 	/**
-	 * Returns the package, class and method, and the class of the bean if it is a
-	 * different one.
+	 * Returns the package, class and method, and the bean class if it differs.
 	 */
 	public String qualifiedLocation() {
 		Class<?> declaring = this.method.getDeclaringClass();
@@ -37,7 +36,7 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 
 	/**
 	 * Returns the method with its parameters: {@code OrderService.pay(Order)}.
-	 * @return the text
+	 * @return the method signature
 	 */
 	public String location() {
 		return location(this.method);
@@ -46,7 +45,7 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 	/**
 	 * Returns a method with its parameters.
 	 * @param method the method
-	 * @return the text
+	 * @return the method signature
 	 */
 	public static String location(Method method) {
 		return label(method) + parameters(method, ClassUtils::getShortName);
@@ -59,8 +58,8 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 	/**
 	 * Returns the parameters of a method in parentheses.
 	 * @param method the method
-	 * @param text how a type is written
-	 * @return the text
+	 * @param text formats a type
+	 * @return the parameter list
 	 */
 	public static String parameters(Method method, Function<Class<?>, String> text) {
 		return Arrays.stream(KotlinFunctions.parameterTypes(method))
@@ -84,7 +83,7 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 		return invalid("the method", reason, action);
 	}
 
-	/** Creates an exception that rejects any subject. */
+	/** Creates an exception that rejects an arbitrary subject. */
 	public InvalidLockDeclarationException invalid(String subject, String reason, String action) {
 		return new InvalidLockDeclarationException(mistake(subject, reason, action), null);
 	}

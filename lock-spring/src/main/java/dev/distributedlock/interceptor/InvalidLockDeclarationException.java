@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when the application starts and lock declarations cannot work. Contains the
- * mistakes of all beans that could be checked at that time.
+ * Thrown at startup when lock declarations are invalid. Contains the errors of all beans that could be checked at that point.
  */
 public final class InvalidLockDeclarationException extends IllegalStateException {
 

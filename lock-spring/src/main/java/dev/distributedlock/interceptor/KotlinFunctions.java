@@ -18,8 +18,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * Describes methods as their source declares them. In Java, a suspending function of
- * Kotlin has an additional parameter, its continuation, and a different return type. For
+ * Describes methods as they are declared in source code. In Java, a Kotlin suspending function has an additional parameter, its continuation, and a different return type. For
  * all other methods, both views are the same. Requires Kotlin classes only if there are
  * such functions.
  */
@@ -50,12 +49,12 @@ public final class KotlinFunctions {
 	}
 
 	/**
-	 * Returns whether {@code @JvmOverloads} has generated a method. It is final, has the
+	 * Returns whether {@code @JvmOverloads} generated the given method. Such a method is final, has the
 	 * annotations of its function and does nothing but call it. As a final method, it
 	 * runs on the proxy itself, so this call goes through the proxy, and only the
 	 * function needs the lock.
 	 * @param method the method
-	 * @return whether it is not in the source
+	 * @return whether the method is generated
 	 */
 	public static boolean isGeneratedOverload(Method method) {
 		Class<?> type = method.getDeclaringClass();
@@ -67,7 +66,7 @@ public final class KotlinFunctions {
 
 	/**
 	 * Returns the library that is required to call a coroutine function but is missing
-	 * from the class path.
+	 * from the classpath.
 	 * @param method the method
 	 * @return the library, or {@code null} if none is missing
 	 */
@@ -93,7 +92,7 @@ public final class KotlinFunctions {
 	/**
 	 * Returns the types of the declared parameters as seen from an inheriting class.
 	 * @param method the method
-	 * @param type the class of the bean, which may resolve type variables
+	 * @param type the bean class, which may resolve type variables
 	 * @return the types, without the continuation
 	 */
 	public static Class<?>[] parameterTypes(Method method, Class<?> type) {
@@ -119,7 +118,7 @@ public final class KotlinFunctions {
 	 * Returns the declared return type: {@code void} for {@code Unit}, {@code int} for
 	 * {@code Int}, {@code Integer} for {@code Int?}.
 	 * @param method the method
-	 * @param type the class of the bean, which may resolve type variables
+	 * @param type the bean class, which may resolve type variables
 	 * @return the type
 	 */
 	public static Class<?> returnType(Method method, Class<?> type) {
@@ -133,14 +132,14 @@ public final class KotlinFunctions {
 	/**
 	 * Returns the declared return type with its generics.
 	 * @param method the method
-	 * @param type the class of the bean, which may resolve type variables
+	 * @param type the bean class, which may resolve type variables
 	 * @return the type
 	 */
 	public static ResolvableType genericReturnType(Method method, Class<?> type) {
 		if (!KotlinDetector.isSuspendingFunction(method)) {
 			return ResolvableType.forMethodReturnType(method, type);
 		}
-		// The type argument of the continuation is the return type of the function.
+		// The continuation's type argument is the function's return type.
 		return ResolvableType.forMethodParameter(method, method.getParameterCount() - 1, type).getGeneric();
 	}
 
@@ -155,7 +154,7 @@ public final class KotlinFunctions {
 				&& Reflection.neverReturnsNull(method);
 	}
 
-	/** Loaded only if Kotlin's reflection is present. */
+	/** Loaded only if Kotlin reflection is present. */
 	private static final class Reflection {
 
 		static boolean neverReturnsNull(Method method) {

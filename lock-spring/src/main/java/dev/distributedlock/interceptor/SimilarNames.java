@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Suggests the intended name for a misspelt one.
+ * Suggests the intended name for a misspelled one.
  */
 public final class SimilarNames {
 
@@ -15,10 +15,10 @@ public final class SimilarNames {
 	}
 
 	/**
-	 * Returns the suggestion that a message ends with.
+	 * Returns the suggestion to append to a message.
 	 * @param name the unknown name
 	 * @param known the known names
-	 * @return {@code (did you mean 'orders'?)} with a leading space, or an empty text if
+	 * @return {@code (did you mean 'orders'?)} with a leading space, or an empty string if
 	 * no known name is similar
 	 */
 	public static String didYouMean(String name, Collection<String> known) {
@@ -58,7 +58,9 @@ public final class SimilarNames {
 		return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
 	}
 
-	/** Returns the edit distance of two texts, by the algorithm of Wagner and Fischer. */
+	/**
+	 * Returns the edit distance between two strings, using the Wagner-Fischer algorithm.
+	 */
 	private static int distance(String one, String two) {
 		int[] costs = new int[two.length() + 1];
 		for (int j = 0; j <= two.length(); j++) {

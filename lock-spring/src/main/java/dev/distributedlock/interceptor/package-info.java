@@ -3,15 +3,14 @@
  * depends only on those below it:
  *
  * <pre>
- * validation     start-up checks for locks that cannot work
- * call           calls of locked methods: blocking, asynchronous, reactive, coroutines
- * declaration    reads annotations and configuration into LockOperations, once per class
+ * validation     startup checks for locks that cannot work
+ * call           calls to locked methods: blocking, asynchronous, reactive, coroutines
+ * declaration    reads annotations and configuration into LockedMethods, once per class
  * expression     keys
  * </pre>
  *
  * This package contains what all of them need: the place where a lock is declared
- * ({@code DeclarationSite}), the exception for a declaration that cannot work, the method
- * that a call arrives at ({@code CalledMethod}), and a view of methods as their source
+ * ({@code DeclarationSite}), the exception for a declaration that cannot work, the target method of a call ({@code CalledMethod}), and a view of methods as their source
  * declares them ({@code KotlinFunctions}). Types are public for use by the other
  * packages, not by applications.
  */

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class JobLocks {
 
 	/*-
-	 * A job has two locks, because it makes two promises.
+	 * A job has two locks, because it gives two guarantees.
 	 *
 	 * The claim makes a scheduled run happen once. The first instance acquires it, and it
 	 * stays taken until shortly before the next run. The other instances find it taken and
@@ -42,13 +42,13 @@ public final class JobLocks {
 	 * The execution lock prevents overlaps. It is held while the method runs, by scheduled
 	 * runs and by manual calls. Manual calls ignore the claim.
 	 *
-	 * The claim does not outlast its interval if a run is slow or its instance dies. The
-	 * next run is then claimed as usual, finds the execution lock taken, and can say so.
+	 * The claim does not outlast its interval if a run is slow or its instance crashes. The
+	 * next run is then claimed as usual, finds the execution lock taken, and can log that.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(JobLocks.class);
 
-	/** The time that a store may need to end a claim. */
+	/** The time that a store may need to expire a claim. */
 	private static final Duration RELEASE = Duration.ofSeconds(1);
 
 	private final JobSchedules schedules;
@@ -59,8 +59,8 @@ public final class JobLocks {
 
 	/**
 	 * Creates an instance.
-	 * @param schedules the times of the jobs
-	 * @param settings the options that are configured for the names of jobs
+	 * @param schedules the job schedules
+	 * @param settings the options that are configured for each job name
 	 */
 	public JobLocks(JobSchedules schedules, LockSettings settings) {
 		this.schedules = schedules;
@@ -73,13 +73,13 @@ public final class JobLocks {
 	 * @param run the scheduled run that the call belongs to, {@code null} for a manual
 	 * call
 	 * @return the result of the method, or that of a skipped run
-	 * @throws Throwable what the method or the store throws
+	 * @throws Throwable any exception thrown by the method or the store
 	 */
 	public @Nullable Object run(Call call, @Nullable ScheduledRun run) throws Throwable {
 		if (run == null) {
 			return execute(call, "a manual call", () -> call.locks().apply(execution(call.declared(), null)));
 		}
-		// Advice around the locks, such as a retry, calls again.
+		// Advice around the locks, such as a retry, may call the method again.
 		if (run.isClaimed()) {
 			return execute(call);
 		}
@@ -91,7 +91,7 @@ public final class JobLocks {
 		// The scheduler does not see the end of an asynchronous run.
 		boolean countsFromEnd = run.isOnSchedulerThread() && this.schedules.hasFixedDelay(call.job());
 		if (claim.all().isEmpty() || (!countsFromEnd && this.schedules.canClaimInAdvance(call.job()))) {
-			// Its minimum hold time keeps it.
+			// The minimum hold time keeps the claim held.
 			claim.close();
 			return execute(call);
 		}
@@ -118,7 +118,7 @@ public final class JobLocks {
 			}
 			catch (LockBusyException ex) {
 				boolean own = isOwn(call, ex);
-				// The previous run was late. Its claim still keeps other instances away.
+				// The previous run was late. Its claim still blocks other instances.
 				if (own && this.schedules.hasFixedRate(call.job()) && claimOf(call).options().holdAtLeast() == null) {
 					return LeaseGroup.none();
 				}
@@ -168,8 +168,7 @@ public final class JobLocks {
 
 	/**
 	 * Keeps a claim until shortly before the next run. The store must confirm that before
-	 * the run begins: instances that it has not answered yet ask again later, perhaps
-	 * after the lease.
+	 * the run begins: instances that have not received a response yet retry later, possibly after the lease has expired.
 	 * @return the claim, or {@code null} if the store has granted it too late
 	 */
 	private @Nullable LeaseGroup kept(Call call, LeaseGroup claim) {
@@ -204,8 +203,8 @@ public final class JobLocks {
 			// The caller gets this when the lease is closed.
 		}
 		catch (DistributedLockException ex) {
-			logger.warn("The store has not confirmed that it keeps the lock of job '{}' until the next run: another "
-					+ "instance may repeat this one. {}", call.declared().name(), ex.getMessage());
+			logger.warn("The store has not confirmed that it will keep the lock for job '{}' until the next run: "
+					+ "another instance may repeat this run. {}", call.declared().name(), ex.getMessage());
 		}
 	}
 
@@ -214,8 +213,7 @@ public final class JobLocks {
 		return execute(call, "a run", () -> retrying(call.job(), () -> call.locks().apply(request)));
 	}
 
-	// A manual call does not throw either: one from a startup listener would stop each
-	// instance that starts while another one runs the job.
+	// A manual call does not throw either: a call from a startup listener would otherwise fail every instance that starts while another one runs the job.
 	private static @Nullable Object execute(Call call, String kind, Supplier<LeaseGroup> lock) throws Throwable {
 		LeaseGroup execution;
 		try {
@@ -223,8 +221,8 @@ public final class JobLocks {
 		}
 		catch (LockBusyException ex) {
 			logger.warn(
-					"Skipped {} of job {}, because an earlier run or a manual call has not ended, or its "
-							+ "instance has died and the lease has not expired. The holder is {}",
+					"Skipped {} of job {}, because an earlier run or a manual call has not ended, or its instance "
+							+ "has crashed and the lease has not expired. The holder is {}",
 					kind, call.job().label(), ex.holder().map(LockHolder::instance).orElse("unknown"));
 			return call.skipped();
 		}
@@ -234,8 +232,7 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Returns the request for the claim. It has a name of its own, so that the meters of
-	 * the job count only runs, but the options that are configured for the job.
+	 * Returns the request for the claim. It has its own name, so that the job's meters count only runs, but it uses the options that are configured for the job.
 	 */
 	private LockRequest claimOf(Call call) {
 		LockRequest job = call.declared();
@@ -243,7 +240,7 @@ public final class JobLocks {
 		return new LockRequest(job.name() + ".claim", job.key(), options).waitTime(Duration.ZERO);
 	}
 
-	/** Returns the request for the execution lock; the default applies without a time. */
+	/** Returns the request for the execution lock; if no time is given, the default applies. */
 	private static LockRequest execution(LockRequest job, @Nullable Duration waitTime) {
 		LockOptions options = LockOptions.builder()
 			.waitTime(waitTime)
@@ -253,7 +250,7 @@ public final class JobLocks {
 		return new LockRequest(job.name(), job.key().with("running"), options);
 	}
 
-	/** Repeats an attempt while the store is unavailable, and blocks meanwhile. */
+	/** Retries an attempt while the store is unavailable, blocking in between. */
 	private <T extends @Nullable Object> T retrying(DeclarationSite job, Supplier<T> attempt) {
 		Instant end = this.schedules.clock().instant().plus(this.schedules.patience(job));
 		for (boolean first = true;; first = false) {
@@ -265,7 +262,7 @@ public final class JobLocks {
 					throw ex;
 				}
 				if (first) {
-					logger.warn("Job {} cannot start yet and is tried again until {}: {}", job.label(), end,
+					logger.warn("Job {} cannot start yet and will be retried until {}: {}", job.label(), end,
 							ex.getMessage());
 				}
 				pauseAfter(ex);
@@ -304,7 +301,7 @@ public final class JobLocks {
 		/**
 		 * Calls the method.
 		 * @return its result
-		 * @throws Throwable what it throws
+		 * @throws Throwable any exception thrown by the method
 		 */
 		@Nullable Object proceed() throws Throwable;
 

@@ -32,12 +32,12 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Derives the times of a job from what Spring has scheduled for its method: how long a
+ * Derives a job's timing from what Spring has scheduled for its method: how long a
  * run is claimed, how long it may wait, and when it is too late.
  *
  * @param tasks provides what Spring has scheduled
- * @param clock the clock of the schedules
- * @param pause the time between two attempts to reach the store
+ * @param clock the clock used for the schedules
+ * @param pause the delay between attempts to reach the store
  * @param maxLease provides the longest lease that the store allows
  */
 public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, InstantSource clock, Duration pause,
@@ -46,12 +46,11 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	/** The time within which all instances of a deployment start. */
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
 
-	/** The longest time that a run waits for its store, or for another run. */
+	/** The maximum time that a run waits for the store or for another run. */
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
 	/**
-	 * How long before its next time the claim of a cron job ends, at most. Clocks differ,
-	 * and a record store may notice the end of a lease late.
+	 * The maximum time by which a cron job's claim ends before its next run. Clocks differ, and a record store may be late to detect that a lease has expired.
 	 */
 	private static final Duration CLOCKS = Duration.ofMinutes(2);
 
@@ -65,8 +64,8 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	private static final Duration CORRECTION = Duration.ofSeconds(5);
 
 	/**
-	 * Returns whether a run comes so late that its claim may have expired, for example
-	 * because the only thread of the scheduler was busy.
+	 * Returns whether a run starts so late that its claim may have expired, for example
+	 * because the scheduler's only thread was busy.
 	 */
 	boolean isLate(DeclarationSite job) {
 		Instant now = this.clock.instant();
@@ -90,12 +89,10 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Returns whether the time until the next run is at most a limit, and at most one of
-	 * some equal parts of the interval that the next run ends.
+	 * Returns whether the time until the next run is within both a fixed limit and a given fraction of the interval that ends with that run.
 	 */
-	// The intervals of a cron expression differ, and it cannot be asked for the previous
-	// run. So this looks for a run within the time that the interval must at least have.
-	// It also looks nearby, because Spring may miss runs across a change of the clocks.
+	// The intervals of a cron expression vary, and it cannot be queried for the previous run. So this looks for a run within the minimum length that the interval must have.
+	// It also looks nearby, because Spring may miss runs across a daylight saving time change.
 	private static boolean isAtEndOfInterval(CronTask task, Instant now, Instant next, Duration limit, int parts) {
 		Duration left = Duration.between(now, next);
 		return left.compareTo(limit) <= 0 && IntStream.of(2, parts)
@@ -111,7 +108,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 		return !all.isEmpty() && all.stream().allMatch(FixedRateTask.class::isInstance);
 	}
 
-	/** Returns whether the store has a lease that lasts until the next run. */
+	/** Returns whether the store allows a lease that lasts until the next run. */
 	boolean canClaimInAdvance(DeclarationSite job) {
 		Instant now = this.clock.instant();
 		return timeToNext(job, now, now).filter((time) -> time.equals(allowed(time))).isPresent();
@@ -126,12 +123,12 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 		return shorter(timeToNext(job, now, now).orElse(Duration.ZERO).dividedBy(10), PATIENCE);
 	}
 
-	/** Returns for how long from now a run should stay claimed, if at all. */
+	/** Returns how long from now a run should stay claimed, if at all. */
 	Optional<Duration> timeToClaim(DeclarationSite job, Instant started) {
 		return timeToNext(job, started, this.clock.instant());
 	}
 
-	/** Limits a time to the longest lease of the store. */
+	/** Limits a duration to the store's maximum lease time. */
 	Duration allowed(Duration time) {
 		return shorter(time, shorter(this.maxLease.get(), LockOptions.MAX_LEASE));
 	}
@@ -145,7 +142,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	private Stream<Task> tasksOf(DeclarationSite job) {
-		// The tasks do not reveal their method, but their text names it.
+		// The tasks do not reveal their method, but their string form names it.
 		Set<String> names = TypeHierarchy.of(job.type())
 			.stream()
 			.map((type) -> type.getName() + "." + job.method().getName())
@@ -157,7 +154,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Tells apart the jobs of beans that implement or override the same method. Spring
+	 * Distinguishes the jobs of beans that implement or override the same method. Spring
 	 * wraps the runnable that knows the bean, and has no accessor for it.
 	 */
 	private static boolean isOfAnotherBean(@Nullable Object runnable, Class<?> type) {
@@ -172,9 +169,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Returns until when a run stays claimed: until a tenth of the time between two runs
-	 * before the next one, at most two minutes, or one second if each instance has times
-	 * of its own; {@code null} if there is no next run.
+	 * Returns the time at which a run's claim ends, or {@code null} if there is no next run. The claim ends a tenth of the interval before the next run, but at most two minutes before it, or one second if each instance has its own run times.
 	 */
 	static @Nullable Instant keptUntil(Task task, Instant started, Instant ended) {
 		if (task instanceof FixedRateTask rate) {

@@ -14,7 +14,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A call of a job by its scheduler, as opposed to a manual call. Thread-safe.
+ * A call to a job by its scheduler, as opposed to a manual call. Thread-safe.
  */
 public final class ScheduledRun {
 
@@ -28,8 +28,8 @@ public final class ScheduledRun {
 	/**
 	 * Returns the run that the current thread is starting.
 	 * @param job the method of the job, whose proxy is being called
-	 * @return a new run, or {@code null} if other code than the scheduler calls the job.
-	 * Each call is a run if it is not Spring that schedules the method
+	 * @return a new run, or {@code null} if code other than the scheduler calls the job.
+	 * If the method is not scheduled by Spring, every call counts as a run
 	 */
 	// Spring passes nothing from the scheduler to the bean. The alternatives to reading
 	// the

@@ -4,7 +4,7 @@
  * <pre>
  * JobLocks       runs a job under its two locks: the claim of a run, and the execution lock
  * JobSchedules   derives the times of these locks from the schedule
- * ScheduledRun   tells a call of the scheduler from a manual one
+ * ScheduledRun   distinguishes a scheduled call from a manual one
  * </pre>
  */
 @Internal

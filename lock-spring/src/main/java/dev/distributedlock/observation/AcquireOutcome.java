@@ -24,13 +24,13 @@ enum AcquireOutcome {
 	/** The lock was busy, and the call did not wait, as for a job on other instances. */
 	SKIPPED,
 
-	/** The lock was busy, and too many callers waited already. */
+	/** The lock was busy, and too many callers were already waiting. */
 	REJECTED,
 
 	/** The waiting thread was interrupted. */
 	INTERRUPTED,
 
-	/** The store failed, or the acquisition was refused. */
+	/** The store failed, or the acquisition was rejected. */
 	ERROR,
 
 	/** The registry was closed. */

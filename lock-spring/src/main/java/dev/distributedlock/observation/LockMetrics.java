@@ -48,7 +48,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * </tr>
  * <tr>
  * <td>{@code distributed.lock.active}</td>
- * <td>gauge: grants held now</td>
+ * <td>gauge: grants currently held</td>
  * <td></td>
  * </tr>
  * <tr>
@@ -78,8 +78,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * </tr>
  * </table>
  * <p>
- * All series of a name are registered together, starting at zero: for declared names at
- * the start of the application, for other names on their first event. At most
+ * All series of a name are registered together, starting at zero: for declared names at startup, for other names on their first event. At most
  * {@value #MAX_NAMES} names have their own series; further names share the series of
  * {@value #OVERFLOW_NAME}.
  */
@@ -88,7 +87,7 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	/** The maximum number of names that have their own series. */
 	public static final int MAX_NAMES = 1000;
 
-	/** The name that stands for all names beyond {@value #MAX_NAMES}. */
+	/** The name used for all names beyond {@value #MAX_NAMES}. */
 	public static final String OVERFLOW_NAME = "other";
 
 	private static final Logger logger = LoggerFactory.getLogger(LockMetrics.class);
@@ -102,13 +101,13 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 	/** The locks and holders of deadlocks that have their own series. */
 	private final Set<Tags> members = ConcurrentHashMap.newKeySet();
 
-	/** Hands the meters on to each registry that Boot binds. */
+	/** Forwards the meters to each registry that Boot binds. */
 	private final CompositeMeterRegistry registries = new CompositeMeterRegistry();
 
 	/**
 	 * Creates meters that are not bound yet.
-	 * @param store provides the name of the store
-	 * @param declaredNames provides the names to register at start-up
+	 * @param store provides the store name
+	 * @param declaredNames provides the names to register at startup
 	 */
 	public LockMetrics(Supplier<String> store, Supplier<? extends Collection<String>> declaredNames) {
 		this.store = Objects.requireNonNull(store, "'store' must not be null");
@@ -204,8 +203,8 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	private MeterSeries create(String name) {
 		if (name.equals(OVERFLOW_NAME)) {
-			logger.warn("Code has used {} names of locks. A name is a constant, which appears in logs and meters. Put "
-					+ "what varies into the key: LockRequest.of(\"orders\", id)", MAX_NAMES);
+			logger.warn("Code has used {} distinct lock names. A name should be a constant, because it appears in "
+					+ "logs and meters. Put the variable part in the key: LockRequest.of(\"orders\", id)", MAX_NAMES);
 		}
 		return new MeterSeries(this.registries, name, this.store.get());
 	}

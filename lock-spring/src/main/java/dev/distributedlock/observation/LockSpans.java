@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
- * Adds the wait for locks to the trace of the caller, as a child of its current span. The
- * span has the names of the locks, the store and the outcome, but never a key. A caller
- * without a trace gets none.
+ * Adds the wait for locks to the caller's trace, as a child of its current span. The
+ * span contains the lock names, the store and the outcome, but never a key. A caller
+ * without a trace gets no span.
  */
 // This is a span and not an Observation, because Spring Boot would also turn an
-// Observation into timers that repeat distributed.lock.acquire.
+// Observation into timers that duplicate distributed.lock.acquire.
 public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockSpans.class);
@@ -43,7 +43,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 	/**
 	 * Creates the spans of an application.
 	 * @param tracer provides the tracer
-	 * @param store provides the name of the store
+	 * @param store provides the store name
 	 */
 	public LockSpans(Supplier<Tracer> tracer, Supplier<String> store) {
 		this.tracer = tracer;
@@ -93,7 +93,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 			};
 		}
 		catch (Throwable ex) {
-			logger.warn("The span of a lock could not be started; the lock is not affected", ex);
+			logger.warn("The lock span could not be started; the lock is not affected", ex);
 			return null;
 		}
 	}
@@ -108,7 +108,7 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 			span.end();
 		}
 		catch (Throwable ex) {
-			logger.warn("The span of a lock could not be ended; the lock is not affected", ex);
+			logger.warn("The lock span could not be ended; the lock is not affected", ex);
 		}
 	}
 
@@ -122,14 +122,13 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 					&& busy.waitTime().filter(Duration::isZero).isPresent();
 			return (outcome == AcquireOutcome.TIMEOUT && triedOnce) ? AcquireOutcome.SKIPPED : outcome;
 		}
-		// The caller has cancelled its future, or has given it a timeout of its own.
+		// The caller has canceled its future, or has set its own timeout on it.
 		boolean givenUp = failure instanceof CancellationException || failure instanceof TimeoutException;
 		return givenUp ? AcquireOutcome.INTERRUPTED : AcquireOutcome.ERROR;
 	}
 
 	/**
-	 * Stands for a failure in a span. It has only the type, because the message or a
-	 * cause from the client of the store may contain a key.
+	 * Represents a failure in a span. It contains only the type, because the message, or a cause from the store client, may contain a key.
 	 */
 	private static final class NotAcquired extends Exception {
 

@@ -42,12 +42,12 @@ final class MeterSeries {
 		Tags tags = Tags.of("lock.name", name, "lock.store", store);
 		this.acquire = each(AcquireOutcome.class,
 				(outcome) -> Timer.builder("distributed.lock.acquire")
-					.description("Time from the call to its outcome")
+					.description("Time spent trying to acquire a lock")
 					.tags(tags.and("outcome", lowerCase(outcome)))
 					.register(registry));
 		this.hold = each(LockListener.Outcome.class,
 				(outcome) -> Timer.builder("distributed.lock.hold")
-					.description("Time from the grant to its end")
+					.description("Time for which a lock was held")
 					.tags(tags.and("outcome", lowerCase(outcome)))
 					.register(registry));
 		this.lost = each(LockLostEvent.Reason.class,
@@ -61,8 +61,8 @@ final class MeterSeries {
 			.description("Callers that waited for each other's locks")
 			.tags(tags)
 			.register(registry);
-		gauge(registry, "distributed.lock.active", "Grants held now", this.active, tags);
-		gauge(registry, "distributed.lock.waiting", "Acquisitions waiting now", this.waiting, tags);
+		gauge(registry, "distributed.lock.active", "Locks currently held", this.active, tags);
+		gauge(registry, "distributed.lock.waiting", "Acquisitions currently waiting", this.waiting, tags);
 	}
 
 	LongAdder active() {
@@ -107,7 +107,7 @@ final class MeterSeries {
 
 	private static Counter renewals(MeterRegistry registry, Tags tags) {
 		return Counter.builder("distributed.lock.renewals")
-			.description("Attempts to renew a lease")
+			.description("Lease renewal attempts")
 			.tags(tags)
 			.register(registry);
 	}

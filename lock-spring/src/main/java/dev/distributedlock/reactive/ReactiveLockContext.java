@@ -23,8 +23,8 @@ public final class ReactiveLockContext {
 	}
 
 	/**
-	 * Returns the leases of a chain.
-	 * @param context the context of the subscriber
+	 * Returns the leases of a reactive chain.
+	 * @param context the subscriber context
 	 * @return the leases, innermost first; empty if the chain does not run under a lock
 	 */
 	public static List<LockLease> leases(ContextView context) {

@@ -23,11 +23,11 @@ final class ActiveTransactionNotice {
 	private static final Logger logger = LoggerFactory.getLogger(ActiveTransactionNotice.class);
 
 	private static final String FIX = "Begin the transaction inside the lock: call the method outside of "
-			+ "transactions, or, if its own @Transactional began the transaction, follow the warning at startup "
-			+ "about the order of transactions. If a listener or a framework begins it, and the lock protects only "
+			+ "transactions, or, if its own @Transactional began the transaction, follow the startup warning about "
+			+ "the transaction advice order. If a listener or a framework begins it, and the lock protects only "
 			+ "the database of that transaction, add inTransaction = true.";
 
-	// Limits the memory for names that code generates for its locks.
+	// Bounds memory use if the application generates lock names dynamically.
 	private static final int MOST = 1_000;
 
 	private final Set<String> told = ConcurrentHashMap.newKeySet();
@@ -46,11 +46,11 @@ final class ActiveTransactionNotice {
 	}
 
 	/**
-	 * Reports a coroutine that runs in the transaction of the current thread, as with
+	 * Reports a coroutine that runs in the current thread's transaction, as with
 	 * {@code runBlocking}.
 	 * @param call the called function
 	 * @param locks the names of the locks that the coroutine does not hold yet
-	 * @throws IllegalTransactionStateException unless the transaction only reads
+	 * @throws IllegalTransactionStateException unless the transaction is read-only
 	 */
 	// That transaction cannot keep the locks: parallel coroutines would either share them
 	// or wait for each other until it ends, which it does only after them.
@@ -73,15 +73,15 @@ final class ActiveTransactionNotice {
 	 */
 	void tell(String call, List<String> locks, @Nullable String transaction) {
 		if (!locks.isEmpty() && this.told.size() < MOST && this.told.add(call)) {
-			logger.warn("{}. The lock is held until the transaction is over. What that transaction has read may be "
-					+ "older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it keeps "
-					+ "its connection while it waits for the lock. {} Reported once for each method; see "
+			logger.warn("{}. The lock is held until the transaction ends. Data that the transaction has read may "
+					+ "be older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it "
+					+ "keeps its connection while it waits for the lock. {} Reported once for each method; see "
 					+ "docs/transactions.md", what(call, locks, transaction).replace(" would take ", " takes "), FIX);
 		}
 	}
 
 	private static String what(String call, List<String> locks, @Nullable String transaction) {
-		return call + " would take lock " + locks + " inside of transaction " + TransactionNames.quoted(transaction)
+		return call + " would take lock " + locks + " inside transaction " + TransactionNames.quoted(transaction)
 				+ ", which is already active";
 	}
 

@@ -19,12 +19,12 @@ import org.springframework.transaction.TransactionExecutionListener;
 /**
  * Rolls back a transaction that is about to commit if its thread has lost a lock.
  */
-// This is a listener of the transaction manager, because the transaction begins inside
+// This is a transaction manager listener, because the transaction begins inside
 // the lock, where the advice does not see it. The listener runs last before the commit,
 // after everything that the commit causes to be flushed. If it throws an exception, the
 // manager rolls back the transaction.
 //
-// A lease that was acquired in code and lost before the transaction began does not count.
+// A lease that was acquired programmatically and lost before the transaction began does not count.
 // Earlier, unrelated work on the thread may have forgotten to close it.
 //
 // A savepoint commits nothing, and its transaction is checked later. A batch with a
@@ -63,7 +63,7 @@ final class CommitCheck implements TransactionExecutionListener {
 		Began before = this.began.remove(transaction);
 		Collection<LockLease> leases = (before != null) ? before.countedOf(LockContext.leases()) : LockContext.leases();
 		this.losses.check(leases, leases, transaction.getTransactionName());
-		// Now, as callbacks after the commit may begin other transactions.
+		// Determined now, because after-commit callbacks may begin other transactions.
 		if (!transaction.isReadOnly()) {
 			this.losses.committed(leases);
 		}

@@ -24,7 +24,7 @@ public final class DataSourceTransactions {
 	/*-
 	 * In a transaction of another data source, Spring also keeps one connection for all
 	 * calls, but returns it to the pool before that transaction commits. If the pool has
-	 * auto-commit off, only the holder of the connection shows the difference. With JTA,
+	 * auto-commit off, only the connection holder shows the difference. With JTA,
 	 * the holder shows no transaction either, but the pool has auto-commit on.
 	 */
 
@@ -57,7 +57,9 @@ public final class DataSourceTransactions {
 		this.manager = new Manager(dataSource);
 	}
 
-	/** On another thread, as JTA adds each connection of this one to its transaction. */
+	/**
+	 * Runs on another thread, because JTA enlists every connection of the current thread in its transaction.
+	 */
 	private static boolean isAutoCommit(DataSource dataSource) {
 		ConnectionCallback<Boolean> look = Connection::getAutoCommit;
 		return CompletableFuture
@@ -70,7 +72,7 @@ public final class DataSourceTransactions {
 	/**
 	 * Returns whether a connection takes part in a transaction of the data source.
 	 * @param connection the connection that Spring supplies to the current thread
-	 * @return whether the end of the transaction decides about what is written through it
+	 * @return whether writes through the connection are committed or rolled back with the transaction
 	 * @throws SQLException if the connection failed
 	 */
 	public boolean include(Connection connection) throws SQLException {
@@ -79,7 +81,7 @@ public final class DataSourceTransactions {
 				&& (this.manager.isActive() || this.autoCommit.getAsBoolean());
 	}
 
-	/** Sees the transactions that Spring has begun on a data source. */
+	/** Detects the transactions that Spring has begun on a data source. */
 	private static final class Manager extends DataSourceTransactionManager {
 
 		private static final long serialVersionUID = 1L;

@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns, once per method, that a lock is acquired after entities were read: they are
- * arguments, or in the persistence context of the thread, as with Boot's open session in
+ * Warns, once per method, that a lock is acquired after entities were read: they are either arguments or in the thread's persistence context, as with Boot's open session in
  * view.
  */
 // An empty context is harmless, because everything that is read later is read under the
@@ -23,7 +22,7 @@ final class EarlyEntitiesNotice {
 
 	private static final Logger logger = LoggerFactory.getLogger(EarlyEntitiesNotice.class);
 
-	// Limits the memory for names that code generates for its locks.
+	// Bounds memory use if the application generates lock names dynamically.
 	private static final int MOST = 1_000;
 
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
@@ -40,7 +39,7 @@ final class EarlyEntitiesNotice {
 	 * @param call the called method
 	 * @param requests the locks
 	 * @param arguments the arguments of the call
-	 * @param sameContext whether the call uses the persistence context of its caller
+	 * @param sameContext whether the call uses the caller's persistence context
 	 */
 	void tell(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
 		if (!JPA || this.told.contains(call) || this.told.size() >= MOST) {
@@ -49,12 +48,13 @@ final class EarlyEntitiesNotice {
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);
 		List<String> before = locks.isEmpty() ? List.of() : ManagedEntities.knownTo(arguments, sameContext);
 		if (!before.isEmpty() && this.told.add(call)) {
-			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: saving "
-					+ "them overwrites what the previous holder has committed, and a persistence context does not read "
-					+ "them again. Pass ids to the method, and read the entities in it. If a request has read them "
-					+ "before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a database connection "
-					+ "while it waits. Or refresh the entities under the lock; a @Version makes a lost update an error. "
-					+ "Reported once for each method; see docs/transactions.md", call, locks,
+			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: "
+					+ "saving them overwrites what the previous holder has committed, and a persistence context "
+					+ "does not reload them. Pass ids to the method, and read the entities in it. If a request has "
+					+ "read them before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a "
+					+ "database connection while it waits. Alternatively, refresh the entities under the lock; a "
+					+ "@Version attribute turns a lost update into an error. Reported once for each method; see "
+					+ "docs/transactions.md", call, locks,
 					String.join(", ", before));
 		}
 	}

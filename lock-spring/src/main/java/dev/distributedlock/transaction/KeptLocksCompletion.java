@@ -6,13 +6,13 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Releases the locks that a transaction of a thread keeps, when the transaction ends.
+ * Releases the locks that a thread-bound transaction keeps, when the transaction ends.
  */
 // Spring removes the synchronizations from the thread while a transaction is suspended.
 // The locks therefore belong to the transaction that was active when they were acquired.
 final class KeptLocksCompletion implements TransactionSynchronization {
 
-	// Spring copies and sorts the synchronizations for each search, and a transaction may
+	// Spring copies and sorts the synchronizations for each lookup, and a transaction may
 	// register one for each of its calls, for example for an event.
 	private static final ThreadLocal<KeptLocksCompletion> CURRENT = new ThreadLocal<>();
 
@@ -72,8 +72,7 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 
 	/**
 	 * Defers the release to a synchronization that is registered last. Others with the
-	 * same order that were registered in the meantime, such as listeners of transactional
-	 * events, must still run under the lock.
+	 * same order that were registered in the meantime, such as transactional event listeners, must still run under the lock.
 	 */
 	@Override
 	public void beforeCompletion() {

@@ -10,7 +10,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.internal.LockLosses;
 
 /**
- * Refuses the commit of a transaction that has lost a lock.
+ * Rejects the commit of a transaction that has lost a lock.
  */
 public final class LossCheck {
 
@@ -38,7 +38,8 @@ public final class LossCheck {
 				String message = "Transaction " + TransactionNames.quoted(transaction)
 						+ " is rolled back instead of being committed, so that nothing is written by a stale holder. ";
 				throw around.stream().anyMatch(this.written::contains) ? new LockLostException(message
-						+ "An earlier transaction under this lock, or under one around it, may have been committed. "
+						+ "An earlier transaction under this lock, or under an enclosing lock, may have been "
+						+ "committed. "
 						+ ex.getMessage(), ex, lease.name()) : LockLosses.rolledBack(message + ex.getMessage(), ex);
 			}
 		}

@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Looks into the persistence contexts of a thread. Requires Spring's ORM support and
+ * Inspects a thread's persistence contexts. Requires Spring's ORM support and
  * Hibernate, because JPA has no API for this purpose.
  */
 final class ManagedEntities {
@@ -39,7 +39,7 @@ final class ManagedEntities {
 	/**
 	 * Returns the types of the entities that the current thread has already read, or that
 	 * are among the arguments of its call.
-	 * @param sameContext whether the call uses the persistence context of its caller
+	 * @param sameContext whether the call uses the caller's persistence context
 	 */
 	static List<String> knownTo(@Nullable Object[] arguments, boolean sameContext) {
 		Set<String> types = new TreeSet<>();
@@ -68,7 +68,7 @@ final class ManagedEntities {
 		if (!type.isAnnotationPresent(Entity.class)) {
 			return false;
 		}
-		// Spring Data takes an entity without a version for new, even if it has an id.
+		// Spring Data treats an entity without a version as new, even if it has an id.
 		return values(object, ManagedEntities::isId).stream()
 			.anyMatch((id) -> id != null && !(id instanceof Number number && number.longValue() == 0))
 				&& !values(object, (member) -> member.isAnnotationPresent(Version.class)).contains(null);
@@ -93,7 +93,7 @@ final class ManagedEntities {
 
 	/**
 	 * Returns the data source of a resource of the current thread if it is a persistence
-	 * context that holds a connection, else {@code null}.
+	 * context that holds a connection, or {@code null} otherwise.
 	 */
 	static @Nullable DataSource connectedSource(Object key, Object resource) {
 		if (!(resource instanceof EntityManagerHolder holder) || !(key instanceof EntityManagerFactoryInfo factory)) {
@@ -126,7 +126,7 @@ final class ManagedEntities {
 		}
 	}
 
-	// Uses reflection, because the class of the key, EntityKey, is not a part of
+	// Uses reflection, because the key class, EntityKey, is not part of
 	// Hibernate's API. In a native image, the method is not available.
 	private static String typeOf(Object key) {
 		Method name = ReflectionUtils.findMethod(key.getClass(), "getEntityName");

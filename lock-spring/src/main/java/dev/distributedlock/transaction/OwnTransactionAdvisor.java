@@ -10,7 +10,7 @@ import org.springframework.core.Ordered;
 
 /**
  * Observes whether a locked method with {@code REQUIRES_NEW} or {@code NOT_SUPPORTED} has
- * suspended the transaction of its caller, which then does not keep its locks.
+ * suspended the caller's transaction, which then does not keep its locks.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.

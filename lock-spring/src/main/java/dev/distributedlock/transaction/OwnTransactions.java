@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.support.ResourceHolder;
 
 /**
- * Lets a method that suspends the transaction of its caller release its locks when it
+ * Lets a method that suspends the caller's transaction release its locks when it
  * ends, which is after its own commit.
  */
 /*-

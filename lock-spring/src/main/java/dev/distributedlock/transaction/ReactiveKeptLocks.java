@@ -11,7 +11,7 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
 /**
- * Releases the locks that a transaction of a subscription keeps, when the transaction
+ * Releases the locks that a reactive transaction keeps, when the transaction
  * ends.
  */
 final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
@@ -44,7 +44,7 @@ final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 		return Ordered.LOWEST_PRECEDENCE;
 	}
 
-	/** The other transaction is committed on its own. */
+	/** The other transaction is committed independently. */
 	@Override
 	public Mono<Void> suspend() {
 		return Mono.fromRunnable(() -> {

@@ -35,7 +35,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	/**
 	 * Creates an instance.
-	 * @param losses refuses commits under lost locks
+	 * @param losses rejects commits under lost locks
 	 */
 	public SpringReactiveLockTransactions(LossCheck losses) {
 		this.losses = losses;
@@ -120,7 +120,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	 *
 	 * @param transaction the transaction
 	 * @param kept its locks, registered before the call acquires its own, because the
-	 * transaction may be cancelled in the meantime
+	 * transaction may be canceled in the meantime
 	 * @param suspending the call, if it asks for the transaction to be suspended
 	 * @param warning reports such a call if it takes part in the transaction after all
 	 */

@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Formats the names of transactions for messages. Transactions that are started in code,
- * as by {@code TransactionTemplate} and Spring Batch, have no name.
+ * Formats the names of transactions for messages. Transactions that are started programmatically, as with {@code TransactionTemplate} and Spring Batch, have no name.
  */
 final class TransactionNames {
 

@@ -47,13 +47,13 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 		all(BeanFactoryTransactionAttributeSourceAdvisor.class).mapToInt(Ordered::getOrder)
 			.filter((order) -> order <= locks)
 			.forEach((order) -> logger
-				.warn("Transactions have the order {} and locks {}: where a method has both, its transaction begins "
-						+ "before its lock is taken, and what it reads may be older than the lock. Unless this is "
-						+ "intended, {}", order, locks, remedy(order, security)));
+				.warn("Transaction advice has order {} and lock advice has order {}: when a method has both, its "
+						+ "transaction begins before its lock is taken, and what it reads may be older than the "
+						+ "lock. Unless this is intended, {}", order, locks, remedy(order, security)));
 		if (security.isPresent() && locks <= security.getAsInt()) {
 			logger.warn(
-					"Locks have the order {} and method security {}: a caller who is not authorized acquires the "
-							+ "lock before access is denied, and can keep others from getting it. Next step: {}",
+					"Lock advice has order {} and method security has order {}: an unauthorized caller acquires "
+							+ "the lock before access is denied, and can keep others from getting it. Next step: {}",
 					locks, security.getAsInt(), orders(security.getAsInt()));
 		}
 	}
@@ -67,7 +67,7 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 	}
 
 	// Close to the checks before the call, so that @PostAuthorize stays inside the
-	// transaction. That is why Spring Security recommends a small order for transactions.
+	// transaction. That is why Spring Security recommends a low order value for transactions.
 	private static String orders(int security) {
 		return "set distributed-lock.aop.order=" + (security + 1) + " and @EnableTransactionManagement(order = "
 				+ (security + 2) + "), so that method security authorizes the caller first";

@@ -9,12 +9,12 @@
  * KeptLocks, KeptLocksCompletion, ReactiveKeptLocks    the locks that a transaction keeps, and their release
  * OwnTransactions, OwnTransactionAdvisor   a method that suspends it releases its locks itself
  * ActiveTransactionNotice          the warning, once per method
- * TransactionOrderReport           the warning at start-up
+ * TransactionOrderReport           the warning at startup
  *
  * A transaction that is about to commit
  *
  * CommitCheck                      rolls it back if a lock of its thread was lost (CommitCheckRegistration)
- * LossCheck                        refuses the commit
+ * LossCheck                        rejects the commit
  *
  * A transaction of a data source
  *

@@ -5,13 +5,11 @@ import dev.distributedlock.DistributedLockException;
 import org.springframework.http.HttpStatus;
 
 /**
- * What a client reads after an exception of this library. A bean of this type adds the
- * response to a further exception.
- *
+ * The HTTP response for an exception of this library. Declare a bean of this type to add a response for an additional exception.
  * @param exception the exception, or a supertype
- * @param status the status of the response
- * @param type the end of the problem's type
- * @param title the title of the problem
+ * @param status the response status
+ * @param type the suffix of the problem type
+ * @param title the problem title
  * @param detail what happened to the request, and what the client can do; contains
  * neither names nor keys
  */

@@ -34,7 +34,7 @@ class DoubtfulLocksTests {
 		this.runner.withBean(Accounts.class)
 			.withBean(TransactionLocking.class, () -> (keys, wait) -> true)
 			.run((context) -> assertThat(output)
-				.containsOnlyOnce("The lock 'accounts' lives in the transaction of [Accounts.withdraw(String)]")
+				.containsOnlyOnce("The lock 'accounts' is scoped to the transaction of [Accounts.withdraw(String)]")
 				.doesNotContain("The lock 'savings'"));
 	}
 

@@ -38,7 +38,7 @@ class KotlinLibrariesTests {
 			"kotlinx-coroutines-reactor-, org.jetbrains.kotlinx:kotlinx-coroutines-reactor" })
 	void suspendingFunctionsAreRefusedWithTheLibraryThatTheyNeed(String absent, String library) throws Exception {
 		assertThat(start(SUSPENDING, absent)).contains("CoroutinePayments.", "is missing")
-			.endsWith("Add " + library + " to the class path.");
+			.endsWith("Add " + library + " to the classpath.");
 	}
 
 	private static String start(String bean, String absent) throws Exception {

@@ -110,24 +110,24 @@ class LockKeyExpressionTests {
 	@Test
 	void whatIsNoKeyIsRefusedWithMethodAndExpressionBeforeTheLock() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
-			refuses(() -> keys.any(new Holder(null)), "#holder.value", "Keys.any(", "gave null");
-			refuses(() -> keys.any(new Holder(" ")), "#holder.value", "Keys.any(", "gave blank text");
-			refuses(() -> keys.any(new Holder(List.of())), "#holder.value", "Keys.any(", "gave an empty collection");
-			refuses(() -> keys.any(new Holder(new long[0])), "#holder.value", "gave an empty collection");
-			refuses(() -> keys.any(new Holder(Arrays.asList("secret", null))), "#holder.value", "gave null");
-			refuses(() -> keys.any(new Holder(List.of(List.of("secret")))), "#holder.value", "gave a java.util.");
-			refuses(() -> keys.any(new Holder(new Date())), "#holder.value", "gave a java.util.Date", "toInstant()");
-			refuses(() -> keys.any(new Holder(new Order[0][])), "#holder.value", "gave an empty collection");
-			refuses(() -> keys.any(new Holder(new int[][] { {} })), "#holder.value", "gave a int[]");
+			refuses(() -> keys.any(new Holder(null)), "#holder.value", "Keys.any(", "evaluated to null");
+			refuses(() -> keys.any(new Holder(" ")), "#holder.value", "Keys.any(", "evaluated to a blank string");
+			refuses(() -> keys.any(new Holder(List.of())), "#holder.value", "Keys.any(", "evaluated to an empty collection");
+			refuses(() -> keys.any(new Holder(new long[0])), "#holder.value", "evaluated to an empty collection");
+			refuses(() -> keys.any(new Holder(Arrays.asList("secret", null))), "#holder.value", "evaluated to null");
+			refuses(() -> keys.any(new Holder(List.of(List.of("secret")))), "#holder.value", "evaluated to a java.util.");
+			refuses(() -> keys.any(new Holder(new Date())), "#holder.value", "evaluated to a java.util.Date", "toInstant()");
+			refuses(() -> keys.any(new Holder(new Order[0][])), "#holder.value", "evaluated to an empty collection");
+			refuses(() -> keys.any(new Holder(new int[][] { {} })), "#holder.value", "evaluated to a int[]");
 			refuses(() -> keys.template(new Order("secret@[B@1", Kind.BIG), 1), "order-#{", "identity hash");
-			refuses(() -> keys.template(new Order("1", null), 1), "order-#{", "gave null");
-			refuses(() -> keys.any(new Holder(Map.of("secret", 1))), "#holder.value", "gave a java.util.");
-			refuses(() -> keys.any(new Holder(new Object())), "#holder.value", "gave a java.lang.Object");
-			refuses(() -> keys.any(new Holder(Optional.empty())), "#holder.value", "gave null");
-			refuses(() -> keys.any(new Holder("secret".repeat(100))), "#holder.value", "text of 600", "too long");
-			refuses(() -> keys.any(new Holder("secret\uD800")), "#holder.value", "text of 7", "surrogate");
-			refuses(() -> keys.template(new Order(null, Kind.BIG), 1), "order-#{", "gave null");
-			refuses(() -> keys.template(new Order("", Kind.BIG), 1), "order-#{", "gave blank text");
+			refuses(() -> keys.template(new Order("1", null), 1), "order-#{", "evaluated to null");
+			refuses(() -> keys.any(new Holder(Map.of("secret", 1))), "#holder.value", "evaluated to a java.util.");
+			refuses(() -> keys.any(new Holder(new Object())), "#holder.value", "evaluated to a java.lang.Object");
+			refuses(() -> keys.any(new Holder(Optional.empty())), "#holder.value", "evaluated to null");
+			refuses(() -> keys.any(new Holder("secret".repeat(100))), "#holder.value", "string of 600", "too long");
+			refuses(() -> keys.any(new Holder("secret\uD800")), "#holder.value", "string of 7", "surrogate");
+			refuses(() -> keys.template(new Order(null, Kind.BIG), 1), "order-#{", "evaluated to null");
+			refuses(() -> keys.template(new Order("", Kind.BIG), 1), "order-#{", "evaluated to a blank string");
 			assertThat(locks.requests()).isEmpty();
 			assertThat(keys.calls()).isZero();
 		});

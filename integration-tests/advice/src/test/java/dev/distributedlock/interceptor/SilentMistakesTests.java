@@ -180,7 +180,7 @@ class SilentMistakesTests {
 				row(PrivateOfPrototype.class).failsAtStartup("is private"),
 				row(FinalOfPrototype.class).failsAtStartup("is final"), row(Factory.class).failsAtStartup("is final"),
 				row(UntypedFactory.class).calling((beans) -> beans.getBean("product")).failsAtCall("is final"),
-				row(Registered.class).warns("WITHOUT the lock", "migrate", "finished object"),
+				row(Registered.class).warns("WITHOUT the lock", "migrate", "existing instance"),
 				row(OnType.class).failsAtStartup("@OrderLock", "is on a type", "@Target"),
 				row(OnInterface.class).failsAtStartup("@OrderLock", "is on a type"),
 				row(Cart.class).with("spring.aop.proxy-target-class=false").failsAtStartup("@Controller", "URLs"),

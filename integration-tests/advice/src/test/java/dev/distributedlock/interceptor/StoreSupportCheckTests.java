@@ -52,7 +52,7 @@ class StoreSupportCheckTests {
 			.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class,
 					DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 		LockedBeans.startFails(bounded, Brief.class, "Brief.run()", "the lock 'brief'", "lease of 1s",
-				"at least 2s and at most 5m", "change its times");
+				"at least 2s and at most 5m", "change its durations");
 		bounded.withBean(Plain.class).run((context) -> assertThat(context).hasNotFailed());
 		this.simple.withBean(Brief.class).run((context) -> assertThat(context).hasNotFailed());
 	}

@@ -25,9 +25,9 @@ class ActiveTransactionNoticeTests {
 			Shop shop = context.getBean(Shop.class);
 			shop.checkout();
 			shop.checkout();
-			assertThat(output).containsOnlyOnce("Payments.pay(String) takes lock [payments] inside of transaction '"
+			assertThat(output).containsOnlyOnce("Payments.pay(String) takes lock [payments] inside transaction '"
 					+ Shop.class.getName() + ".checkout', which is already active. The lock is held until the "
-					+ "transaction is over.");
+					+ "transaction ends.");
 			assertThat(output).containsOnlyOnce("Payments.refund(String) takes lock [payments]");
 		});
 	}
@@ -37,7 +37,7 @@ class ActiveTransactionNoticeTests {
 		this.runner.run((context) -> {
 			context.getBean(Payments.class).transactional("a");
 			assertThat(context.getBean(Database.class).payers()).containsExactly("a");
-			assertThat(output).doesNotContain("inside of transaction");
+			assertThat(output).doesNotContain("inside transaction");
 		});
 	}
 
@@ -46,7 +46,7 @@ class ActiveTransactionNoticeTests {
 		this.runner.run((context) -> {
 			context.getBean(Shop.class).lockedCheckout("a");
 			assertThat(context.getBean(Database.class).payers()).containsExactly("a");
-			assertThat(output).doesNotContain("inside of transaction");
+			assertThat(output).doesNotContain("inside transaction");
 		});
 	}
 

@@ -145,7 +145,7 @@ class OpenPersistenceContextTests {
 				shop.read("a");
 				shop.sell("a");
 			}));
-			assertThat(output).contains("inside of transaction (unnamed)").doesNotContain("entities were read");
+			assertThat(output).contains("inside transaction (unnamed)").doesNotContain("entities were read");
 		});
 	}
 

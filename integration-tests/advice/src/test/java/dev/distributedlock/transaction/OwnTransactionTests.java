@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 @ExtendWith(OutputCaptureExtension.class)
 class OwnTransactionTests {
 
-	private static final String WARNING = "inside of transaction";
+	private static final String WARNING = "inside transaction";
 
 	private final ApplicationContextRunner runner = Database.context()
 		.withPropertyValues("payments.timeout=30")

@@ -47,7 +47,7 @@ class ReactiveTransactionTests {
 			payments.transactional("a").block(SOON);
 			assertThat(payments.database().payers()).containsExactly("a");
 			assertThat(payments.database().held()).isZero();
-			assertThat(output).doesNotContain("inside of transaction");
+			assertThat(output).doesNotContain("inside transaction");
 		});
 	}
 
@@ -61,7 +61,7 @@ class ReactiveTransactionTests {
 				.block(SOON);
 			assertThat(database.locked("payments", "a")).isFalse();
 			assertThat(database.payers()).containsExactly("a");
-			assertThat(output).containsOnlyOnce("Payments.pay(String) takes lock [payments] inside of transaction");
+			assertThat(output).containsOnlyOnce("Payments.pay(String) takes lock [payments] inside transaction");
 		});
 	}
 

@@ -38,22 +38,22 @@ class TransactionOrderTests {
 	@Test
 	void lockIsOutsideOfTheTransactionAndOutlivesItsCallbacks(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner);
-		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside of transaction");
+		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
 	}
 
 	@Test
 	void transactionsOfLowestPrecedenceAreInsideOfTheLock(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Innermost.class));
-		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside of transaction");
+		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
 	}
 
 	@Test
 	void lockOutlivesTransactionsOfHighestPrecedence(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Outermost.class));
 		assertThat(output)
-			.containsOnlyOnce("Transactions have the order " + Ordered.HIGHEST_PRECEDENCE + " and locks 2147483547")
+			.containsOnlyOnce("Transaction advice has order " + Ordered.HIGHEST_PRECEDENCE + " and lock advice has order 2147483547")
 			.containsOnlyOnce("remove the order from @EnableTransactionManagement")
-			.containsOnlyOnce("Payments.pay(boolean) takes lock [payments] inside of transaction '"
+			.containsOnlyOnce("Payments.pay(boolean) takes lock [payments] inside transaction '"
 					+ Payments.class.getName() + ".pay'");
 	}
 
@@ -67,7 +67,7 @@ class TransactionOrderTests {
 	void orderOfTheLockCanBeMovedOutsideOfAnyTransaction(CapturedOutput output) {
 		assertLockOutlivesTransaction(
 				this.runner.withUserConfiguration(Early.class).withPropertyValues("distributed-lock.aop.order=99"));
-		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside of transaction");
+		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
 	}
 
 	@ParameterizedTest
@@ -84,7 +84,7 @@ class TransactionOrderTests {
 			.withPropertyValues("distributed-lock.aop.order=401");
 		assertLockOutlivesTransaction(advised);
 		assertThat(isLockedByADeniedCall(advised)).isFalse();
-		assertThat(output).doesNotContain("have the order");
+		assertThat(output).doesNotContain("advice has order");
 	}
 
 	@Test
@@ -92,7 +92,7 @@ class TransactionOrderTests {
 		assertThat(isLockedByADeniedCall(
 				this.runner.withUserConfiguration(Secured.class).withPropertyValues("distributed-lock.aop.order=-1")))
 			.isTrue();
-		assertThat(output).containsOnlyOnce("Locks have the order -1 and method security 400");
+		assertThat(output).containsOnlyOnce("Lock advice has order -1 and method security has order 400");
 	}
 
 	private static boolean isLockedByADeniedCall(ApplicationContextRunner runner) {

@@ -45,14 +45,14 @@ record FenceStatements(Family family, String table) {
 	/**
 	 * Returns the largest token of a key that has a row.
 	 * @throws ConcurrencyFailureException if the row is not visible because another
-	 * transaction has inserted it after the snapshot of this one
+	 * transaction has inserted it after this transaction took its snapshot
 	 */
 	long seen(JdbcTemplate jdbc, String key) {
 		return jdbc.queryForList("select fence from " + this.table + " where lock_key = ?", Long.class, key)
 			.stream()
 			.findFirst()
 			.orElseThrow(() -> new ConcurrencyFailureException("Another transaction has written the first fencing "
-					+ "token of this lock since this one began; retry this one"));
+					+ "token for this lock since the current transaction began; retry the transaction"));
 	}
 
 	private boolean upsertIfLarger(JdbcTemplate jdbc, String key, long token) {
@@ -65,7 +65,7 @@ record FenceStatements(Family family, String table) {
 	/**
 	 * Inserts first. An update that finds no row would lock the gap where the row would
 	 * be, so that two first holders would block each other's insert. The reported number
-	 * of rows depends on options of the connection, so the latest state of the row is
+	 * of rows depends on connection options, so the latest state of the row is
 	 * read instead.
 	 */
 	private long upsertLargest(JdbcTemplate jdbc, String key, long token) {
@@ -86,7 +86,7 @@ record FenceStatements(Family family, String table) {
 
 	/**
 	 * Inserts the first token of a key. If another transaction is doing the same, the
-	 * insert waits for the end of that transaction. The savepoint is required by
+	 * insert waits for that transaction to end. The savepoint is required by
 	 * databases that abort the transaction after a failed statement.
 	 */
 	private boolean insert(JdbcTemplate jdbc, String key, long token) {

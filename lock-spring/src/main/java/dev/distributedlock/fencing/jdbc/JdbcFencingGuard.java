@@ -15,7 +15,7 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Rejects stale holders with a table of the largest tokens. The table has one row for
+ * Rejects stale holders by tracking the largest token of each lock in a table. The table has one row for
  * each lock and is in the database that the holders write to.
  *
  * <pre>
@@ -29,8 +29,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * }
  * </pre>
  * <p>
- * <strong>Guarantee.</strong> The check runs in the transaction of the caller, on the
- * same data source, and keeps the row of the lock locked until the transaction ends. If
+ * <strong>Guarantee.</strong> The check runs in the caller's transaction, on the
+ * same data source, and keeps the lock's row locked until the transaction ends. If
  * two transactions use the same lock, the check of the second one waits for the first
  * one. After a transaction has committed, no transaction with a smaller token can commit.
  * A transaction that rolls back leaves no trace. This applies to all isolation levels.
@@ -40,8 +40,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * <p>
  * Writes in transactions without a check and writes to other databases are not covered.
  * <p>
- * Rows are never deleted automatically. A row may be deleted if its last write is longer
- * ago than any process can have been paused:
+ * Rows are never deleted automatically. A row may be deleted if its last write is older than the longest possible process pause:
  * {@code delete from lock_fence where written_at < …}.
  * <p>
  * This class is thread-safe. It does not create the table; see {@code schema-*.sql} in
@@ -78,7 +77,7 @@ public final class JdbcFencingGuard implements FencingGuard {
 	public JdbcFencingGuard(DataSource dataSource, String table) {
 		Objects.requireNonNull(dataSource, "'dataSource' must not be null");
 		if (!table.matches("[\\p{L}_][\\p{L}\\p{N}_]*(\\.[\\p{L}_][\\p{L}\\p{N}_]*)*")) {
-			throw new IllegalArgumentException("'table' must be the plain name of a table but was '" + table + "'");
+			throw new IllegalArgumentException("'table' must be a plain table name but was '" + table + "'");
 		}
 		this.table = table;
 		this.jdbc = new JdbcTemplate(dataSource);
@@ -106,7 +105,7 @@ public final class JdbcFencingGuard implements FencingGuard {
 			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
 					+ "'. Create it with your migration tool: schema-*.sql in the package "
 					+ getClass().getPackageName()
-					+ " has the statement, and 'distributed-lock.fencing.jdbc.initialize-schema=always' runs it", ex);
+					+ " contains the DDL, and 'distributed-lock.fencing.jdbc.initialize-schema=always' runs it", ex);
 		}
 	}
 
@@ -114,9 +113,9 @@ public final class JdbcFencingGuard implements FencingGuard {
 		FenceStatements known = this.statements;
 		FenceStatements found = this.jdbc.execute((ConnectionCallback<FenceStatements>) (connection) -> {
 			if (!this.transactions.include(connection)) {
-				throw new IllegalStateException("A fencing token must be checked in the transaction that writes: "
-						+ "there is none on this data source. Put @Transactional inside the lock, around the check "
-						+ "and the write");
+				throw new IllegalStateException("A fencing token must be checked in the transaction that performs "
+						+ "the write, but there is none on this data source. Put @Transactional inside the lock, "
+						+ "around the check and the write");
 			}
 			return (known != null) ? known
 					: FenceStatements.of(connection.getMetaData().getDatabaseProductName(), this.table);

@@ -32,13 +32,12 @@ final class BlockingCall {
 		try {
 			held = template.get().acquire(operation.location(), requests, invocation.getArguments());
 		}
-		// Exceptions of the method do not get here: they may come from locks of its own.
+		// Exceptions thrown by the method are not caught here, because they may come from other locks that it uses.
 		catch (LockBusyException ex) {
 			return operation.whenBusy().answer(ex);
 		}
-		// The caller sees the exception of the method; a failure of the release is added
-		// as a suppressed exception. If the method returns normally, the caller sees the
-		// loss of the lock.
+		// The caller sees the method's exception; a release failure is added
+		// as a suppressed exception. If the method returns normally, the caller gets an exception if the lock was lost.
 		try (held) {
 			return operation.requireFinished(invocation.proceed());
 		}

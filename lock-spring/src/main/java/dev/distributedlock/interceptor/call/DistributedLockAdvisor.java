@@ -47,11 +47,10 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * that creating proxies does not create the store's client
 	 * @param transactions determine when locks acquired in a transaction are released;
 	 * requested once, by the first call that needs them
-	 * @param reactiveTransactions the same for the transactions of subscriptions
+	 * @param reactiveTransactions the same for the reactive transactions
 	 * @param jobs runs scheduled jobs; requested once, by the first run
-	 * @param locksInTransaction acquires the locks that live in transactions, further
-	 * inside
-	 * @param order the order among other advisors; a smaller value is further outside
+	 * @param locksInTransaction acquires transaction-scoped locks, further down the advice chain
+	 * @param order the order among other advisors; lower values run first
 	 */
 	public DistributedLockAdvisor(LockedMethodSource operations, Supplier<LockRegistry> registry,
 			Supplier<LockTransactions> transactions, Supplier<ReactiveLockTransactions> reactiveTransactions,

@@ -4,8 +4,7 @@ import dev.distributedlock.internal.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**
- * {@link LockTransactions} that depend on the called method, which may suspend the
- * transaction of its caller.
+ * {@link LockTransactions} that depend on the called method, which may suspend the caller's transaction.
  */
 public interface InterceptedTransactions extends LockTransactions {
 

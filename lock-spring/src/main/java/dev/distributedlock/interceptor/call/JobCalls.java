@@ -23,8 +23,7 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * The calls of scheduled jobs. As a post-processor, adds the advice that tells scheduled
- * runs from manual calls.
+ * Handles calls to scheduled jobs. As a post-processor, adds the advice that distinguishes scheduled runs from manual calls.
  */
 // That advice must be the outermost one: behind @Async, both kinds of calls look the
 // same.
@@ -38,7 +37,7 @@ public final class JobCalls implements BeanPostProcessor {
 
 	/**
 	 * Creates the post-processor.
-	 * @param operations which methods are jobs
+	 * @param operations determines which methods are jobs
 	 */
 	public JobCalls(LockedMethodSource operations) {
 		this.operations = operations;

@@ -27,7 +27,7 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
 // Reactor silently drops a value if the subscriber cancels after the value is available
 // but before it is requested. The lock would then stay held with nobody to release it.
 // This class therefore decides atomically who takes over the locks: the work, or the code
-// that gives them back.
+// that releases them unused.
 final class LocksOfSubscription {
 
 	private static final Executor NEW_THREADS = new SimpleAsyncTaskExecutor("distributed-lock-call-");
@@ -47,11 +47,10 @@ final class LocksOfSubscription {
 	}
 
 	/**
-	 * Returns the locks, for a subscription by the current thread. Cancelling the
+	 * Returns the locks, for a subscription by the current thread. Canceling the
 	 * publisher ends the wait for them.
 	 */
-	// This thread gets the locks itself if they are granted before it has registered for
-	// them. It may have a transaction. What the method writes would belong to it, but the
+	// If the locks are granted before this thread has registered its callback, the callback runs on this thread, which may have a transaction. The method's writes would then join that transaction, but the
 	// locks would be released before the commit.
 	Mono<LeaseGroup> granted() {
 		Thread subscriber = Thread.currentThread();
@@ -86,7 +85,7 @@ final class LocksOfSubscription {
 			try {
 				NEW_THREADS.execute(() -> sink.success(held));
 			}
-			// If no thread can be created, this one is better than none.
+			// If no thread can be created, fall back to the current one.
 			catch (RuntimeException | Error ex) {
 				sink.success(held);
 			}
@@ -96,7 +95,7 @@ final class LocksOfSubscription {
 	/**
 	 * Takes over the locks.
 	 * @param joining converts them first, for example so that a transaction keeps them
-	 * @return the locks, or {@code null} if the subscriber has already cancelled
+	 * @return the locks, or {@code null} if the subscriber has already canceled
 	 */
 	@Nullable LeaseGroup take(LeaseGroup held, UnaryOperator<LeaseGroup> joining) {
 		if (!this.decided.compareAndSet(false, true)) {
@@ -107,7 +106,7 @@ final class LocksOfSubscription {
 		return joined;
 	}
 
-	/** Returns whether the subscriber cancelled before the work took over the locks. */
+	/** Returns whether the subscriber canceled before the work took over the locks. */
 	boolean areGivenUp() {
 		return this.decided.get() && this.taken == null;
 	}
@@ -119,9 +118,9 @@ final class LocksOfSubscription {
 	}
 
 	/**
-	 * Gives the locks back, now or when they are granted. If the work has taken them
-	 * over, it holds them until its end.
-	 * @param end completes when the cancelled work has ended
+	 * Releases the unused locks, now or when they are granted. If the work has taken them
+	 * over, it holds them until it ends.
+	 * @param end completes when the canceled work has ended
 	 */
 	void giveUp(Mono<Void> end) {
 		LeaseGroup inUse = this.taken;
@@ -135,7 +134,7 @@ final class LocksOfSubscription {
 	}
 
 	/**
-	 * Gives the locks back, now or when they are granted, unless the work has taken them
+	 * Releases the unused locks, now or when they are granted, unless the work has taken them
 	 * over.
 	 * @return whether the work will never begin
 	 */

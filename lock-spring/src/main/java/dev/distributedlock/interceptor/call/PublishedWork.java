@@ -23,7 +23,7 @@ interface PublishedWork {
 	 * @param leases the leases of the work, for other threads that it continues on;
 	 * innermost first
 	 * @return the work, which starts on subscription
-	 * @throws Throwable what the method throws
+	 * @throws Throwable any exception thrown by the method
 	 */
 	Publisher<Object> start(DetachedCall call, List<LockLease> leases) throws Throwable;
 
@@ -37,14 +37,14 @@ interface PublishedWork {
 	default void cancelled() {
 	}
 
-	/** Does the same for cancelled work. No caller waits for this. */
+	/** Does the same for canceled work. No caller waits for the result. */
 	default Mono<Void> endOfCancelled() {
 		return end();
 	}
 
 	/**
 	 * The work of a method that returns a reactive type. After a cancellation, only the
-	 * thread that has begun it can be observed. It may still be in a blocking call.
+	 * thread that started it can be observed. It may still be in a blocking call.
 	 */
 	final class Adapted implements PublishedWork {
 
@@ -91,13 +91,13 @@ interface PublishedWork {
 				return (returned != null) ? (Publisher<Object>) (Publisher<?>) this.adapter.toPublisher(returned) : Flux
 					.error(new IllegalStateException(this.location + " returned null instead of a publisher"));
 			}
-			// An exception of the method is treated like a failure of its publisher.
+			// An exception thrown by the method is treated as a failure of its publisher.
 			catch (Throwable ex) {
 				return Flux.error(ex);
 			}
 		}
 
-		// The failure may be the loss of a lock, which ends the wait for blocking work.
+		// The failure may be a lost lock, which ends the wait for blocking work.
 		@Override
 		public Mono<Void> end() {
 			return Mono.empty();

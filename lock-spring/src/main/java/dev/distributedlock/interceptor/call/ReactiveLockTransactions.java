@@ -26,14 +26,13 @@ public interface ReactiveLockTransactions {
 	 * Called before a call acquires locks.
 	 * @param call the called method, for messages
 	 * @param requests the locks to acquire
-	 * @return the transaction that is active in the Reactor context of the subscription,
+	 * @return the transaction that is active in the subscription's Reactor context,
 	 * or {@link Active#NONE}; an error if the transaction does not allow locks
 	 */
 	Mono<Active> beforeAcquire(String call, List<LockRequest> requests);
 
 	/**
-	 * Returns the transactions for one call, whose method may suspend the transaction of
-	 * its caller.
+	 * Returns the transactions for one call, whose method may suspend the caller's transaction.
 	 * @param invocation the call
 	 * @return the instance to use for this call
 	 */
@@ -44,7 +43,7 @@ public interface ReactiveLockTransactions {
 	/**
 	 * Returns the transactions for coroutines. These may also run in the transaction of
 	 * their thread, as with {@code runBlocking}.
-	 * @return an instance that takes the transactions of threads into account
+	 * @return an instance that takes thread-bound transactions into account
 	 */
 	default ReactiveLockTransactions ofCoroutines() {
 		return this;
@@ -59,7 +58,7 @@ public interface ReactiveLockTransactions {
 
 		/**
 		 * Returns the leases that the transaction already keeps for a key. Calls within
-		 * the transaction hold them re-entrantly.
+		 * the transaction hold them reentrantly.
 		 * @param key the key
 		 * @return the leases
 		 */

@@ -18,30 +18,29 @@ import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of this JVM that wait for a lock in a transaction before their transaction
- * begins, while another call has a transaction with the same key.
+ * Queues the calls in this JVM that need a transaction-scoped lock, before their transaction begins, while another call has a transaction with the same key.
  */
 final class TransactionLine {
 
 	/*-
-	 * A call that waits in its transaction keeps a connection, so that the callers of a
-	 * few busy locks would take all connections of the pool.
+	 * A call that waits in its transaction holds a connection, so the callers of a few
+	 * contended locks would exhaust the connection pool.
 	 *
-	 * The line only keeps calls from asking the database in vain. Who holds a lock is
-	 * decided there, and a call that hangs may have lost its connection, and the lock with
-	 * it. So a call whose time has ended here is not refused: it asks the database once.
+	 * The line only avoids pointless database requests. The database still decides who
+	 * holds a lock, and a call that hangs may have lost its connection, and the lock with
+	 * it. So a call that times out here is not rejected: it tries the database once.
 	 */
 
-	// Waiting on a monitor would block the carrier of a virtual thread.
+	// Waiting on a monitor would pin a virtual thread's carrier thread.
 	private final ReentrantLock access = new ReentrantLock(/* fair= */ true);
 
-	/** Where calls wait for each key, so that a release wakes only one of them. */
+	/** Calls wait separately for each key, so that a release wakes only one of them. */
 	private final Map<LockKey, Condition> lines = new HashMap<>();
 
 	/** The call that has a transaction with this key, or is about to begin it. */
 	private final Map<LockKey, Call> begun = new HashMap<>();
 
-	/** The number of waiting calls by the name of their lock. */
+	/** The number of waiting calls by lock name. */
 	private final Map<String, Integer> waiting = new HashMap<>();
 
 	private final Supplier<RequestThreads.Lookup> servers;
@@ -50,7 +49,7 @@ final class TransactionLine {
 		this.servers = servers;
 	}
 
-	/** Waits until no other call has one of its keys, or its time has elapsed. */
+	/** Waits until no other call has one of its keys, or its wait time has elapsed. */
 	void enter(Call call) throws InterruptedException {
 		// May create a bean, which must not happen under the lock.
 		RequestThreads.Lookup lookup = this.servers.get();
@@ -76,7 +75,7 @@ final class TransactionLine {
 		Runnable leaveServer = admit(call, first, lookup.of(Thread.currentThread()));
 		this.waiting.merge(name, 1, Integer::sum);
 		try {
-			// Unlike toNanos(), this accepts an endless wait.
+			// Unlike toNanos(), this accepts an unbounded wait.
 			long left = TimeUnit.NANOSECONDS.convert(call.left());
 			LockKey key = first;
 			while (left > 0 && key != null) {
@@ -95,8 +94,8 @@ final class TransactionLine {
 		String name = call.name();
 		Integer most = call.maxWaiting;
 		if (most != null && most != 0 && this.waiting.getOrDefault(name, 0) >= most) {
-			throw tooMany(name, most + " callers of this instance already wait for locks of this name. Next step: do "
-					+ "less under the lock, or raise distributed-lock.locks." + name + ".max-waiting");
+			throw tooMany(name, most + " callers on this instance are already waiting for locks of this name. Next "
+					+ "step: do less work under the lock, or raise distributed-lock.locks." + name + ".max-waiting");
 		}
 		if (server == null) {
 			return () -> {
@@ -139,12 +138,14 @@ final class TransactionLine {
 		}
 	}
 
-	/** Notes that the database has given its locks to a call, and so to no other one. */
+	/**
+	 * Records that the database has granted the locks to this call, and therefore to no other.
+	 */
 	void locked(Call call) {
 		change(call, (key) -> this.begun.put(key, call));
 	}
 
-	/** Lets others follow a call whose transaction has ended. */
+	/** Lets other calls proceed after a call's transaction has ended. */
 	void leave(Call call) {
 		change(call, (key) -> {
 			if (this.begun.remove(key, call)) {
@@ -166,7 +167,7 @@ final class TransactionLine {
 	/**
 	 * What a call locks.
 	 *
-	 * @param requests its locks; it counts for the name of the first one
+	 * @param requests its locks; the call is counted under the name of the first one
 	 * @param waitTime how long it waits for all of them together
 	 * @param maxWaiting how many calls of this JVM may wait, zero for no limit,
 	 * {@code null} for the default limits
@@ -182,7 +183,7 @@ final class TransactionLine {
 			return this.requests.stream().map(LockRequest::key).toList();
 		}
 
-		/** Returns the rest of its wait time, at least zero. */
+		/** Returns the remaining wait time, at least zero. */
 		Duration left() {
 			Duration left = this.waitTime.minusNanos(this.waited.getAsLong());
 			return (left.isNegative()) ? Duration.ZERO : left;

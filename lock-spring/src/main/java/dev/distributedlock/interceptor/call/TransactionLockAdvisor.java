@@ -33,9 +33,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Acquires the locks that live in the transaction of a call. The transaction has already
- * started when this advice runs. The call has waited before, in the line of this JVM,
- * where it holds no connection.
+ * Acquires the transaction-scoped locks of a call. The transaction has already
+ * started when this advice runs. Before that, the call has waited in this JVM's line, without holding a connection.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.
@@ -63,8 +62,8 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
 	 * @param locking acquires the locks; requested by the first call
-	 * @param settings the options of locks; requested by the first call
-	 * @param servers finds the threads of the web server; requested by the first call
+	 * @param settings the lock options; requested by the first call
+	 * @param servers finds the web server's threads; requested by the first call
 	 * @param tracer records the waits; requested by the first call
 	 * @param keys how keys are displayed
 	 * @param nanos the monotonic clock, in nanoseconds
@@ -91,7 +90,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	/** Runs a call, which waits in the line unless it has a transaction already. */
 	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation, LockTransactions transactions)
 			throws Throwable {
-		// The first in the line may wait for the end of that transaction.
+		// The first call in the line may be waiting for that transaction to end.
 		if (TransactionSynchronizationManager.isActualTransactionActive()) {
 			return invocation.proceed();
 		}
@@ -120,7 +119,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		}
 		finally {
 			this.line.leave(call);
-			// Other advice, such as a cache, may have answered without the lock.
+			// Other advice, such as a cache, may have returned a result without the lock.
 			wait.end(null);
 		}
 	}

@@ -6,7 +6,7 @@ import java.util.Collection;
 import dev.distributedlock.LockKey;
 
 /**
- * Acquires locks that live in the transaction of the current thread.
+ * Acquires locks that are scoped to the current thread's transaction.
  */
 @FunctionalInterface
 public interface TransactionLocking {

@@ -1,5 +1,5 @@
 /**
- * Runs calls of locked methods.
+ * Runs calls to locked methods.
  *
  * <pre>
  * DistributedLockAdvisor       selects the locked methods, and the kind of call by their return type:
@@ -11,10 +11,10 @@
  *                              through PublisherCall; LeasesOfCoroutine
  *   TransactionLockAdvisor     until its transaction has ended; TransactionLine
  * DetachedCall                 a call that continues after its proxy has returned
- * ArgumentValidation               puts the validation of arguments before the lock
+ * ArgumentValidation               puts argument validation before the lock
  * </pre>
  *
- * The LockSequence of the registry acquires the locks of a call. A blocking call uses it
+ * The registry's LockSequence acquires the locks of a call. A blocking call uses it
  * through the LockTemplate, as LockOperations does.
  */
 @Internal

@@ -40,8 +40,8 @@ final class ContainerMethods {
 							&& ClassUtils.hasMethod(callback, method))) {
 			throw declaration.invalid(
 					"is a callback that is not called through the bean's proxy, so it would run without the lock",
-					"Use LockOperations in its body, or have it call a locked method of another bean; work at start-up "
-							+ "can also wait for the ApplicationReadyEvent.");
+					"Use LockOperations in its body, or have it call a locked method of another bean; startup work "
+							+ "can also run on ApplicationReadyEvent.");
 		}
 	}
 

@@ -16,9 +16,9 @@ import org.aopalliance.intercept.MethodInvocation;
  * @param definition what the annotation declares
  * @param named whether the annotation specifies a name
  * @param maxHolders how many calls may hold the lock at the same time
- * @param fair whether the lock is granted in order of arrival across all instances
+ * @param fair whether the lock is granted in arrival order across all instances
  * @param keys the identity of the lock for one call
- * @param inTransaction whether the lock lives in the transaction of the call
+ * @param inTransaction whether the lock is scoped to the current transaction
  */
 public record DeclaredLock(DeclarationSite declaration, LockDefinition definition, boolean named, int maxHolders,
 		boolean fair, LockKeys keys, boolean inTransaction) {

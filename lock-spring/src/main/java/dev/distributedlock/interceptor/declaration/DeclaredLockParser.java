@@ -35,7 +35,7 @@ final class DeclaredLockParser {
 		String name = this.text.name(lock.name(), declaration);
 		if (lock.mode() == LockMode.SHARED && name == null && lock.key().isEmpty()) {
 			throw declaration.invalid("mode", "SHARED",
-					"has neither a name nor a key, so that no writer excludes its readers",
+					"has neither a name nor a key, so no writer can exclude its readers",
 					"Give readers and writers the same name.");
 		}
 		String label = (name != null) ? name : declaration.label();
@@ -58,7 +58,7 @@ final class DeclaredLockParser {
 		}
 		if (lock.permits() > 1) {
 			throw declaration.invalid("permits", Integer.toString(lock.permits()),
-					"is a limit, but mode = SHARED has none", "Keep 'permits' or 'mode'.");
+					"is a limit, but mode = SHARED has none", "Use either 'permits' or 'mode', not both.");
 		}
 		return LockRequest.SHARED;
 	}
@@ -73,7 +73,7 @@ final class DeclaredLockParser {
 	}
 
 	/**
-	 * Jobs have keys of their own, so that no other lock of the same name blocks them.
+	 * Jobs have their own keys, so that no other lock with the same name blocks them.
 	 */
 	private static LockKey jobKey(@Nullable String name, DeclarationSite declaration) {
 		return LockKey.of((name != null) ? name : identity(declaration.method()), "@ScheduledLock");

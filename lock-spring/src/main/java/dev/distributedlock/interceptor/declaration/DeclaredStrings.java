@@ -15,7 +15,7 @@ import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /**
- * Reads the texts of an annotation and replaces their placeholders.
+ * Reads the string attributes of an annotation and resolves their placeholders.
  */
 final class DeclaredStrings {
 
@@ -34,7 +34,8 @@ final class DeclaredStrings {
 		}
 		if (EXPRESSION.matcher(declared).find()) {
 			throw declaration.invalid("name", declared,
-					"is an expression, but names are constants: they look up configuration and tag meters",
+					"is an expression, but names are constants: they are used to look up configuration and to tag "
+							+ "meters",
 					"Move the part that varies between calls to 'key'.");
 		}
 		String name = resolve("name", declared, declaration);
@@ -45,11 +46,11 @@ final class DeclaredStrings {
 		catch (InvalidLockKeyException ex) {
 			throw declaration.invalid("name", declared,
 					(name.isBlank()) ? "is blank" : "cannot name a lock: " + ex.getMessage(),
-					"Give the lock a name, or leave the attribute out.", ex);
+					"Give the lock a name, or omit the attribute.", ex);
 		}
 	}
 
-	/** Reads the options. Times are {@code 500ms}, {@code PT5S} or a placeholder. */
+	/** Reads the options. Durations are {@code 500ms}, {@code PT5S} or a placeholder. */
 	LockOptions options(DistributedLock lock, DeclarationSite declaration) {
 		LockOptions waitTime = time("waitTime", lock.waitTime(), declaration, LockOptions.Builder::waitTime);
 		LockOptions leaseTime = time("leaseTime", lock.leaseTime(), declaration, LockOptions.Builder::leaseTime);
@@ -75,7 +76,7 @@ final class DeclaredStrings {
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
 			throw declaration.invalid(attribute, declared, subject + "cannot be used: " + ex.getMessage(),
-					"Use a time such as 500ms, 5s, 2m or PT5S.", ex);
+					"Use a duration such as 500ms, 5s, 2m or PT5S.", ex);
 		}
 		try {
 			return option.apply(LockOptions.builder(), duration).build();
@@ -88,11 +89,11 @@ final class DeclaredStrings {
 
 	private static String withinBounds(String attribute) {
 		return switch (attribute) {
-			case "waitTime" -> "Use 0 to try once, or a time such as 500ms or 5s.";
+			case "waitTime" -> "Use 0 to try once, or a duration such as 500ms or 5s.";
 			case "leaseTime" ->
-				"Use a time within these limits; it can be shorter than the method, as the lease is renewed while "
-						+ "the method runs.";
-			default -> "Use a time within these limits, or 0 for none.";
+				"Use a duration within these limits; it can be shorter than the method's running time, because the "
+						+ "lease is renewed while the method runs.";
+			default -> "Use a duration within these limits, or 0 for none.";
 		};
 	}
 

@@ -15,7 +15,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Knows which methods are scheduled jobs, and rejects locks that would let a job run on
+ * Determines which methods are scheduled jobs, and rejects locks that would let a job run on
  * several instances.
  */
 final class JobCheck {
@@ -23,30 +23,32 @@ final class JobCheck {
 	private JobCheck() {
 	}
 
-	/** Returns whether the lock of a method is that of a job. */
+	/** Returns whether a method's lock is a job lock. */
 	static boolean isJob(DeclarationSite declaration, List<DistributedLock> annotations, ReturnStyle style) {
 		Method method = declaration.method();
 		boolean job = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
 		if (!job) {
 			if (!schedules(method).isEmpty()) {
-				throw declaration.invalid("is scheduled, and each instance would run it when the lock is free again",
-						"Use @ScheduledLock. If it must also exclude other work, put that lock on a method of another "
-								+ "bean, which this one calls.");
+				throw declaration.invalid("is scheduled, so every instance would run it in turn as soon as the "
+						+ "lock is released",
+						"Use @ScheduledLock. If it must also exclude other work, put that lock on a method of "
+								+ "another bean and call it from the job.");
 			}
 			return false;
 		}
 		if (annotations.size() > 1) {
 			throw declaration.invalid("is a job with several locks",
-					"Keep @ScheduledLock, and put the others on a method of another bean, which this one calls.");
+					"Keep @ScheduledLock, and put the other locks on a method of another bean and call it from the "
+							+ "job.");
 		}
 		if (style != ReturnStyle.VALUE) {
-			throw declaration.invalid("does not end when it returns, as a job does",
+			throw declaration.invalid("does not end when it returns, which a job must",
 					"Wait for the result in the method, with join() or block(), and return void.");
 		}
 		if (schedules(method).isEmpty() && annotations.get(0).holdAtLeast().isEmpty()) {
 			throw declaration.invalid("has no @Scheduled, so the time of its next run is not known",
-					"Add @Scheduled, or specify a holdAtLeast that is shorter than the time between two runs. If it "
-							+ "is not a job, use @DistributedLock(waitTime = \"0\", whenBusy = WhenBusy.SKIP).");
+					"Add @Scheduled, or specify a holdAtLeast that is shorter than the interval between runs. If "
+							+ "it is not a job, use @DistributedLock(waitTime = \"0\", whenBusy = WhenBusy.SKIP).");
 		}
 		return true;
 	}

@@ -31,7 +31,7 @@ public final class LockAnnotations {
 
 	private static final Set<String> ATTRIBUTES = Arrays.stream(DistributedLock.class.getDeclaredMethods())
 		.map(Method::getName)
-		// Spring never took this one for an alias.
+		// Spring has never treated this attribute as an implicit alias.
 		.filter((name) -> !name.equals(MergedAnnotation.VALUE))
 		.collect(Collectors.toUnmodifiableSet());
 
@@ -40,7 +40,7 @@ public final class LockAnnotations {
 	/**
 	 * Returns whether an annotation is present anywhere in a class or its supertypes.
 	 * Checks each class and interface only once, so that the many beans without locks
-	 * cost little.
+	 * are cheap to check.
 	 */
 	boolean areAnywhereIn(Class<?> type) {
 		return TypeHierarchy.of(type).stream().anyMatch(this::isDeclaredIn);
@@ -86,7 +86,7 @@ public final class LockAnnotations {
 		return found.stream().map(MergedAnnotation::synthesize).toList();
 	}
 
-	/** Up to version 6, Spring took attributes with equal names for aliases. */
+	/** Up to version 6, Spring treated attributes with the same name as aliases. */
 	private static void refuseIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
 		for (MergedAnnotation<?> outer = lock.getMetaSource(); outer != null; outer = outer.getMetaSource()) {
 			for (Method attribute : outer.getType().getDeclaredMethods()) {
@@ -107,7 +107,7 @@ public final class LockAnnotations {
 	/**
 	 * Returns the declaration site of a method, with all of its annotations.
 	 * @param method the method
-	 * @param type the class of the bean
+	 * @param type the bean class
 	 * @return the site
 	 */
 	public static DeclarationSite site(Method method, Class<?> type) {
@@ -132,9 +132,9 @@ public final class LockAnnotations {
 
 	/**
 	 * Finds the annotations of an interface method that is implemented by a class which
-	 * does not know the interface, because only a subclass declares it. Also finds those
+	 * does not declare the interface itself, because only a subclass does. Also finds those
 	 * of a generic method that Kotlin overrides with a primitive parameter, which Spring
-	 * takes for another method.
+	 * treats as a different method.
 	 */
 	private static Optional<MergedAnnotations> ofLentMethod(Method method, Class<?> type) {
 		boolean primitive = CalledMethod.hasPrimitiveOfKotlin(method);

@@ -10,16 +10,16 @@ import org.jspecify.annotations.Nullable;
  * How one method is locked: all of its annotations, parsed and checked.
  *
  * @param location the method, for messages
- * @param locks the locks in the order of declaration
+ * @param locks the locks in declaration order
  * @param whenBusy how to handle a call that does not get its locks
  * @param returns when a call ends
- * @param returnType the return type, as resolved for the class of the bean
+ * @param returnType the return type, as resolved for the bean class
  * @param job whether the method is a scheduled job
  */
 public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy whenBusy, ReturnStyle returns,
 		Class<?> returnType, boolean job) {
 
-	/** Returns whether the locks live in the transaction of the call. */
+	/** Returns whether the locks are scoped to the current transaction. */
 	public boolean inTransaction() {
 		return this.locks.get(0).inTransaction();
 	}
@@ -48,14 +48,14 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 		}
 		IllegalStateException refusal = new IllegalStateException(this.location + " has run, but its result is or "
 				+ "contains a " + unfinished.getClass().getName() + ", whose work would continue without the lock. "
-				+ "Declare CompletableFuture, Mono or Flux as its return type, or return the complete result, such as "
-				+ "a list or a byte[]");
+				+ "Declare CompletableFuture, Mono or Flux as its return type, or return a fully "
+				+ "materialized result, such as a list or a byte[]");
 		if (unfinished instanceof AutoCloseable open) {
 			try (open) {
 				throw refusal;
 			}
 			catch (Exception ex) {
-				// The refusal, with a failure to close as a suppressed exception.
+				// Returns the rejection, with any failure to close the result added as a suppressed exception.
 			}
 		}
 		throw refusal;

@@ -48,8 +48,7 @@ final class LockedMethodParser {
 	}
 
 	/**
-	 * Checks that either all locks of a method live in the transaction of the call, or
-	 * none.
+	 * Checks that either all locks of a method are transaction-scoped, or none is.
 	 */
 	private static void checkInTransaction(List<DistributedLock> annotations, ReturnStyle style,
 			DeclarationSite declaration) {
@@ -58,11 +57,11 @@ final class LockedMethodParser {
 		}
 		if (!annotations.stream().allMatch(DistributedLock::inTransaction)) {
 			throw declaration.invalid("inTransaction", "true", "differs between the locks of one method",
-					"Put the locks with a lease on a method that calls this one.");
+					"Put the lease-based locks on a separate method that calls this one.");
 		}
 		if (style != ReturnStyle.VALUE) {
 			throw declaration.invalid(
-					"may still work after it has returned, when the transaction that holds its lock has ended",
+					"may still be running after it has returned, when the transaction that holds its lock has ended",
 					"Return the value itself.");
 		}
 		annotations.forEach((lock) -> refuseLease(lock, declaration));

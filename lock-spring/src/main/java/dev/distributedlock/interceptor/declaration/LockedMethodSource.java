@@ -44,7 +44,7 @@ public final class LockedMethodSource implements LockDefinitions {
 
 	/**
 	 * Creates a source.
-	 * @param properties replaces <code>${...}</code> in names and times
+	 * @param properties resolves <code>${...}</code> in names and durations
 	 * @param beans provides the beans used in expressions; accessed when a call needs one
 	 */
 	public LockedMethodSource(PropertyResolver properties, BeanFactory beans) {
@@ -98,7 +98,7 @@ public final class LockedMethodSource implements LockDefinitions {
 	}
 
 	/**
-	 * Returns how a call is locked that a proxy has intercepted for this purpose.
+	 * Returns how an intercepted call is locked.
 	 * @param invocation the call
 	 * @return the operation
 	 */
@@ -129,7 +129,7 @@ public final class LockedMethodSource implements LockDefinitions {
 	}
 
 	/**
-	 * Does the same without throwing, so that all mistakes can be reported together.
+	 * Does the same without throwing, so that all errors can be reported together.
 	 * @param beanClass the class
 	 * @param mistakes receives the declarations that cannot work
 	 * @return the other operations by method
@@ -162,7 +162,7 @@ public final class LockedMethodSource implements LockDefinitions {
 	}
 
 	private Optional<LockedMethod> parse(Method called, Class<?> type) {
-		// The class of a lambda expression has another name in each JVM, so it cannot
+		// The class of a lambda expression has a different name in each JVM, so it cannot
 		// identify a lock.
 		Method method = (ClassUtils.isLambdaClass(type)) ? ClassUtils.getInterfaceMethodIfPossible(called, type)
 				: called;

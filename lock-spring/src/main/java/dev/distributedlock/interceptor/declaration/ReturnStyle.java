@@ -21,13 +21,13 @@ public enum ReturnStyle {
 	/** When the method returns. */
 	VALUE,
 
-	/** When the stage that the method returns is complete. */
+	/** When the returned stage completes. */
 	STAGE,
 
-	/** When the subscription to what the method returns ends. */
+	/** When the subscription to the returned publisher ends. */
 	PUBLISHER,
 
-	/** When the collection of the Kotlin {@code Flow} that the method returns ends. */
+	/** When collection of the returned Kotlin {@code Flow} ends. */
 	FLOW,
 
 	/** When the coroutine of the suspending function has ended. */
@@ -39,7 +39,7 @@ public enum ReturnStyle {
 	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
 	/**
-	 * Returns when a call of a method ends. Rejects methods whose work would go on
+	 * Returns when a call of a method ends. Rejects methods whose work would continue
 	 * without the lock.
 	 */
 	static ReturnStyle of(DeclarationSite declaration) {
@@ -50,7 +50,7 @@ public enum ReturnStyle {
 			String missing = KotlinFunctions.missingLibrary(declaration.method());
 			if (missing != null) {
 				throw declaration.invalid("needs " + missing + ", which is missing",
-						"Add " + missing + " to the class path.");
+						"Add " + missing + " to the classpath.");
 			}
 		}
 		Class<?> inner = (suspending && UnfinishedWork.isPromisedBy(returned)) ? returned : inner(generic, DEEPEST);
@@ -79,8 +79,9 @@ public enum ReturnStyle {
 
 	private static InvalidLockDeclarationException refused(DeclarationSite declaration, String what) {
 		return declaration.invalid(what + ": the lock would be released before the work is done",
-				"Return a CompletableFuture, a Mono or a Flux, or the complete result, such as a list or a byte[]. "
-						+ "Else hold a lease from LockRegistry.acquireAsync(...) until the work is done.");
+				"Return a CompletableFuture, a Mono or a Flux, or a fully materialized result, such as a list or a "
+						+ "byte[]. Otherwise, hold a lease from LockRegistry.acquireAsync(...) until the work is "
+						+ "done.");
 	}
 
 	/**

@@ -31,13 +31,13 @@ import org.springframework.util.FastByteArrayOutputStream;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Recognizes results whose work would continue after the release of the lock, by their
+ * Recognizes results whose work would continue after the lock is released, by their
  * declared type and by their actual value. Thread-safe.
  */
 final class UnfinishedWork {
 
 	/**
-	 * Types that compute, read or receive something when they are used. By name, because
+	 * Types that compute, read or receive something when they are used. Listed by name, because
 	 * their libraries are optional.
 	 */
 	private static final Set<String> LAZY = Set.of("java.util.stream.BaseStream", "java.util.Iterator",
@@ -59,7 +59,9 @@ final class UnfinishedWork {
 			FastByteArrayOutputStream.class, StringReader.class, StringWriter.class, CharArrayReader.class,
 			CharArrayWriter.class);
 
-	/** Collections that cannot be a view of a lazy one, which reading would load. */
+	/**
+	 * Collection types that cannot be a view of a lazy collection, which would be loaded on access.
+	 */
 	private static final List<String> PLAIN_COLLECTIONS = List.of("java.util.ArrayList", "java.util.LinkedList",
 			"java.util.Arrays$", "java.util.ImmutableCollections$", "java.util.Collections$Singleton",
 			"java.util.HashSet", "java.util.LinkedHashSet", "java.util.HashMap", "java.util.LinkedHashMap");
@@ -89,7 +91,7 @@ final class UnfinishedWork {
 				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
 	}
 
-	// Not their subtypes: a class may implement one besides its main purpose.
+	// Excludes their subtypes, because a class may implement one of them in addition to its main purpose.
 	private static boolean isFunction(Class<?> type) {
 		return type == Runnable.class || type.getPackageName().equals("java.util.function");
 	}
@@ -102,9 +104,7 @@ final class UnfinishedWork {
 		try {
 			return find(result, MAX_DEPTH);
 		}
-		// A collection that other threads use is not worth failing a call that has had
-		// its
-		// effect.
+		// Concurrent modification of a collection must not fail a call that has already taken effect.
 		catch (ConcurrentModificationException ex) {
 			return null;
 		}
@@ -168,7 +168,7 @@ final class UnfinishedWork {
 										: field.getType() == Object.class && !field.getName().contains("$"))
 								&& !field.getType().isPrimitive() && field.trySetAccessible());
 			}
-			// The type of a field is missing from the class path.
+			// The type of a field is missing from the classpath.
 			catch (IllegalStateException ex) {
 				return List.of();
 			}
@@ -183,7 +183,7 @@ final class UnfinishedWork {
 					: (this.collection && value instanceof Map<?, ?> map) ? map.values().stream()
 							: (this.collection && value instanceof Collection<?> all) ? all.stream() : null;
 			if (elements != null) {
-				// The values of a map are often as different as fields.
+				// Like fields, the values of a map often have different types.
 				return elements.limit((value instanceof Map) ? 4 * MAX_ELEMENTS : MAX_ELEMENTS).toList();
 			}
 			return this.contents.isEmpty() ? List.of()

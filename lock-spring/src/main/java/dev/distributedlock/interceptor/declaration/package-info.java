@@ -7,7 +7,7 @@
  * LockAnnotations          finds the annotations of a method
  * LockedMethodParser      converts all annotations of a method to a LockedMethod
  *   DeclaredLockParser     converts one annotation to a DeclaredLock; DeclaredStrings
- *   JobCheck               what a scheduled job must be
+ *   JobCheck               the rules for scheduled jobs
  *   ReturnStyle            when a call ends, determined by its return type
  * UnfinishedWork           results whose work would continue without the lock
  * ContainerMethods         methods that are not called through the proxy of their bean

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.expression.spel.support.StandardTypeComparator;
 
 /**
- * Compares an enum with a string by its name. For SpEL, {@code #region == 'EU'} is false
+ * Compares an enum with a string by its name. In plain SpEL, {@code #region == 'EU'} is false
  * for all regions, which would select the wrong key.
  */
 final class EnumComparator extends StandardTypeComparator {
@@ -31,7 +31,7 @@ final class EnumComparator extends StandardTypeComparator {
 			.filter((constant) -> constant.name().contentEquals(name))
 			.findFirst()
 			.orElseThrow(() -> new InvalidLockKeyException(known.getDeclaringClass().getTypeName()
-					+ " has no constant with the name that it is compared with"));
+					+ " has no constant with the name used in the comparison"));
 	}
 
 }

@@ -38,7 +38,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Finds the usual mistakes in the expression of a key before the first call: a misspelt
+ * Finds common mistakes in a key expression before the first call: a misspelled
  * parameter, property, bean or class, a constant without quotes, and a parameter within
  * quotes.
  *
@@ -96,7 +96,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		}
 		if (node instanceof OpPlus && node.getChildCount() == 2 && isNumber(node.getChild(0))
 				&& isNumber(node.getChild(1))) {
-			warn("adds two numbers, so that 1 and 2 have the same lock as 3 and 0. For a key of two parts, write "
+			warn("adds two numbers, so 1 and 2 get the same lock as 3 and 0. For a composite key, write "
 					+ "#{#first}/#{#second}");
 		}
 		if (onRoot && node instanceof PropertyOrFieldReference property && Root.PROPERTIES.contains(property.getName())
@@ -124,7 +124,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		if (this.variables.names().contains(name)) {
 			throw this.declaration.invalid("key", this.source,
 					"has the variable '#" + name + "' (at position " + position
-							+ "), which stands for different parameters",
+							+ "), which refers to different parameters",
 					"Rename the parameter, or use its position, as in #root.args[0].");
 		}
 		String known = this.variables.names().stream().map((other) -> "#" + other + ", ").collect(Collectors.joining());
@@ -135,7 +135,9 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 						: "Compile with -parameters, or use the position, as in #p0.");
 	}
 
-	/** As one of two alternatives, a random key is a way not to lock some calls. */
+	/**
+	 * In one branch of a conditional, a random key is a deliberate way to leave some calls unlocked.
+	 */
 	private void checkRepeatable(SpelNode node) {
 		Matcher call = UNREPEATABLE.matcher(node.toStringAST());
 		if (node instanceof CompoundExpression && call.lookingAt()) {
@@ -177,7 +179,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		catch (EvaluationException ex) {
 			throw this.declaration.invalid("key", this.source,
 					"refers to the class '" + name + "', which does not exist",
-					"Write the name of the class with its package.");
+					"Use the fully qualified class name.");
 		}
 	}
 
@@ -224,11 +226,11 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		InvalidLockDeclarationException missing = this.declaration.invalid("key", this.source,
 				"reads the property '" + property.getName() + "' (at position " + property.getStartPosition()
 						+ "), which " + ClassUtils.getShortName(type) + " does not have",
-				"Use one that it has: " + KotlinProperties.namesOf(type) + ".");
+				"Use one of its properties: " + KotlinProperties.namesOf(type) + ".");
 		if (Modifier.isFinal(type.getModifiers())) {
 			throw missing;
 		}
-		logger.warn("{} Calls fail unless their argument is of a subclass that has it.", missing.getMessage());
+		logger.warn("{} Calls fail unless their argument is an instance of a subclass that has this property.", missing.getMessage());
 	}
 
 }

@@ -15,7 +15,7 @@ import org.springframework.expression.spel.support.StandardTypeConverter;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Converts values to text within an expression, as in {@code 'order-' + #id}. The text is
+ * Converts values to strings within an expression, as in {@code 'order-' + #id}. The string is
  * the same as for a key that consists of the value alone. Lists, sorted sets and arrays
  * are joined with commas, as SpEL does. Other values that cannot be a key are rejected.
  */
@@ -51,7 +51,7 @@ final class KeyStrings implements TypeConverter {
 				: LockKey.stringOf(value);
 	}
 
-	/** Returns whether collections of a type have an order, in which they are joined. */
+	/** Returns whether collections of a type have a defined order in which they can be joined. */
 	static boolean isJoined(Class<?> type) {
 		return List.class.isAssignableFrom(type) || SortedSet.class.isAssignableFrom(type);
 	}

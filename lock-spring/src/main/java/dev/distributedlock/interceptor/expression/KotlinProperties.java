@@ -21,7 +21,7 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads properties, also those of Kotlin whose getters the compiler has renamed, because
+ * Reads properties, including Kotlin properties whose getters the compiler has renamed, because
  * they are internal or have a value class as their type.
  */
 final class KotlinProperties extends ReflectivePropertyAccessor {

@@ -36,8 +36,7 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 	}
 
 	/**
-	 * Returns whether a type is an array of values. Bytes and characters are digests and
-	 * texts, not lists of ids.
+	 * Returns whether a type is an array of values. Byte and char arrays are digests and strings, not lists of ids.
 	 */
 	static boolean isSeveral(Class<?> type) {
 		return type.isArray() && type != byte[].class && type != char[].class;
@@ -45,8 +44,9 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 
 	private List<LockKey> keysOfAll(@Nullable Object[] values) {
 		if (values.length == 0) {
-			throw new InvalidLockKeyException(this.subject + " gave an empty collection, which does not identify a "
-					+ "lock. The method was not called: let the caller skip calls without work.");
+			throw new InvalidLockKeyException(this.subject + " evaluated to an empty collection, which does not "
+					+ "identify a lock. The method was not called: the caller should skip the call when there is "
+					+ "nothing to process.");
 		}
 		List<LockKey> keys = new ArrayList<>(values.length);
 		for (Object value : values) {
@@ -64,7 +64,7 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 		}
 	}
 
-	/** Returns the text of a value that is a part of a longer key. */
+	/** Returns the string form of a value that is part of a longer key. */
 	String stringOf(@Nullable Object value) {
 		Object given = present(value);
 		try {
@@ -78,14 +78,14 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 	private Object present(@Nullable Object value) {
 		Object given = (value instanceof Optional<?> optional) ? optional.orElse(null) : value;
 		if (given == null) {
-			throw refused(null, "Use a value that all calls have, such as an id");
+			throw refused(null, "Use a value that is present in every call, such as an id");
 		}
 		return given;
 	}
 
 	private InvalidLockKeyException refused(@Nullable Object value, String reason) {
 		return new InvalidLockKeyException(
-				this.subject + " gave " + kind(value) + ", which does not identify a lock. " + reason + ".");
+				this.subject + " evaluated to " + kind(value) + ", which does not identify a lock. " + reason + ".");
 	}
 
 	private static String kind(@Nullable Object value) {
@@ -93,7 +93,7 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 			return "null";
 		}
 		if (value instanceof CharSequence text) {
-			return (text.toString().isBlank()) ? "blank text" : "text of " + text.length() + " characters";
+			return (text.toString().isBlank()) ? "a blank string" : "a string of " + text.length() + " characters";
 		}
 		return "a " + value.getClass().getTypeName();
 	}

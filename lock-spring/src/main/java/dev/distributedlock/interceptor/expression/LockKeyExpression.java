@@ -25,9 +25,8 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 
 /**
- * The key of a locked method: a single expression or the parts of a template, with the
- * variables that the expressions of caches have. Messages contain the method, the
- * expression and the kind of its value, never the values of arguments.
+ * The key of a locked method: a single expression or the parts of a template, with the same variables as in cache expressions. Messages contain the method, the
+ * expression and the kind of its value, never argument values.
  */
 public final class LockKeyExpression implements LockKeys {
 
@@ -37,7 +36,7 @@ public final class LockKeyExpression implements LockKeys {
 
 	private final LockKeyConversion conversion;
 
-	/** Has what all calls share, such as the cached ways to read a property. */
+	/** Holds the state that all calls share, such as cached property accessors. */
 	private final StandardEvaluationContext shared = new StandardEvaluationContext();
 
 	private LockKeyExpression(List<Expression> parts, LockVariables variables, LockKeyConversion conversion,
@@ -53,7 +52,7 @@ public final class LockKeyExpression implements LockKeys {
 	}
 
 	/**
-	 * Parses the expression of a key and rejects unknown variables.
+	 * Parses a key expression and rejects unknown variables.
 	 * @param source the expression
 	 * @param name the first part of all keys, if the lock has a name
 	 * @param beans the beans that the expression may refer to
@@ -71,7 +70,7 @@ public final class LockKeyExpression implements LockKeys {
 
 	private static List<Expression> parts(String source, DeclarationSite declaration) {
 		// The compiler stays off, even if a system property enables it. Code that SpEL
-		// has compiled for the classes of earlier values can produce other keys than a
+		// has compiled for the classes of earlier values can produce different keys than a
 		// fresh instance, which interprets the expression.
 		// Spring Framework 7.0 lacks the builder that replaces this constructor.
 		@SuppressWarnings("deprecation")

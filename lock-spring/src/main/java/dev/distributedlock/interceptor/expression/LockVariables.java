@@ -51,7 +51,7 @@ final class LockVariables {
 	}
 
 	/**
-	 * Adds a name. If it already stands for another parameter, it is ambiguous and could
+	 * Adds a name. If it already refers to another parameter, it is ambiguous and could
 	 * lock the wrong value: in an overridden method, or because the first parameter is
 	 * named {@code p1}.
 	 */
@@ -76,7 +76,7 @@ final class LockVariables {
 	}
 
 	/**
-	 * Returns whether the class files contain the names of parameters.
+	 * Returns whether the class files contain parameter names.
 	 */
 	boolean areNamed() {
 		return this.named;

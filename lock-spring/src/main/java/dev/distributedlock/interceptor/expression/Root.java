@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 
-/** The object that expressions access as {@code #root}, as in those of caches. */
+/** The object that expressions access as {@code #root}, as in cache expressions. */
 public final class Root {
 
 	static final List<String> PROPERTIES = List.of("method", "methodName", "target", "targetClass", "args");
@@ -43,16 +43,16 @@ public final class Root {
 	}
 
 	/**
-	 * Returns the name of the called method, as the source has it.
-	 * @return the name of the called method, as the source has it
+	 * Returns the name of the called method, as declared in the source.
+	 * @return the name of the called method, as declared in the source
 	 */
 	public String getMethodName() {
 		return KotlinFunctions.sourceName(this.invocation.getMethod());
 	}
 
 	/**
-	 * Returns the bean, or {@code null} if it has none behind its proxy.
-	 * @return the bean, or {@code null} if it has none behind its proxy
+	 * Returns the bean, or {@code null} if the proxy has no target.
+	 * @return the bean, or {@code null} if the proxy has no target
 	 */
 	public @Nullable Object getTarget() {
 		return this.invocation.getThis();

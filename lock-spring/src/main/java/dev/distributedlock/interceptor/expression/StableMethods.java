@@ -27,7 +27,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Resolves the methods that a key expression calls, and rejects results that depend on
- * the identity of an object. Equal calls would get different keys. Messages contain
+ * object identity, because equal calls would get different keys. Messages contain
  * types, never values.
  */
 final class StableMethods extends ReflectiveMethodResolver {
@@ -58,7 +58,7 @@ final class StableMethods extends ReflectiveMethodResolver {
 				requireStableHash(receiver, MAX_DEPTH);
 			}
 			if (hashesArguments) {
-				// The only argument may be the array of the values.
+				// The only argument may be the varargs array.
 				Stream<?> values = (given.length == 1 && given[0] != null && given[0].getClass().isArray()
 						&& !qualified.equals("java.util.Objects.hashCode")) ? parts(given[0]) : Arrays.stream(given);
 				values.forEach((value) -> requireStableHash(value, MAX_DEPTH));
@@ -94,8 +94,8 @@ final class StableMethods extends ReflectiveMethodResolver {
 		Class<?> declaring = ClassUtils.getMethod(value.getClass(), "hashCode").getDeclaringClass();
 		if (declaring == Object.class || declaring == Enum.class) {
 			throw new InvalidLockKeyException("the hash code of a " + value.getClass().getTypeName()
-					+ " differs between objects or between instances of the application. Use a property that "
-					+ "identifies it, such as its id or name, or combine several values with digest(...)");
+					+ " differs between objects or between application instances. Use a property that identifies "
+					+ "it, such as its id or name, or combine several values with digest(...)");
 		}
 		parts(value).forEach((part) -> requireStableHash(part, depth - 1));
 	}
@@ -118,14 +118,14 @@ final class StableMethods extends ReflectiveMethodResolver {
 		}
 		String type = value.getClass().getName();
 		if (text.contains(type + '@' + Integer.toHexString(System.identityHashCode(value)))) {
-			throw new InvalidLockKeyException("the text of a " + value.getClass().getTypeName()
-					+ " contains its identity hash, which differs for each object. Use a property that identifies it, "
-					+ "such as its id");
+			throw new InvalidLockKeyException("the string form of a " + value.getClass().getTypeName()
+					+ " contains its identity hash code, which differs for each object. Use a property that "
+					+ "identifies it, such as its id");
 		}
 		parts(value).forEach((part) -> requireNoIdentity(text, part, depth - 1));
 	}
 
-	/** Returns the values from which the text and the hash code of a value are made. */
+	/** Returns the values from which the string form and the hash code of a value are computed. */
 	private static Stream<?> parts(Object value) {
 		if (value instanceof Object[] array) {
 			return Arrays.stream(array);
@@ -141,7 +141,7 @@ final class StableMethods extends ReflectiveMethodResolver {
 		if (ofJdk && value instanceof Map<?, ?> map) {
 			return Stream.concat(map.keySet().stream(), map.values().stream());
 		}
-		// The compiler makes the hashCode() that it generates final.
+		// A compiler-generated hashCode() is final.
 		if (value instanceof Record
 				&& Modifier.isFinal(ClassUtils.getMethod(value.getClass(), "hashCode").getModifiers())) {
 			return Arrays.stream(value.getClass().getRecordComponents())

@@ -1,11 +1,11 @@
 /**
- * Determines the keys of locks by SpEL expressions, which use the arguments of a call.
+ * Determines lock keys from SpEL expressions, which use the arguments of a call.
  *
  * <pre>
- * LockKeyExpression    the LockKeys of an expression, with the variables that those of caches have
+ * LockKeyExpression    the LockKeys of an expression, with the same variables as cache expressions
  * LockVariables        the parameters of the method; Root: what #root has
- * ExpressionCheck      finds misspelt parameters and constants without quotes before the first call
- * StableMethods        rejects texts and hashes that depend on the identity of an object; EnumComparator
+ * ExpressionCheck      finds misspelled parameters and constants without quotes before the first call
+ * StableMethods        rejects strings and hashes that depend on object identity; EnumComparator
  * LockKeyConversion    converts the value of an expression to keys; KeyStrings: within an expression
  * </pre>
  */

@@ -19,7 +19,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
  * Warns about locks that do not suit the framework that calls their method. Frameworks
- * are recognized by the names of their types, because applications have few of them.
+ * are recognized by type name, because most of them are not on an application's classpath.
  */
 record CallersReport(LockedMethodSource operations) implements StartupCheck {
 
@@ -48,8 +48,8 @@ record CallersReport(LockedMethodSource operations) implements StartupCheck {
 			}
 		}));
 		if (!skipping.isEmpty()) {
-			logger.warn("These methods are skipped when their lock is busy: {}. Their caller treats a call that "
-					+ "returns as done, so the message, the event or the step is lost. Let them wait for the lock "
+			logger.warn("These methods are skipped when their lock is busy: {}. Their caller treats a normal "
+					+ "return as success, so the message, event or step is lost. Make them wait for the lock "
 					+ "(waitTime) and throw (whenBusy = THROW).", skipping);
 		}
 		if (!responding.isEmpty()) {
@@ -76,8 +76,7 @@ record CallersReport(LockedMethodSource operations) implements StartupCheck {
 	}
 
 	/**
-	 * Events of Spring, such as that of the startup, occur on each instance, so it may be
-	 * intended that only one of them handles them.
+	 * Spring's own events, such as startup events, occur on every instance, so it may be intended that only one instance handles them.
 	 */
 	private static Optional<String> eventListener(Method method) {
 		MergedAnnotation<EventListener> listener = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)

@@ -10,13 +10,13 @@ import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 
 /**
- * Collects the mistakes of several locks, so that they are reported together.
+ * Collects the errors of several locks, so that they are reported together.
  */
 final class DeclarationErrors {
 
 	private final List<InvalidLockDeclarationException> found = new ArrayList<>();
 
-	/** Runs all checks and throws the collected mistakes, if there are any. */
+	/** Runs all checks and throws the collected errors, if there are any. */
 	static void throwAll(List<StartupCheck> checks) {
 		DeclarationErrors mistakes = new DeclarationErrors();
 		checks.forEach((check) -> check.check(mistakes));

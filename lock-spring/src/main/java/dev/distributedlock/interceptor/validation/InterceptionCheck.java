@@ -32,15 +32,15 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Rejects methods that a call of their bean reaches without the lock. Looks at the object
- * that other beans get, whatever the reason is: a method that a proxy cannot override, or
- * a bean without a proxy. Thread-safe.
+ * Rejects methods that can be called on their bean without acquiring the lock. Examines the object that is injected into other beans, so it detects any cause, such as a method that a proxy cannot override or a bean without a proxy. Thread-safe.
  */
 final class InterceptionCheck implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(InterceptionCheck.class);
 
-	/** Exists if a test replaces beans, which then have the definitions of the beans. */
+	/**
+	 * Exists if a test overrides beans. The replacements then have the original bean definitions.
+	 */
 	private static final String REPLACEMENTS = "org.springframework.test.context.bean.override."
 			+ "internalBeanOverrideRegistry";
 
@@ -52,10 +52,10 @@ final class InterceptionCheck implements StartupCheck {
 
 	private final ConfigurableListableBeanFactory beans;
 
-	/** The beans that were seen with a proxy that locks. */
+	/** The beans that were seen with a locking proxy. */
 	private final Set<String> proxied = ConcurrentHashMap.newKeySet();
 
-	/** The beans whose proxy was created before them, for a circular reference. */
+	/** The beans whose proxy was created early to resolve a circular reference. */
 	private final Set<String> referredEarly = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean started;
@@ -97,7 +97,7 @@ final class InterceptionCheck implements StartupCheck {
 			Class<?> type = ClassUtils.getUserClass(bean);
 			this.operations.of(type).keySet().forEach((method) -> checkCaller(method, type, mistakes));
 		}
-		// Singletons without a proxy are reported together, at the end of the startup.
+		// Singletons without a proxy are reported together, at the end of startup.
 		else if (this.started || AopUtils.isAopProxy(bean) || !isSingletonDefinition(name)) {
 			check(name, bean, mistakes);
 		}
@@ -147,7 +147,8 @@ final class InterceptionCheck implements StartupCheck {
 			else if (unmapped) {
 				mistakes.add(LockAnnotations.site(method, type)
 					.invalid(
-							"is in a @Controller whose proxy has only its interfaces, so none of its URLs would be found",
+							"is in a @Controller whose proxy exposes only its interfaces, so none of its request "
+									+ "mappings would be found",
 							"Remove spring.aop.proxy-target-class=false, or move the lock to another bean."));
 			}
 		}
@@ -173,8 +174,8 @@ final class InterceptionCheck implements StartupCheck {
 		else {
 			logger.warn(
 					"Bean '{}' of type {} has locked methods but no proxy that locks them, so they run WITHOUT the "
-							+ "lock: {}. It was registered as a finished object. Let the container create it, or use "
-							+ "LockOperations in these methods.",
+							+ "lock: {}. It was registered as an existing instance. Let the container create it, "
+							+ "or use LockOperations in these methods.",
 					name, type.getName(), locked.stream().map(Method::getName).sorted().toList());
 		}
 	}
@@ -195,7 +196,7 @@ final class InterceptionCheck implements StartupCheck {
 	}
 
 	/**
-	 * Returns whether the container has created the object of a bean. Others may be
+	 * Returns whether the container has created the bean instance. Other instances may be
 	 * mocks.
 	 */
 	private boolean isCreated(String name, Class<?> type) {
@@ -234,8 +235,8 @@ final class InterceptionCheck implements StartupCheck {
 							+ "' has no proxy: it was created too early, for "
 							+ "a BeanPostProcessor or BeanFactoryPostProcessor that needs it, or is itself part of the "
 							+ "infrastructure, such as an aspect",
-					"Let the post-processor request the bean later, with @Lazy or an ObjectProvider, move the method to "
-							+ "another bean, or use LockOperations in its body.");
+					"Have the post-processor obtain the bean lazily, with @Lazy or an ObjectProvider, move the "
+							+ "method to another bean, or use LockOperations in its body.");
 	}
 
 }

@@ -22,8 +22,8 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.util.ClassUtils;
 
 /**
- * Rejects jobs with the same name, and the same job of several beans: each would skip the
- * runs of the others. Reports jobs that nothing schedules.
+ * Rejects jobs with the same name, and the same job on several beans: each would skip the
+ * runs of the others. Reports jobs that are never scheduled.
  */
 record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) implements StartupCheck {
 
@@ -51,8 +51,8 @@ record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) imple
 		methods.values().removeIf((sharing) -> sharing.size() < 2);
 		methods.forEach((name, sharing) -> mistakes.add(Objects.requireNonNull(sites.get(name))
 			.invalid("the job '" + name + "'", "is the same for " + sharing + ", which would skip each other's runs",
-					"Give each method a name of its own. If several beans share the method, let one job call it on all "
-							+ "of them.")));
+					"Give each method a unique name. If several beans share the method, call it on all of them "
+							+ "from a single job.")));
 	}
 
 	/** Returns the names of the beans of exactly this class. */

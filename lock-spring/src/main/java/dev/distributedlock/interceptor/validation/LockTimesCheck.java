@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects locks whose times contradict each other when annotation and configuration are
+ * Rejects locks whose durations contradict each other when annotation and configuration are
  * combined. Warns about leases that are too short to be reliable.
  */
 record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> settings) implements StartupCheck {
@@ -32,9 +32,9 @@ record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> sett
 			LockOptions options = settings.resolve(name, lock.definition().options());
 			Duration leaseTime = options.leaseTime();
 			if (leaseTime != null && leaseTime.compareTo(SHORT) < 0) {
-				logger.warn("The lock '{}' of {} has a lease of {} ms. A pause of the JVM, the network or the store "
-						+ "is often longer, and then the lock is lost; use a second or more. The duration of the "
-						+ "method does not matter: the lease is renewed.", name, lock.definition().location(),
+				logger.warn("The lock '{}' of {} has a lease of {} ms. JVM, network or store pauses are often "
+						+ "longer than that, and the lock is then lost; use at least one second. The duration of "
+						+ "the method does not matter: the lease is renewed.", name, lock.definition().location(),
 						leaseTime.toMillis());
 			}
 		}

@@ -29,8 +29,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Rejects what the class and the definition of a bean reveal, before any of its methods
- * has run. {@link InterceptionCheck} examines the finished bean for the rest.
+ * Rejects the errors that are visible in a bean's class and definition, before any of its methods has run. {@link InterceptionCheck} examines the fully initialized bean for the rest.
  */
 record ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
 
@@ -146,9 +145,10 @@ record ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory
 				: closed ? "is in a " + (type.isSealed() ? "sealed" : "final") + " class" : "cannot be overridden";
 		return LockAnnotations.site(method, type)
 			.invalid(what + ": the bean's proxy cannot intercept it, so it would run without the lock",
-					"Make it a public, non-final instance method that the proxy has, in a class that can be extended"
+					"Make it a public, non-final instance method that the proxy exposes, in a class that can be "
+							+ "extended"
 							+ (KotlinDetector.isKotlinType(type)
-									? " (open, which the compiler plugin kotlin-spring adds for you)" : "")
+									? " (open, which the kotlin-spring compiler plugin adds for you)" : "")
 							+ ", or use LockOperations in its body.");
 	}
 

@@ -20,7 +20,7 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 /**
  * Warns about exclusive locks around read-only transactions. An exclusive lock suggests
  * that the method writes, and JPA discards those changes without an error. Requires
- * Spring's transactions.
+ * Spring's transaction support.
  */
 final class ReadOnlyTransactions {
 
@@ -44,11 +44,11 @@ final class ReadOnlyTransactions {
 				}
 			})));
 		if (!methods.isEmpty()) {
-			logger.warn("These methods take an exclusive lock, but their transaction is read-only: {}. Changes to JPA "
-					+ "entities are NOT saved, and there is no error. If a method writes, annotate it with "
-					+ "@Transactional, which overrides readOnly = true of its class. If it only reads, use mode = "
-					+ "SHARED, or put @Transactional(readOnly = true) on the method itself and return a result. See "
-					+ "docs/transactions.md", methods);
+			logger.warn("These methods take an exclusive lock, but their transaction is read-only: {}. Changes to "
+					+ "JPA entities are NOT saved, and there is no error. If a method writes, annotate it with "
+					+ "@Transactional, which overrides readOnly = true on its class. If it only reads, use mode = "
+					+ "SHARED, or put @Transactional(readOnly = true) on the method itself and return a result. "
+					+ "See docs/transactions.md", methods);
 		}
 	}
 
@@ -57,7 +57,7 @@ final class ReadOnlyTransactions {
 		return declared != null && declared.isReadOnly() && BEGINNING.contains(declared.getPropagationBehavior());
 	}
 
-	/** A query or a job that declares it for itself, and does not just inherit it. */
+	/** A query or job that declares readOnly itself instead of inheriting it. */
 	private static boolean isMeantToRead(Method method, Class<?> type, LockedMethod operation) {
 		ResolvableType returned = KotlinFunctions.genericReturnType(method, type);
 		boolean result = !NO_RESULT.contains(returned.toClass().getName())

@@ -7,8 +7,8 @@ package dev.distributedlock.interceptor.validation;
 interface StartupCheck {
 
 	/**
-	 * Logs warnings and collects the mistakes that make the application fail.
-	 * @param mistakes the mistakes of all checks
+	 * Logs warnings and collects the errors that make startup fail.
+	 * @param mistakes the errors of all checks
 	 */
 	void check(DeclarationErrors mistakes);
 

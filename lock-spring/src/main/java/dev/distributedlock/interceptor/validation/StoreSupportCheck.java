@@ -43,7 +43,7 @@ record StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegis
 				throw lock.declaration()
 					.invalid("the lock '" + lock.definition().name() + "'",
 							"has a lease, but 'distributed-lock.store' is 'none'",
-							"Choose a store there, or add inTransaction = true.");
+							"Set that property to a store, or add inTransaction = true.");
 			}
 			return;
 		}
@@ -54,14 +54,14 @@ record StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegis
 			throw unsupported(lock, ex);
 		}
 		catch (IllegalArgumentException ex) {
-			// The times contradict each other, which LockTimesCheck reports.
+			// The durations contradict each other, which LockTimesCheck reports.
 		}
 	}
 
 	private void requireTransactions(DeclaredLock lock) {
 		if (this.transactions.getIfAvailable() == null) {
 			throw lock.declaration()
-				.invalid(lock.kind(), "needs a relational database and the module for locks in it",
+				.invalid(lock.kind(), "needs a relational database and the JDBC store module",
 						"Add a dependency on dev.distributedlock:lock-store-jdbc, and define a DataSource.");
 		}
 	}
@@ -79,7 +79,7 @@ record StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegis
 			.invalid(isPlain(lock) ? "the lock '" + lock.definition().name() + "'" : lock.kind(),
 					"is not supported: " + cause.getMessage(),
 					"Choose a store that supports it in " + "'distributed-lock.store', or "
-							+ (isPlain(lock) ? "change its times." : "remove the attribute."));
+							+ (isPlain(lock) ? "change its durations." : "remove the attribute."));
 	}
 
 }

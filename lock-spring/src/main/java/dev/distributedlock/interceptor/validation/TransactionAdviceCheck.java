@@ -17,18 +17,16 @@ import org.springframework.core.Ordered;
 
 /**
  * Rejects locks with {@code inTransaction} on methods whose transaction would begin after
- * the lock is needed. Without this check, each call would fail. Warns about names whose
- * locks live in the transaction of some methods only: these and locks with a lease are
- * kept in different places.
+ * the lock is needed. Without this check, each call would fail. Warns about names that are transaction-scoped on some methods only, because transaction-scoped and lease-based locks are stored in different places.
  */
-// The two advisors have the same order, and Spring lists those of a context before those
+// The two advisors have the same order, and Spring lists a context's advisors before those
 // of its parent. Boot does not configure transactions again in a child context.
 record TransactionAdviceCheck(LockedMethodSource operations,
 		ConfigurableListableBeanFactory beans) implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionAdviceCheck.class);
 
-	/** Defined by {@code @EnableTransactionManagement}, also if Boot adds it. */
+	/** Defined by {@code @EnableTransactionManagement}, including when Boot adds it. */
 	private static final String ADVISOR = "org.springframework.transaction.config.internalTransactionAdvisor";
 
 	@Override
@@ -53,8 +51,9 @@ record TransactionAdviceCheck(LockedMethodSource operations,
 			.toList();
 		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
 			logger.warn(
-					"The lock '{}' lives in the transaction of {}, but has a lease on other methods: they do "
-							+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different names.",
+					"The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
+							+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different "
+							+ "names.",
 					name, inTransaction);
 		}
 	}
@@ -69,7 +68,7 @@ record TransactionAdviceCheck(LockedMethodSource operations,
 				.invalid(lock.kind(),
 						"would be taken before the transaction begins, because only the parent context configures "
 								+ "transactions",
-						"Add @EnableTransactionManagement to a configuration of this context.");
+						"Add @EnableTransactionManagement to a configuration class in this context.");
 		}
 	}
 

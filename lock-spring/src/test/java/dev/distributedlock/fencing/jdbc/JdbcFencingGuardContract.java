@@ -113,7 +113,7 @@ abstract class JdbcFencingGuardContract {
 	@Test
 	void checkOutsideOfATransactionIsRefused() {
 		assertThatIllegalStateException().isThrownBy(() -> this.guard.check(token(7)))
-			.withMessageContaining("in the transaction that writes");
+			.withMessageContaining("in the transaction that performs the write");
 	}
 
 	/**
