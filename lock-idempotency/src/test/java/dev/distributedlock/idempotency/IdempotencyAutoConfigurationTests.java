@@ -150,7 +150,7 @@ class IdempotencyAutoConfigurationTests {
 	/** It would not be idempotent. */
 	@Test
 	void idempotentMethodWithAnotherLockInsteadIsRefusedAtTheStart() {
-		refuses(LockedCounter.class, "LockedCounter.next", "@Idempotent", "beside");
+		refuses(LockedCounter.class, "LockedCounter.next", "@Idempotent", "next to");
 		refuses(Nameless.class, "Nameless.next", "@Idempotent has no name");
 	}
 

@@ -147,8 +147,8 @@ final class InterceptionCheck implements StartupCheck {
 			else if (unmapped) {
 				mistakes.add(LockAnnotations.site(method, type)
 					.invalid(
-							"is in a @Controller whose proxy exposes only its interfaces, so none of its request "
-									+ "mappings would be found",
+							"is in a @Controller whose proxy exposes only its interfaces, so none of its URLs "
+									+ "would be found",
 							"Remove spring.aop.proxy-target-class=false, or move the lock to another bean."));
 			}
 		}
