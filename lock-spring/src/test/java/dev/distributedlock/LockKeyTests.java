@@ -50,7 +50,7 @@ class LockKeyTests {
 	}
 
 	@Test
-	void partIsAddedAsIfTheKeyWereMadeOfAll() {
+	void appendingAPartEqualsBuildingTheKeyFromAllParts() {
 		assertThat(LockKey.of("a:b").with("c:d")).isEqualTo(LockKey.of("a:b", "c:d"));
 		assertThat(LockKey.of("a", "b").with(42)).isEqualTo(LockKey.of("a", "b", 42));
 		assertThat(LockKey.of("a", "b").with(Long.MIN_VALUE)).isEqualTo(LockKey.of("a", "b", Long.MIN_VALUE));
@@ -83,7 +83,7 @@ class LockKeyTests {
 	}
 
 	@Test
-	void noTwoListsOfPartsGiveOneKey() {
+	void differentPartsNeverGiveTheSameKey() {
 		Random random = new Random(11);
 		String alphabet = "ab:%{}3A\n,\"\u00e9";
 		Map<String, List<String>> seen = new HashMap<>();
@@ -102,27 +102,27 @@ class LockKeyTests {
 	}
 
 	@Test
-	void textOfAKeyIsReadBack() {
+	void keyStringIsParsedBack() {
 		LockKey key = LockKey.of("a:b", "ü 😀");
 		assertThat(LockKey.parse(key.value())).isEqualTo(key);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", " ", "a\nb", "a{b}" })
-	void textThatNoKeyHasIsNotRead(String text) {
+	void invalidKeyStringIsNotParsed(String text) {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.parse(text));
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "", "   ", "\t" })
-	void blankPartIsRefused(String part) {
+	void blankPartIsRejected(String part) {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("orders", part))
 			.withMessageContaining("blank");
 	}
 
 	@ParameterizedTest
 	@MethodSource("notOneValue")
-	void whatIsNotOneValueIsRefused(Object part) {
+	void onlySingleValuesAreAccepted(Object part) {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("orders", part));
 	}
 
@@ -132,7 +132,7 @@ class LockKeyTests {
 
 	@ParameterizedTest
 	@MethodSource("textsWithIdentityHashes")
-	void textThatDiffersFromObjectToObjectIsRefused(Object part) {
+	void identityBasedStringIsRejected(Object part) {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("orders", part));
 	}
 
@@ -145,7 +145,7 @@ class LockKeyTests {
 
 	@ParameterizedTest
 	@MethodSource("textsThatDependOnTheInstance")
-	void textThatIsNotTheSameOnAllInstancesIsRefused(Object part, String remedy) {
+	void stringThatDiffersBetweenInstancesIsRejected(Object part, String remedy) {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("orders", part))
 			.withMessageContaining(remedy);
 	}
@@ -166,7 +166,7 @@ class LockKeyTests {
 
 	/** Java 19 changed the text of many such numbers. */
 	@Test
-	void floatingNumbersAreTheSameOnAllVersionsOfJava() {
+	void floatingPointNumbersAreTheSameOnAllJavaVersions() {
 		assertThat(LockKey.of("orders", 1234567890123456789.0).value()).isEqualTo("orders:1234567890123456800");
 		assertThat(LockKey.of("orders", 2e23).value()).isEqualTo("orders:200000000000000000000000");
 		assertThat(LockKey.of("orders", 1.1e-7f).value()).isEqualTo("orders:0.00000011");
@@ -175,7 +175,7 @@ class LockKeyTests {
 	}
 
 	@Test
-	void valuesThatAreOneHaveOneKey() {
+	void equivalentValuesHaveTheSameKey() {
 		assertThat(LockKey.of("orders", new byte[] { 1, (byte) 0xab })).isEqualTo(LockKey.of("orders", "01ab"));
 		assertThat(LockKey.of("orders", "x7".toCharArray())).isEqualTo(LockKey.of("orders", "x7"));
 		assertThat(LockKey.of("orders", Optional.of(OptionalLong.of(5)))).isEqualTo(LockKey.of("orders", 5));
@@ -196,13 +196,13 @@ class LockKeyTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "alice@example.org", "pat.Lee@cafe", "pat.Lee@cafe.example", "@", "a@", "@babe", "Me@1",
 			"com.example.Item@sha256", "com.example.Worker@3f2a9b8c7d1e", "x[B]@1", "app@host/1" })
-	void textsOfUsersAreNoIdentityHashes(String text) {
+	void userStringsAreNotMistakenForIdentityHashes(String text) {
 		assertThat(LockKey.stringOf(text)).isEqualTo(text);
 		assertThat(LockKey.stringOf(new Line(text, text))).contains(text);
 	}
 
 	@Test
-	void digestShortensWhatIsTooLong() {
+	void digestShortensLongValues() {
 		String url = "https://example.org/" + "x".repeat(600);
 		assertThat(LockKey.of("pages", LockKey.digest(url)).value()).hasSize(6 + 43).matches("pages:[\\w-]+");
 		assertThat(LockKey.digest("abc")).isEqualTo("ungWv48Bz-pBQUDeXa4iI7ADYaOWF3qctBD_YfIAFa0");
@@ -225,19 +225,19 @@ class LockKeyTests {
 	}
 
 	@Test
-	void blankNameOfARequestIsToldAsOne() {
+	void blankRequestNameIsReportedAsAName() {
 		assertThatIllegalArgumentException().isThrownBy(() -> LockRequest.of(" ", "x")).withMessageContaining("'name'");
 	}
 
 	@Test
-	void nullPartIsRefused() {
+	void nullPartIsRejected() {
 		@Nullable Object[] parts = { null };
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("orders", parts))
 			.withMessageContaining("null");
 	}
 
 	@Test
-	void malformedUtf16IsRefusedBecauseItWouldAliasAnotherKey() {
+	void malformedUtf16IsRejectedBecauseItWouldAliasAnotherKey() {
 		assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("s\uD800"))
 			.withMessageContaining("surrogate");
 	}
@@ -251,7 +251,7 @@ class LockKeyTests {
 	}
 
 	@Test
-	void exactlyWhatAnEncoderTakesAndFitsIsAKey() {
+	void keyIsValidExactlyIfItIsEncodableAndFits() {
 		Random random = new Random(5);
 		String[] pieces = { "a", "\u007f\u0080", "\u07ff", "\u0800", "\uffff", "\ud83d\ude00", "\ud83d", "\ude00" };
 		String[] ends = { "", "", "\ude00", "\ud83d" };

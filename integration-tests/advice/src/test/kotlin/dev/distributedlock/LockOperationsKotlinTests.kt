@@ -50,7 +50,7 @@ class LockOperationsKotlinTests {
 	}
 
 	@Test
-	fun exceptionReachesTheCallerAsItIs() {
+	fun exceptionReachesTheCallerUnchanged() {
 		assertThatExceptionOfType(IOException::class.java)
 			.isThrownBy { locks.execute(request) { throw IOException(it.name()) } }
 			.withMessage("orders")

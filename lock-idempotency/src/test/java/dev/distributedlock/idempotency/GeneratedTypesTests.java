@@ -73,7 +73,7 @@ class GeneratedTypesTests {
 	}
 
 	@Test
-	void requestsWithOtherDataDiffer() throws Exception {
+	void requestsWithDifferentDataDiffer() throws Exception {
 		assertForAllTypes((type, seed) -> {
 			Choices choices = new Choices(seed, -1, false);
 			Object one = create(type, choices);
@@ -95,12 +95,12 @@ class GeneratedTypesTests {
 	}
 
 	@Test
-	void replayedResultHasAllDataOrIsRefused() throws Exception {
+	void replayedResultHasAllDataOrIsRejected() throws Exception {
 		assertResults(true);
 	}
 
 	@Test
-	void ordinaryResultIsNeverRefused() throws Exception {
+	void ordinaryResultIsNeverRejected() throws Exception {
 		assertResults(false);
 	}
 

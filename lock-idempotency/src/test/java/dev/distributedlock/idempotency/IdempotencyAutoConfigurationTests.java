@@ -76,7 +76,7 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void missingTableIsReportedAtTheStart() {
+	void missingTableIsReportedAtStartup() {
 		ApplicationContextRunner kept = this.runner.withBean(Counter.class)
 			.withPropertyValues("spring.datasource.url=jdbc:h2:mem:kept;DB_CLOSE_DELAY=-1");
 		kept.run((context) -> context.getBean(JdbcTemplate.class).execute("drop table idempotent_answer"));
@@ -89,7 +89,7 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void retentionWithoutAUnitIsRefusedAtTheStart() {
+	void retentionWithoutAUnitFailsAtStartup() {
 		refuses(Forgetful.class, "@Idempotent", "retention = \"24\"", "24h");
 	}
 
@@ -97,24 +97,24 @@ class IdempotencyAutoConfigurationTests {
 	 * Its caller could catch the exception of a payment, and commit without the answer.
 	 */
 	@Test
-	void methodWithoutATransactionOfItsOwnIsRefusedAtTheStart() {
+	void methodWithoutATransactionOfItsOwnFailsAtStartup() {
 		refuses(Plain.class, "Plain.next", "Add @Transactional");
 	}
 
 	@Test
-	void answerOfAControllerIsRefusedAtTheStart() {
+	void resultOfAControllerFailsAtStartup() {
 		refuses(Endpoint.class, "Endpoint.pay", "Return what it contains");
 	}
 
 	/** The annotation has no attribute that its user could remove. */
 	@Test
-	void futureIsRefusedAtTheStartWithoutNamingAnAttribute() {
+	void futureFailsAtStartupWithoutNamingAnAttribute() {
 		refuses(Promises.class, "Promises.pay(String): the method ", "Return the value itself");
 	}
 
 	/** A repeated call would get a copy without the ignored columns, and save it. */
 	@Test
-	void answerThatJsonCannotRestoreIsRefusedAtTheStart() {
+	void resultThatJsonCannotRestoreFailsAtStartup() {
 		refuses(Purchases.class, "Purchases.buy", "returns a ", "Purchase", "such as its id");
 		refuses(Vouchers.class, "Vouchers.buy", "'code'");
 		refuses(Accounts.class, "Accounts.open", "'password'");
@@ -122,13 +122,13 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void methodThatItsOwnClassCallsIsRefusedAtTheStart() {
+	void methodThatItsOwnClassCallsFailsAtStartup() {
 		refuses(Submission.class, "Submission.pay", "submit() calls pay", "another bean");
 	}
 
 	/** The switch is about the store, and answers are in the database. */
 	@Test
-	void methodsRunOnceAlsoWithoutTheStoreForLocks() {
+	void methodsRunOnceEvenWithoutTheStoreForLocks() {
 		this.runner.withBean(Counter.class).withPropertyValues("distributed-lock.enabled=false").run((context) -> {
 			Counter counter = context.getBean(Counter.class);
 			assertThat(List.of(counter.next("a"), counter.next("a"), counter.next("b"))).containsExactly(1, 1, 2);
@@ -136,20 +136,20 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void methodsWithOneNameAreRefusedAtTheStart() {
+	void methodsWithTheSameNameFailAtStartup() {
 		refuses(Twins.class, "name = \"orders\"", "Twins.", "a unique name");
 	}
 
 	/** They could be in different packages. */
 	@Test
-	void methodsOfClassesWithOneSimpleNameAreRefusedAtTheStart() {
+	void methodsOfClassesWithTheSameSimpleNameFailAtStartup() {
 		this.runner.withBean(Shop.Payments.class).run((context) -> assertThat(context).hasNotFailed());
 		refuses(Rental.class, "name = \"payments\"", "$Shop$Payments.pay");
 	}
 
 	/** It would not be idempotent. */
 	@Test
-	void idempotentMethodWithAnotherLockInsteadIsRefusedAtTheStart() {
+	void idempotentMethodWithAnotherLockInsteadFailsAtStartup() {
 		refuses(LockedCounter.class, "LockedCounter.next", "@Idempotent", "next to");
 		refuses(Nameless.class, "Nameless.next", "@Idempotent has no name");
 	}
@@ -174,7 +174,7 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void otherLockOfTheMethodIsNoPartOfTheKey() {
+	void otherLockOfTheMethodIsNotPartOfTheKey() {
 		this.runner.withBean(Withdrawals.class).run((context) -> {
 			Withdrawals withdrawals = context.getBean(Withdrawals.class);
 			assertThat(withdrawals.withdraw("k", "savings")).isEqualTo(1);
@@ -186,7 +186,7 @@ class IdempotencyAutoConfigurationTests {
 
 	/** The work would be committed, and its answer perhaps not. */
 	@Test
-	void transactionOfAnotherDataSourceIsRefused() {
+	void transactionOfAnotherDataSourceIsRejected() {
 		this.runner.withBean(Billing.class)
 			.withBean("billing", DataSourceTransactionManager.class,
 					() -> new DataSourceTransactionManager(

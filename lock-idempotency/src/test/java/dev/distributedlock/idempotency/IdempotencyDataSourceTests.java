@@ -57,7 +57,7 @@ class IdempotencyDataSourceTests {
 	private final DataSource b = withTables(h2(), "postgresql");
 
 	@Test
-	void tenantsWithoutADefaultEachHaveTheirAnswers() {
+	void tenantsWithoutADefaultEachHaveTheirResults() {
 		DataSource router = router(this.a, this.b);
 		this.runner.withBean(DataSource.class, () -> new LazyConnectionDataSourceProxy(router)).run((context) -> {
 			assertThat(Stream.of("a", "b", "a", "b").map((tenant) -> pay(context, tenant, "k"))).containsExactly(1, 2,

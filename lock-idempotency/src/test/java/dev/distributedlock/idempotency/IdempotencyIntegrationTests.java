@@ -120,7 +120,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void oneOfTwentyEqualCallsRunsAndAllGetItsAnswer() throws Exception {
+	void oneOfTwentyEqualCallsRunsAndAllGetItsResult() throws Exception {
 		for (int round = 0; round < 10; round++) {
 			Payment payment = payment();
 			this.course.runs.set(0);
@@ -134,7 +134,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void callsWithDifferentKeysDoNotHinderEachOther() throws Exception {
+	void callsWithDifferentKeysDoNotBlockEachOther() throws Exception {
 		for (int round = 0; round < 10; round++) {
 			for (CompletableFuture<Receipt> call : atOnce(() -> this.payments.pay(payment()))) {
 				assertThat(call.get(1, TimeUnit.MINUTES)).isNotNull();
@@ -167,7 +167,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void failedCallLeavesNothingBehindAlsoAfterACheckedException() throws Exception {
+	void failedCallLeavesNothingBehindEvenAfterACheckedException() throws Exception {
 		Payment payment = payment();
 		for (Exception failure : List.of(new IllegalStateException("declined"), new IOException("declined"))) {
 			this.course.meanwhile = () -> {
@@ -198,7 +198,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void otherArgumentsAndOtherUsersAreRefused() throws Exception {
+	void otherArgumentsAndOtherUsersAreRejected() throws Exception {
 		Payment payment = new Payment("order-" + System.nanoTime(), 5);
 		this.payments.pay(payment);
 		assertThatExceptionOfType(IdempotencyMismatchException.class)
@@ -217,7 +217,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void requestsGetTheStatusOfTheirSituation() throws Exception {
+	void requestsGetTheMatchingHttpStatus() throws Exception {
 		Payment payment = payment();
 		ResponseEntity<String> first = post(payment.order(), payment);
 		assertThat(first.getStatusCode().value()).isEqualTo(200);
@@ -262,7 +262,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void ifTheConfirmationOfTheCommitIsLostTheNextCallGetsTheAnswer() throws Exception {
+	void ifTheCommitAcknowledgmentIsLostTheNextCallGetsTheResult() throws Exception {
 		TcpProxy connections = proxy();
 		Payment payment = payment();
 		this.course.meanwhile = () -> {
@@ -348,7 +348,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void answerIsForgottenWithTheLargerTransactionThatFails() throws Exception {
+	void resultIsForgottenWithTheLargerTransactionThatFails() throws Exception {
 		Payment payment = payment();
 		assertThatIllegalStateException()
 			.isThrownBy(() -> this.till.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
@@ -362,7 +362,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void transactionThatDoesNotSeeTheAnswerIsRolledBack() throws Exception {
+	void transactionThatDoesNotSeeTheResultIsRolledBack() throws Exception {
 		assumeTrue(this.database != Database.H2, "Its snapshot of a table begins when that table is read");
 		Payment payment = payment();
 		for (int run = 1; run <= 2; run++) {
@@ -376,7 +376,7 @@ class IdempotencyIntegrationTests {
 
 	/** Its own statements may fail before that for the answer. */
 	@Test
-	void callThatTheDatabaseRollsBackMayBeRepeated() throws Exception {
+	void callThatTheDatabaseRollsBackCanBeRetried() throws Exception {
 		assumeTrue(this.database != Database.H2, "Its snapshot of a table begins when that table is read");
 		Payment payment = payment();
 		this.payments.pay(payment);
@@ -408,7 +408,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void expiredAnswerIsReplacedOrDeleted() throws Exception {
+	void expiredResultIsReplacedOrDeleted() throws Exception {
 		Payment payment = payment();
 		this.payments.pay(payment);
 		expireAll();
@@ -433,7 +433,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void answersOfAllKindsAreRestored() {
+	void resultsOfAllKindsAreRestored() {
 		String id = UUID.randomUUID().toString();
 		this.payments.nothing(id);
 		this.payments.nothing(id);
@@ -446,7 +446,7 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void answerThatCannotBeKeptFailsTheFirstCall() throws Exception {
+	void resultThatCannotBeStoredFailsTheFirstCall() throws Exception {
 		String id = UUID.randomUUID().toString();
 		assertThatIllegalStateException().isThrownBy(() -> this.payments.unreadable(id))
 			.withMessageContainingAll("'unreadable'", "Drawing", "record");

@@ -79,7 +79,7 @@ class RequestDigestsTests {
 	 * The client repeats what it sent before a deployment, or another instance gets it.
 	 */
 	@Test
-	void propertyAndParameterThatOneVersionLacksAreNoDifference() {
+	void propertyAndParameterThatOneVersionLacksAreIgnored() {
 		LaterPayment later = new LaterPayment("gift", 5, "EUR", 7, List.of("a"), Set.of("b"));
 		String before = declared("first", new Payment(5, "EUR"), List.of(new Payment(5, "EUR")));
 		assertThat(RequestDigests.isSame(before, declared("later", later, List.of(later)))).isTrue();
@@ -100,7 +100,7 @@ class RequestDigestsTests {
 
 	/** The order of {@code Set.of} depends on the JVM. */
 	@Test
-	void orderOfASetIsNoDifference() {
+	void setOrderIsIgnored() {
 		Set<Payment> one = new LinkedHashSet<>(List.of(new Payment(5, "EUR"), new Payment(6, "EUR")));
 		Set<Payment> same = new LinkedHashSet<>(List.of(new Payment(6, "EUR"), new Payment(5, "EUR")));
 		assertSame(one, same);
@@ -109,7 +109,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void contentIsBoundedAlsoIfATypeContainsItself() {
+	void contentIsBoundedEvenIfATypeContainsItself() {
 		Node node = null;
 		for (int i = 0; i < 200; i++) {
 			node = new Node(i, node);
@@ -136,7 +136,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void userWithoutAStableNameIsRefused() {
+	void userWithoutAStableNameIsRejected() {
 		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken(new Object(), ""));
 		try {
 			assertThatIllegalStateException().isThrownBy(() -> request("7"))
@@ -148,7 +148,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void argumentWithoutValuesIsRefusedInsteadOfIgnored() {
+	void argumentWithoutValuesIsRejectedInsteadOfIgnored() {
 		assertThatIllegalStateException().isThrownBy(() -> request(new Object()))
 			.withMessageContainingAll("RequestDigestsTests.pay", "pass values");
 	}
@@ -178,7 +178,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void fieldsOfOwnCollectionsCount() {
+	void fieldsOfCustomCollectionsCount() {
 		assertDiffer(new Basket("a"), new Basket("b"));
 		assertSame(new Basket("a"), new Basket("a"));
 		assertSame(new LinkedMultiValueMap<>(Map.of("a", List.of(1))), Map.of("a", List.of(1)));
@@ -202,7 +202,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void valuesOfTheJdkAreComparedCompletely() {
+	void jdkValuesAreComparedCompletely() {
 		List<IntFunction<Object>> values = List.of((i) -> new Date(i),
 				(i) -> Timestamp.from(Instant.ofEpochSecond(1, i)), (i) -> new GregorianCalendar(2026, 1, i),
 				(i) -> URI.create("a:" + i), (i) -> Path.of("a" + i), (i) -> Pattern.compile("a", i),
@@ -219,7 +219,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void cachesAreNoDifference() {
+	void cachesAreIgnored() {
 		Cached used = new Cached("a");
 		assertThat(used).hasSameHashCodeAs(used);
 		used.getItems();
@@ -283,7 +283,7 @@ class RequestDigestsTests {
 
 	@Test
 	@Tag("merge")
-	void exponentiallyManyReferencesAreRefused() {
+	void exponentiallyManyReferencesAreRejected() {
 		Object doubled = List.of();
 		for (int i = 0; i < 60; i++) {
 			doubled = List.of(doubled, doubled);
@@ -293,7 +293,7 @@ class RequestDigestsTests {
 	}
 
 	@Test
-	void infrastructureIsRefusedWithItsPath() {
+	void infrastructureIsRejectedWithItsPath() {
 		Runnable lambda = () -> {
 		};
 		for (Object part : List.of(new MockHttpServletRequest(), new MockMultipartFile("a", new byte[1]),

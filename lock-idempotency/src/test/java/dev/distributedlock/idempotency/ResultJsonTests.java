@@ -49,7 +49,7 @@ class ResultJsonTests {
 
 	/** Else all properties of an older answer would be missing. */
 	@Test
-	void answerIsReadAlsoWhenResponsesNameTheirPropertiesDifferently() {
+	void resultIsReadEvenWhenResponsesNameTheirPropertiesDifferently() {
 		ResultJson later = new ResultJson(
 				JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE).build());
 		IdempotentMethod method = returning(Receipt.class);
@@ -59,7 +59,7 @@ class ResultJsonTests {
 
 	/** An older or newer version of the application has written the answer. */
 	@Test
-	void answerIsReadAlsoWhenPropertiesWereAddedOrRemoved() {
+	void resultIsReadEvenWhenPropertiesWereAddedOrRemoved() {
 		String old = this.json.write(returning(Receipt.class), new Receipt(42));
 		assertThat(this.json.read(returning(LaterReceipt.class), old)).isEqualTo(new LaterReceipt(42, 0));
 		String later = this.json.write(returning(LaterReceipt.class), new LaterReceipt(42, 7));
@@ -76,13 +76,13 @@ class ResultJsonTests {
 
 	/** A client would take what is missing for the result. */
 	@Test
-	void answerWithOtherNamesIsRefused() {
+	void resultWithOtherNamesIsRejected() {
 		String old = this.json.write(returning(Receipt.class), new Receipt(42));
 		assertThatIllegalStateException().isThrownBy(() -> this.json.read(returning(RenamedReceipt.class), old));
 	}
 
 	@Test
-	void answerThatWouldLoseSomethingIsRefused() {
+	void resultThatWouldLoseSomethingIsRejected() {
 		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Masked.class), new Masked("4111")))
 			.withMessageContaining("record");
 		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Object.class), new Receipt(42)));
@@ -92,7 +92,7 @@ class ResultJsonTests {
 	}
 
 	@Test
-	void setKeepsItsOrderOrIsRefused() {
+	void setKeepsItsOrderOrIsRejected() {
 		IdempotentMethod set = returning(new ParameterizedTypeReference<Set<Integer>>() {
 		}.getType());
 		NavigableSet<Integer> seats = new TreeSet<>(List.of(3, 17, 64, 100));
@@ -126,7 +126,7 @@ class ResultJsonTests {
 	}
 
 	@Test
-	void ordinaryAnswersAreRestored() {
+	void ordinaryResultsAreRestored() {
 		ProblemDetail problem = ProblemDetail.forStatus(402);
 		problem.setProperty("balance", 7L);
 		for (Object answer : List.of("é😀\0", 7L, Double.NaN, new BigDecimal("10.00"), DayOfWeek.MONDAY,
@@ -151,7 +151,7 @@ class ResultJsonTests {
 	}
 
 	@Test
-	void refusalNamesThePartThatWouldDifferButNotItsValue() {
+	void rejectionNamesThePartThatWouldDifferButNotItsValue() {
 		assertThatIllegalStateException().isThrownBy(() -> replay(Masked.class, new Masked("4111")))
 			.withMessageContaining("'result.number'")
 			.withMessageNotContaining("4111");

@@ -26,7 +26,7 @@ internal class BlockingLocksTests {
 	}
 
 	@Test
-	fun failuresAndLossesComeThrough() = TestLocks().use { world ->
+	fun failuresAndLossesPropagate() = TestLocks().use { world ->
 		val locks = world.operations()
 		assertThatExceptionOfType(IOException::class.java).isThrownBy { locks.withLock(request) { throw IOException() } }
 		assertThatExceptionOfType(LockLostException::class.java)

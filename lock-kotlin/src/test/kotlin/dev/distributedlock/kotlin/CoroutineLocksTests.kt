@@ -204,7 +204,7 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
-	fun resultsAndFailuresComeThrough() = runBlocking {
+	fun resultsAndFailuresPropagate() = runBlocking {
 		assertThat(locks.withLock(request) { "paid" }).isEqualTo("paid")
 		assertThat(locks.withLock<String?>(request) { null }).isNull()
 		assertThat(runCatching { locks.withLock(request) { throw IOException("body") } }.exceptionOrNull())
@@ -213,7 +213,7 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
-	fun cancelledCallerStopsWaiting() = runBlocking {
+	fun canceledCallerStopsWaiting() = runBlocking {
 		val other = world.holdElsewhere(request)
 		val waiting = launch { locks.withLock(request) { error("ran") } }
 		until { world.waiting().isNotEmpty() }
@@ -223,7 +223,7 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
-	fun lockIsHeldUntilACancelledBodyHasEnded() = runBlocking {
+	fun lockIsHeldUntilACanceledBodyHasEnded() = runBlocking {
 		val cleanup = CompletableDeferred<Unit>()
 		val entered = CompletableDeferred<Unit>()
 		val holder = launch {
@@ -248,7 +248,7 @@ internal class CoroutineLocksTests {
 
 	/** The grant is there, and the coroutine is cancelled before it has run on. */
 	@Test
-	fun lateGrantIsGivenBack() = runBlocking {
+	fun lateGrantIsReleased() = runBlocking {
 		val grant = CompletableFuture<LockLease>()
 		val slow = object : LockRegistry by locks {
 			override fun acquireAsync(request: LockRequest): CompletionStage<LockLease> = grant
@@ -260,7 +260,7 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
-	fun lossBeforeTheBodyBeginsSaysThatItDidNotRun() = runBlocking {
+	fun lossBeforeTheBodyBeginsReportsThatItDidNotRun() = runBlocking {
 		val late = object : LockRegistry by locks {
 			override fun acquireAsync(request: LockRequest): CompletionStage<LockLease> =
 				locks.acquireAsync(request).thenApply { lease ->
@@ -276,7 +276,7 @@ internal class CoroutineLocksTests {
 	}
 
 	@Test
-	fun lossIsToldAfterANormalReturnAndAddedToAFailure() = runBlocking {
+	fun lossIsReportedAfterANormalReturnAndAddedToAFailure() = runBlocking {
 		val after = runCatching { locks.withLock(request) { world.expire("orders", 42) } }.exceptionOrNull()
 		assertThat(after).isInstanceOf(LockLostException::class.java)
 		val failure = runCatching {

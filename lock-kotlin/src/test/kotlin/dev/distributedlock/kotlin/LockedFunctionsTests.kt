@@ -108,7 +108,7 @@ internal class LockedFunctionsTests {
 	}
 
 	@Test
-	fun lockedFunctionsAreReentrantInALockByHand() = with { payments, locks ->
+	fun lockedFunctionsAreReentrantInAManualLock() = with { payments, locks ->
 		locks.withLock(LockRequest.of("orders", "1")) { lease ->
 			assertThat(payments.suspending("1")).isEqualTo(lease.token())
 			withContext(Dispatchers.IO) { assertThat(payments.blocking("1")).isEqualTo(lease.token()) }
@@ -117,7 +117,7 @@ internal class LockedFunctionsTests {
 	}
 
 	@Test
-	fun lockByHandIsReentrantInALockedFunction() = with { payments, _ -> assertThat(payments.byHand("1")).isTrue() }
+	fun manualLockIsReentrantInALockedFunction() = with { payments, _ -> assertThat(payments.byHand("1")).isTrue() }
 
 	private fun with(test: suspend (Payments, LockRegistry) -> Unit) {
 		runner().withBean(Payments::class.java)

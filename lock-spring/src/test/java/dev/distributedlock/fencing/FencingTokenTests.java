@@ -45,7 +45,7 @@ class FencingTokenTests {
 	}
 
 	@Test
-	void conditionalStatementThatWroteNothingIsRefused() {
+	void conditionalStatementThatWroteNothingIsRejected() {
 		assertThatNoException().isThrownBy(() -> this.token.ensureWritten(1));
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> this.token.ensureWritten(0))
 			.withMessageContaining("sha256/d4e45f2c")
@@ -55,7 +55,7 @@ class FencingTokenTests {
 	}
 
 	@Test
-	void refusalShowsTheFingerprintOfTheKey() {
+	void rejectionShowsTheKeyFingerprint() {
 		assertThat(this.token.refusedBy("the table", 8)).hasMessageContaining("sha256/d4e45f2c")
 			.hasMessageNotContaining("tea");
 	}

@@ -87,7 +87,7 @@ class LockKeyInterpretationTests {
 	}
 
 	@Test
-	void wayThroughNullFailsAsColdAndDoesNoHarm() {
+	void pathThroughNullFailsAsColdAndDoesNoHarm() {
 		ColdAndWarmKey key = key("nested").warmUp(new Holder(new Reader()));
 		for (int i = 0; i < 100; i++) {
 			assertFailsAsCold(key, new Holder(null));

@@ -52,7 +52,7 @@ class LockSequenceTests {
 	private final RecordingLockRegistry locks = new RecordingLockRegistry();
 
 	@Test
-	void allAreReleasedAlsoIfEachOfThemIsLost() {
+	void allAreReleasedEvenIfEachOfThemIsLost() {
 		LeaseGroup held = new LockSequence(this.locks, List.of(C, A, B)).acquire();
 		this.locks.state(State.LOST_WHILE_HELD);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(held::close)
@@ -62,7 +62,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void failureOfTheRollBackDoesNotHideItsCause() {
+	void cleanupFailureDoesNotHideItsCause() {
 		Registry registry = new Registry((request) -> {
 			if (request.equals(B)) {
 				this.locks.state(State.LOST_WHILE_HELD);
@@ -77,7 +77,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void grantThatComesAfterTheCancellationIsGivenBack() {
+	void grantThatArrivesAfterCancellationIsReleased() {
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
 		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> (request.equals(B))
 				? late.minimalCompletionStage() : CompletableFuture.completedFuture(this.locks.acquire(request)));
@@ -103,7 +103,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void registryThatThrowsFailsTheFutureAfterTheRollBack() {
+	void registryThatThrowsFailsTheFutureAfterTheCleanup() {
 		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> {
 			if (request.equals(C)) {
 				throw new LockStoreException("down", null, true);
@@ -116,7 +116,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void registryWhoseFutureCannotBeObservedFailsTheResultAfterTheRollBack() {
+	void registryWhoseFutureCannotBeObservedFailsTheResultAfterTheCleanup() {
 		CompletableFuture<LeaseGroup> result = acquireAsync((request) -> (request.equals(B)) ? new Opaque<>()
 				: CompletableFuture.completedFuture(this.locks.acquire(request)));
 		assertThat(result).failsWithin(10, TimeUnit.SECONDS)
@@ -140,7 +140,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void allAreReleasedAlsoIfTheEndOfOneCannotBeObserved() {
+	void allAreReleasedEvenIfTheEndOfOneCannotBeObserved() {
 		LeaseGroup held = new LockSequence(this.locks, List.of(A, B)).acquire()
 			.endingWith(new LockTransactions.Release() {
 
@@ -184,7 +184,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void allAreReleasedAlsoIfTheCheckBeforeTheirUseFails() {
+	void allAreReleasedEvenIfTheCheckBeforeTheirUseFails() {
 		Registry registry = new Registry(
 				(request) -> CompletableFuture.completedFuture(unchecked(this.locks.acquire(request))));
 		assertThatExceptionOfType(OutOfMemoryError.class)
@@ -223,7 +223,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void callerDoesNotWaitForARollBackThatFailsAltogether() {
+	void callerDoesNotWaitForACleanupThatFailsAltogether() {
 		Registry registry = new Registry((request) -> {
 			if (request.equals(B)) {
 				throw new LockStoreException("down", null, true);
@@ -259,7 +259,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void locksThatAreLostBeforeTheyAreUsedAreAcquiredAnewWhileThereIsTime() {
+	void locksLostBeforeUseAreReacquiredWithinTheWaitTime() {
 		AtomicLong clock = new AtomicLong();
 		Registry registry = new Registry((request) -> {
 			LockLease lease = this.locks.acquire(request);
@@ -277,7 +277,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void oneLockThatIsAcquiredAnewHasTheRestOfItsWaitTime() {
+	void reacquiredLockUsesItsRemainingWaitTime() {
 		AtomicLong clock = new AtomicLong();
 		Registry registry = new Registry((request) -> CompletableFuture.completedFuture(this.locks.acquire(request)));
 		LockSequence sequence = new LockSequence(registry, List.of(A.waitTime(Duration.ofSeconds(5))), DEFAULTS,
@@ -322,7 +322,7 @@ class LockSequenceTests {
 	}
 
 	@Test
-	void nothingToLockIsRefused() {
+	void nothingToLockIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.locks.acquireAll(List.of()));
 	}
 

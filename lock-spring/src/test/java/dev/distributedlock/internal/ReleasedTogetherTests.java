@@ -47,7 +47,7 @@ class ReleasedTogetherTests {
 	}
 
 	@Test
-	void locksThatAreGivenBack() {
+	void locksThatAreReleasedUnused() {
 		isReleasedTogether(CompletableFuture.runAsync(() -> this.held.releaseUnused(new IllegalStateException())));
 	}
 

@@ -114,7 +114,7 @@ class JobSchedulesTests {
 	}
 
 	@Test
-	void runIsTriedForTenMinutesAtMost() {
+	void runIsRetriedForAtMostTenMinutes() {
 		Away store = new Away(Duration.ofMinutes(1), Integer.MAX_VALUE);
 		JobSchedules jobs = nightly(store);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
@@ -122,7 +122,7 @@ class JobSchedulesTests {
 	}
 
 	@Test
-	void runIsTriedForATenthOfAShortPeriod() {
+	void runIsRetriedForATenthOfAShortPeriod() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = jobs(store, new FixedRateTask(NAMED, Duration.ofMinutes(1), Duration.ZERO));
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
@@ -130,7 +130,7 @@ class JobSchedulesTests {
 	}
 
 	@Test
-	void failureThatNeedsAnOperatorIsNotRepeated() {
+	void failureThatNeedsAnOperatorIsNotRetried() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		store.retryable = false;
 		JobSchedules jobs = nightly(store);

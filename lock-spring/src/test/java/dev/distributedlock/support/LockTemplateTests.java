@@ -71,7 +71,7 @@ class LockTemplateTests {
 	 * it.
 	 */
 	@Test
-	void checkedExceptionsOfTheBodyAreThoseOfTheCall() {
+	void checkedExceptionsOfTheBodyPropagate() {
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> {
 			try {
 				this.template.execute(ORDER, (lease) -> {
@@ -132,7 +132,7 @@ class LockTemplateTests {
 
 	@ParameterizedTest
 	@MethodSource("errors")
-	void errorOfTheBodyIsSeenAsItIsAfterOneRelease(Supplier<? extends Error> body, Class<? extends Error> type) {
+	void errorOfTheBodyPropagatesUnchangedAfterOneRelease(Supplier<? extends Error> body, Class<? extends Error> type) {
 		assertThatExceptionOfType(type).isThrownBy(() -> this.template.execute(ORDER, (lease) -> {
 			throw body.get();
 		})).satisfies((error) -> assertThat(error.getSuppressed()).isEmpty());
@@ -153,7 +153,7 @@ class LockTemplateTests {
 	}
 
 	@Test
-	void lossIsToldAfterANormalReturn() {
+	void lossIsReportedAfterANormalReturn() {
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.template.execute(ORDER, (lease) -> {
 			this.store.clear();
 			return "returned";

@@ -201,7 +201,7 @@ class TransactionCallbacksTests {
 	}
 
 	@Test
-	void leastTimeGoesOnAfterTheTransaction() {
+	void minimumHoldTimeContinuesAfterTheTransaction() {
 		inTransaction(this.orders,
 				() -> this.locks.execute(LockRequest.of("a").holdAtLeast(Duration.ofMinutes(1)), (lease) -> lease));
 		assertThat(free("a")).isFalse();

@@ -12,30 +12,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RetryAfterTests {
 
 	@Test
-	void isTheTimeThatWasWaitedInVain() {
+	void isTheElapsedWaitTime() {
 		assertThat(RetryAfter.seconds(busy(Duration.ofSeconds(5), null))).contains(5L);
 		assertThat(RetryAfter.seconds(busy(Duration.ofSeconds(5), Duration.ofSeconds(27)))).contains(5L);
 	}
 
 	@Test
-	void isNotLongerThanTheLeaseOfTheHolder() {
+	void isNotLongerThanTheHoldersLease() {
 		assertThat(RetryAfter.seconds(busy(Duration.ofSeconds(5), Duration.ofSeconds(3)))).contains(3L);
 	}
 
 	@Test
-	void partsOfSecondsCountAsSeconds() {
+	void fractionsOfASecondAreRoundedUp() {
 		assertThat(RetryAfter.seconds(busy(Duration.ofMillis(1001), null))).contains(2L);
 		assertThat(RetryAfter.seconds(busy(Duration.ofSeconds(9), Duration.ofMillis(2500)))).contains(3L);
 	}
 
 	@Test
-	void isOneSecondAtLeast() {
+	void isAtLeastOneSecond() {
 		assertThat(RetryAfter.seconds(busy(Duration.ZERO, Duration.ofSeconds(27)))).contains(1L);
 		assertThat(RetryAfter.seconds(busy(Duration.ofSeconds(5), Duration.ofMillis(-2)))).contains(1L);
 	}
 
 	@Test
-	void isNotMadeUp() {
+	void isAbsentIfTheWaitTimeIsUnknown() {
 		assertThat(RetryAfter.seconds(new LockBusyException("busy"))).isEmpty();
 	}
 

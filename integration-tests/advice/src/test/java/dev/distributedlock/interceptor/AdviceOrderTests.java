@@ -40,7 +40,7 @@ class AdviceOrderTests {
 	private final ApplicationContextRunner runner = LockedBeans.context().withBean(Service.class);
 
 	@Test
-	void transactionIsInsideOfLock() {
+	void transactionIsInsideLock() {
 		this.runner.withUserConfiguration(Database.class, Transactions.class).run((context) -> {
 			context.getBean(Service.class).insert(false);
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "BEGIN", "BODY",
@@ -50,7 +50,7 @@ class AdviceOrderTests {
 	}
 
 	@Test
-	void rollbackIsInsideOfLock() {
+	void rollbackIsInsideLock() {
 		this.runner.withUserConfiguration(Database.class, Transactions.class).run((context) -> {
 			assertThatIllegalStateException().isThrownBy(() -> context.getBean(Service.class).insert(true));
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "BEGIN", "BODY",
@@ -60,7 +60,7 @@ class AdviceOrderTests {
 	}
 
 	@Test
-	void transactionsThatAreMovedOutsideNeedTheOrderOfTheLockMovedToo() {
+	void reorderedTransactionAdviceRequiresReorderedLockAdvice() {
 		ApplicationContextRunner outermost = this.runner.withUserConfiguration(Database.class,
 				OutermostTransactions.class);
 		outermost.run((context) -> {
@@ -76,7 +76,7 @@ class AdviceOrderTests {
 	}
 
 	@Test
-	void cacheIsInsideOfLockSoThatAHitTakesTheLockToo() {
+	void cacheIsInsideLockSoThatAHitTakesTheLockToo() {
 		this.runner.withUserConfiguration(Caching.class).run((context) -> {
 			Service service = context.getBean(Service.class);
 			service.cached("a");
@@ -87,7 +87,7 @@ class AdviceOrderTests {
 	}
 
 	@Test
-	void retryIsOutsideOfLockSoThatEachAttemptTakesItAnew() {
+	void retryIsOutsideLockSoThatEachAttemptReacquiresIt() {
 		this.runner.withUserConfiguration(Resilience.class).run((context) -> {
 			assertThatIllegalStateException().isThrownBy(() -> context.getBean(Service.class).retried());
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "BODY", "UNLOCK",

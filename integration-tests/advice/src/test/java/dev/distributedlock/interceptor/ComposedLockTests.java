@@ -57,7 +57,7 @@ class ComposedLockTests {
 	}
 
 	@Test
-	void ownAnnotationMayHavePlaceholdersAndOverrideAttributes() {
+	void customAnnotationMayHavePlaceholdersAndOverrideAttributes() {
 		LockedBeans.with(this.runner, Jobs.class, Jobs.class, (jobs, locks) -> {
 			jobs.ordered("1");
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("orders", "1"));
@@ -70,7 +70,7 @@ class ComposedLockTests {
 	}
 
 	@Test
-	void ownAnnotationOfAComposedOneIsFoundToo() {
+	void customAnnotationBuiltOnAComposedOneIsFound() {
 		LockedBeans.with(this.runner, Jobs.class, Jobs.class, (jobs, locks) -> {
 			jobs.twiceComposed();
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("twice"));

@@ -68,7 +68,7 @@ class DeadlockDetectionTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void oneOfTwoCallsFailsAndTheOtherGoesOn(Kind kind) {
+	void oneOfTwoCallsFailsAndTheOtherContinues(Kind kind) {
 		fail().run((context) -> {
 			Accounts accounts = context.getBean(Accounts.class);
 			assertOneFails(start(() -> kind.nested(accounts, "a", "b", this::meet)),

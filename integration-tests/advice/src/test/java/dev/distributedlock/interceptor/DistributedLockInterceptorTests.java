@@ -31,7 +31,7 @@ class DistributedLockInterceptorTests {
 	}
 
 	@Test
-	void exceptionOfMethodIsSeenAsItIsAfterRelease() {
+	void methodExceptionPropagatesUnchangedAfterRelease() {
 		LockedBeans.with(Service.class, (service, locks) -> {
 			assertThatIOException().isThrownBy(service::fail).withMessage("body").withNoCause();
 			assertThat(locks.events()).containsExactly("LOCK", "UNLOCK");
@@ -39,7 +39,7 @@ class DistributedLockInterceptorTests {
 	}
 
 	@Test
-	void failureOfReleaseIsSuppressedByThatOfMethod() {
+	void releaseFailureIsSuppressedByMethodException() {
 		LockedBeans.with(Service.class, (service, locks) -> {
 			locks.state(State.LOST_WHILE_HELD);
 			assertThatIOException().isThrownBy(service::fail)
@@ -68,7 +68,7 @@ class DistributedLockInterceptorTests {
 	}
 
 	@Test
-	void skippedCallReturnsWhatItsTypeCallsEmpty() {
+	void skippedCallReturnsTheEmptyValueOfItsType() {
 		LockedBeans.with(Service.class, (service, locks) -> {
 			locks.state(State.BUSY);
 			assertThat(service.skippedOptional()).isEmpty();
@@ -93,7 +93,7 @@ class DistributedLockInterceptorTests {
 	}
 
 	@Test
-	void troubleWithTheStoreIsNeverSkipped() {
+	void storeFailureIsNeverSkipped() {
 		LockedBeans.with(Service.class, (service, locks) -> {
 			locks.state(State.DOWN);
 			assertThatExceptionOfType(LockStoreException.class).isThrownBy(service::skippedObject);

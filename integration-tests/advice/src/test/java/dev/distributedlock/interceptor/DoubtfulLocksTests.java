@@ -30,7 +30,7 @@ class DoubtfulLocksTests {
 	}
 
 	@Test
-	void nameOfLocksWithAndWithoutALeaseIsReported(CapturedOutput output) {
+	void nameUsedWithAndWithoutALeaseIsReported(CapturedOutput output) {
 		this.runner.withBean(Accounts.class)
 			.withBean(TransactionLocking.class, () -> (keys, wait) -> true)
 			.run((context) -> assertThat(output)

@@ -28,7 +28,7 @@ class HoldAtLeastTests {
 		.withPropertyValues("distributed-lock.shutdown-timeout=10ms");
 
 	@Test
-	void nextCallIsSkippedUntilTheTimeIsOver() {
+	void nextCallIsSkippedUntilTheTimeEnds() {
 		run(this.engine.withPropertyValues("distributed-lock.locks.throttled.hold-at-least=3s"), (jobs) -> {
 			long startedAt = System.nanoTime();
 			jobs.throttled();
@@ -63,7 +63,7 @@ class HoldAtLeastTests {
 	}
 
 	@Test
-	void locksOfACallThatDidNotRunAreFreeAtOnce() {
+	void locksOfACallThatDidNotRunAreFreeImmediately() {
 		this.engine.withBean(Jobs.class).run((context) -> {
 			LockRegistry locks = context.getBean(LockRegistry.class);
 			locks.acquireAsync(LockRequest.of("b")).toCompletableFuture().join();
@@ -74,7 +74,7 @@ class HoldAtLeastTests {
 	}
 
 	@Test
-	void contradictionsAreRefusedAtStartWhereverTheyComeFrom() {
+	void contradictionsFailAtStartupWhateverTheirSource() {
 		refuses(this.engine.withBean(Contradiction.class), "Contradiction.run()", "the lock 'limited'",
 				"'holdAtLeast' must not be longer than 'maxHold' but was 1m with a 'maxHold' of 10s");
 		refuses(this.engine.withBean(Jobs.class).withPropertyValues("distributed-lock.locks.nightly.max-hold=10s"),

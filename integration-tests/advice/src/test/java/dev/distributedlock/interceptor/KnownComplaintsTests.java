@@ -62,7 +62,7 @@ class KnownComplaintsTests {
 	}
 
 	@Test
-	void nullIsNoKey() {
+	void nullIsNotAValidKey() {
 		LockedBeans.with(this.runner, Orders.class, Orders.class, (orders,
 				locks) -> assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> orders.pay(null)));
 	}
@@ -77,7 +77,7 @@ class KnownComplaintsTests {
 	}
 
 	@Test
-	void skippedPrimitiveIsZeroAndNoNullPointer() {
+	void skippedPrimitiveIsZeroInsteadOfANullPointerException() {
 		LockedBeans.with(this.runner, Orders.class, Orders.class, (orders, locks) -> {
 			locks.state(State.BUSY);
 			assertThat(orders.count()).isZero();
@@ -155,7 +155,7 @@ class KnownComplaintsTests {
 	}
 
 	@Test
-	void nameOfAParameterMayBeThatOfTheInterface() {
+	void parameterNameMayComeFromTheInterface() {
 		LockedBeans.with(this.runner, Renamed.class, Contract.class, (bean, locks) -> {
 			bean.run("1");
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("1"));

@@ -29,14 +29,14 @@ class KotlinLibrariesTests {
 	private static final String SUSPENDING = "dev.distributedlock.interceptor.CoroutinePayments";
 
 	@Test
-	void withoutKotlinAllElseIsLocked() throws Exception {
+	void lockingWorksWithoutKotlin() throws Exception {
 		assertThat(start(JavaPayments.class.getName(), "kotlin")).isEqualTo("paid later");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "kotlin-reflect-, org.jetbrains.kotlin:kotlin-reflect",
 			"kotlinx-coroutines-reactor-, org.jetbrains.kotlinx:kotlinx-coroutines-reactor" })
-	void suspendingFunctionsAreRefusedWithTheLibraryThatTheyNeed(String absent, String library) throws Exception {
+	void rejectionOfSuspendingFunctionsNamesTheMissingLibrary(String absent, String library) throws Exception {
 		assertThat(start(SUSPENDING, absent)).contains("CoroutinePayments.", "is missing")
 			.endsWith("Add " + library + " to the classpath.");
 	}

@@ -27,7 +27,7 @@ class LockIdentityTests {
 	}
 
 	@Test
-	void keyAloneIsApplicationWideAndLabelledByItsMethod() {
+	void keyAloneIsApplicationWideAndLabeledByItsMethod() {
 		LockedBeans.with(Orders.class, (orders, locks) -> {
 			orders.keyAlone(42);
 			assertThat(locks.last().key()).isEqualTo(LockKey.of(42));
@@ -45,7 +45,7 @@ class LockIdentityTests {
 	}
 
 	@Test
-	void neitherIsTheMethod() {
+	void withoutNameOrKeyTheMethodIdentifiesTheLock() {
 		LockedBeans.with(Orders.class, (orders, locks) -> {
 			orders.neither("x");
 			assertThat(locks.last().key()).isEqualTo(LockKey.of(Orders.class.getName() + ".neither"));
@@ -66,7 +66,7 @@ class LockIdentityTests {
 	}
 
 	@Test
-	void overloadsAreToldApartByParameterTypes() {
+	void overloadsAreDistinguishedByParameterTypes() {
 		LockedBeans.with(Orders.class, (orders, locks) -> {
 			orders.overloaded("x");
 			LockKey one = locks.last().key();
@@ -78,7 +78,7 @@ class LockIdentityTests {
 	}
 
 	@Test
-	void placeholdersAreReplacedInNameAndTimes() {
+	void placeholdersAreResolvedInNameAndDurations() {
 		LockedBeans.with(LockedBeans.context().withPropertyValues("app.name=from-env", "app.wait=3s", "app.lease=PT1M"),
 				Placeholders.class, Placeholders.class, (bean, locks) -> {
 					bean.run();
@@ -91,7 +91,7 @@ class LockIdentityTests {
 	}
 
 	@Test
-	void timesAreSimpleOrIso() {
+	void durationsUseSimpleOrIsoFormat() {
 		LockedBeans.with(Times.class, (times, locks) -> {
 			times.simple();
 			assertThat(locks.last().options()).isEqualTo(

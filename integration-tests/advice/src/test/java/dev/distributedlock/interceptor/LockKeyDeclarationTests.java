@@ -34,7 +34,7 @@ class LockKeyDeclarationTests {
 
 	/** By position, #a1 is the second one. */
 	@Test
-	void nameThatIsAlsoThePositionOfAnotherParameterIsRefused() {
+	void nameThatIsAlsoThePositionOfAnotherParameterIsRejected() {
 		refused(Transfers.class, "'#a1'", "different parameters", "#root.args[0]");
 	}
 
@@ -47,7 +47,7 @@ class LockKeyDeclarationTests {
 	}
 
 	@Test
-	void callWithAnEntityIsRefused() {
+	void callWithAnEntityIsRejected() {
 		LockedBeans.with(Mendable.class,
 				(bean, locks) -> assertThatExceptionOfType(InvalidLockKeyException.class)
 					.isThrownBy(() -> bean.entity(new Product()))
@@ -55,7 +55,7 @@ class LockKeyDeclarationTests {
 	}
 
 	@Test
-	void constantsThatAreNoneAreToldHowToBeWritten() {
+	void miswrittenConstantsAreRejectedWithAHint() {
 		refused(Dash.class, "property 'my'", "in quotes");
 		refused(Colon.class, "not a valid expression", "in quotes");
 	}
@@ -86,7 +86,7 @@ class LockKeyDeclarationTests {
 	}
 
 	@Test
-	void whatUsersWriteIsNotRefused() {
+	void commonExpressionsAreAccepted() {
 		LockedBeans.with(Fine.class, (bean, locks) -> {
 			bean.upper("abc ");
 			bean.first(List.of("a", "b"));

@@ -39,7 +39,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void rootTellsOfTheCall() {
+	void rootDescribesTheCall() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			keys.root("v");
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("root-root-v-true"));
@@ -73,7 +73,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void hashWithoutBraceIsNoTemplate() {
+	void hashWithoutBraceIsNotATemplate() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			keys.concatenated("1");
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("order-1"));
@@ -81,7 +81,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void valuesOfManyTypesAreKeysAlsoWhenCompiled() {
+	void valuesOfManyTypesAreKeysEvenWhenCompiled() {
 		UUID uuid = UUID.randomUUID();
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			for (int i = 0; i < 300; i++) {
@@ -108,7 +108,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void whatIsNoKeyIsRefusedWithMethodAndExpressionBeforeTheLock() {
+	void invalidKeyIsRejectedWithMethodAndExpressionBeforeLocking() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			refuses(() -> keys.any(new Holder(null)), "#holder.value", "Keys.any(", "evaluated to null");
 			refuses(() -> keys.any(new Holder(" ")), "#holder.value", "Keys.any(", "evaluated to a blank string");
@@ -154,7 +154,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void valueHasOneTextInAKeyATemplateAndASum() {
+	void valueHasTheSameStringInAKeyATemplateAndAConcatenation() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			for (Object value : List.of(new BigDecimal("7.00"), new byte[] { 7 }, Optional.of(7), Kind.BIG, 7L, 'c',
 					UUID.randomUUID())) {
@@ -179,7 +179,7 @@ class LockKeyExpressionTests {
 
 	/** The lower case of I is another letter in Turkish. */
 	@Test
-	void caseOfATextDoesNotDependOnTheLanguageOfTheInstance() {
+	void caseConversionDoesNotDependOnTheLocale() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			Locale before = Locale.getDefault();
 			Locale.setDefault(Locale.forLanguageTag("tr"));
@@ -194,7 +194,7 @@ class LockKeyExpressionTests {
 	}
 
 	@Test
-	void whatEvaluationThrowsIsWrapped() {
+	void evaluationExceptionIsWrapped() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			refuses(() -> keys.bean(null), "#bean.id", "Keys.bean(", "PROPERTY_OR_FIELD_NOT_READABLE_ON_NULL");
 			refuses(() -> keys.throwing(new Throwing()), "#throwing.id", "Keys.throwing(");

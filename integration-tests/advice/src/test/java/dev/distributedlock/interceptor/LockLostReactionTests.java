@@ -44,7 +44,7 @@ class LockLostReactionTests {
 	}
 
 	@Test
-	void exceptionOfTheMethodIsNotMasked() {
+	void methodExceptionIsNotMasked() {
 		this.runner
 			.run((context) -> assertThatIllegalStateException().isThrownBy(context.getBean(Service.class)::failing)
 				.withMessage("body")
@@ -52,7 +52,7 @@ class LockLostReactionTests {
 	}
 
 	@Test
-	void nestedCallThatDidNotBeginDoesNotSayThatTheWholeCallDidNothing() {
+	void nestedCallThatDidNotStartDoesNotMarkTheOuterCallAsWithoutEffect() {
 		this.runner.run((context) -> {
 			Service service = context.getBean(Service.class);
 			LockRegistry registry = context.getBean(LockRegistry.class);

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class LockModeTests {
 
 	@Test
-	void attributesSayHowManyMayHoldTheLock() {
+	void attributesDetermineTheNumberOfHolders() {
 		LockedBeans.with(Catalog.class, (catalog, locks) -> {
 			catalog.read("1", () -> {
 			});
@@ -75,7 +75,7 @@ class LockModeTests {
 	}
 
 	@Test
-	void noMoreRunThanThereArePermits() {
+	void concurrencyIsLimitedToThePermits() {
 		engine().withBean(Catalog.class).run((context) -> {
 			Catalog catalog = context.getBean(Catalog.class);
 			together(2, catalog::counted,
@@ -85,7 +85,7 @@ class LockModeTests {
 	}
 
 	@Test
-	void readerThatCallsTheWriterIsToldSo() {
+	void readerThatCallsTheWriterGetsAnException() {
 		engine().withBean(Catalog.class).run((context) -> {
 			Catalog catalog = context.getBean(Catalog.class);
 			assertThatExceptionOfType(LockDeadlockException.class)
@@ -96,7 +96,7 @@ class LockModeTests {
 	}
 
 	@Test
-	void contradictionsStopTheStart() {
+	void contradictionsFailAtStartup() {
 		LockedBeans.startFails(engine(), NoPermit.class, "permits = \"0\"", "allows no holder");
 		LockedBeans.startFails(engine(), CountedReaders.class, "permits = \"3\"", "mode = SHARED has none");
 	}

@@ -35,7 +35,7 @@ class LockedMethodMatchingTests {
 	}
 
 	@Test
-	void runnersMakeBothKindsOfProxies() {
+	void runnersCreateBothKindsOfProxies() {
 		LockedBeans.with(LockedBeans.context(), Implementation.class, Contract.class,
 				(bean, locks) -> assertThat(AopUtils.isCglibProxy(bean)).isTrue());
 		LockedBeans.with(LockedBeans.interfaceProxies(), Implementation.class, Contract.class,
@@ -208,7 +208,7 @@ class LockedMethodMatchingTests {
 	}
 
 	@Test
-	void definitionsAreCompleteAfterStart() {
+	void definitionsAreCompleteAfterStartup() {
 		LockedBeans.context().withBean(Implementation.class).withBean(Derived.class).run((context) -> {
 			assertThat(context.getBean(LockDefinitions.class).all()).extracting(LockDefinition::name)
 				.containsExactly("Base.guarded", "Base.inheritedWithoutName", "Derived.packagePrivate", "base", "base",

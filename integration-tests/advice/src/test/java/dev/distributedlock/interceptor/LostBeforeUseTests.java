@@ -37,7 +37,7 @@ class LostBeforeUseTests {
 		.withBean(Bean.class);
 
 	@Test
-	void blockingCallWhoseFirstLockIsOverWhenItGetsTheLastOneBeginsAnew() {
+	void blockingCallRetriesIfItsFirstLockExpiresBeforeTheLastIsAcquired() {
 		this.contexts.run((context) -> {
 			LockLease last = holdLast(context);
 			CompletableFuture<Boolean> call = CompletableFuture.supplyAsync(() -> bean(context).blocking());
@@ -50,7 +50,7 @@ class LostBeforeUseTests {
 	}
 
 	@Test
-	void stageWhoseFirstLockIsOverWhenItGetsTheLastOneBeginsAnew() {
+	void stageRetriesIfItsFirstLockExpiresBeforeTheLastIsAcquired() {
 		this.contexts.run((context) -> {
 			LockLease last = holdLast(context);
 			CompletableFuture<Boolean> call = CompletableFuture
@@ -61,7 +61,7 @@ class LostBeforeUseTests {
 	}
 
 	@Test
-	void publisherWhoseFirstLockIsOverWhenItGetsTheLastOneBeginsAnew() {
+	void publisherRetriesIfItsFirstLockExpiresBeforeTheLastIsAcquired() {
 		this.contexts.run((context) -> {
 			LockLease last = holdLast(context);
 			CompletableFuture<Boolean> call = bean(context).publisher().toFuture();
@@ -71,7 +71,7 @@ class LostBeforeUseTests {
 	}
 
 	@Test
-	void publisherWhoseLockIsOverWhenItsSubscriberAsksBeginsAnew() {
+	void publisherRetriesIfItsLockExpiresBeforeTheSubscriberRequests() {
 		this.contexts.run((context) -> {
 			CompletableFuture<Boolean> valid = new CompletableFuture<>();
 			bean(context).briefPublisher().subscribe(new BaseSubscriber<>() {

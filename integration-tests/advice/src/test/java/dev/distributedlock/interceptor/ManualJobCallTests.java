@@ -102,7 +102,7 @@ class ManualJobCallTests {
 	}
 
 	@Test
-	void scheduledRunThatHasWaitedInVainIsLogged(CapturedOutput output) {
+	void scheduledRunThatTimesOutIsLogged(CapturedOutput output) {
 		this.runner.withBean(ReportEachSecond.class).run((context) -> {
 			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
 				schedule(context.getBean(ReportEachSecond.class));
@@ -124,7 +124,7 @@ class ManualJobCallTests {
 	}
 
 	@Test
-	void runThatTheClaimOfTheSameInstanceBlocksIsLogged(CapturedOutput output) {
+	void runBlockedByAClaimOfTheSameInstanceIsLogged(CapturedOutput output) {
 		this.runner.withBean(Report.class).run((context) -> {
 			schedule(context.getBean(Report.class));
 			schedule(context.getBean(Report.class));
@@ -135,7 +135,7 @@ class ManualJobCallTests {
 
 	/** The first run is late, so its claim ends only after the second one is due. */
 	@Test
-	void punctualRunWaitsForTheEndOfTheClaimOfALateOne(CapturedOutput output) {
+	void onTimeRunWaitsForALateRunsClaimToEnd(CapturedOutput output) {
 		this.runner.withBean(ReportEachSecond.class).run((context) -> {
 			schedule(context.getBean(ReportEachSecond.class));
 			now = now.plus(Duration.ofMillis(850));
@@ -203,7 +203,7 @@ class ManualJobCallTests {
 	}
 
 	@Test
-	void asynchronousJobRunsOnceByScheduleAndEachTimeByHand() {
+	void asynchronousJobRunsOncePerScheduleAndOnEveryManualCall() {
 		this.runner.withBean(AsynchronousReport.class).run((context) -> {
 			AsynchronousReport report = context.getBean(AsynchronousReport.class);
 			schedule(report);

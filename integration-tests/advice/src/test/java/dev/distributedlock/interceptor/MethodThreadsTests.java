@@ -37,7 +37,7 @@ class MethodThreadsTests {
 	private final ApplicationContextRunner contexts = LockedBeans.engine().withBean(Mails.class);
 
 	@Test
-	void callsAfterTheShutdownFailAlikeWhateverTheyReturn() {
+	void callsAfterShutdownFailTheSameWayForAllReturnTypes() {
 		this.contexts.run((context) -> {
 			Mails mails = mails(context);
 			assertThat(mails.blocking("1")).isEqualTo("1");

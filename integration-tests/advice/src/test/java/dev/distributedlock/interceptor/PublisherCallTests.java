@@ -68,7 +68,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void releaseNeedsNoneOfTheThreadsThatWaitersMayFill() {
+	void releaseDoesNotDependOnThreadsThatWaitersCanExhaust() {
 		CountDownLatch end = new CountDownLatch(1);
 		for (int i = 0; i < Schedulers.DEFAULT_BOUNDED_ELASTIC_SIZE; i++) {
 			Schedulers.boundedElastic().schedule(() -> await(end));
@@ -94,7 +94,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void eachSubscriptionTakesTheLockAnew() {
+	void eachSubscriptionReacquiresTheLock() {
 		with((payments, context) -> {
 			Mono<Long> token = payments.token("1");
 			long first = token.block(LONG);
@@ -112,7 +112,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void errorReleasesAndIsSeenAsItIs() {
+	void errorReleasesAndPropagatesUnchanged() {
 		with((payments, context) -> {
 			assertThatExceptionOfType(RuntimeException.class)
 				.isThrownBy(() -> payments.pay("1", Mono.error(new IOException("body"))).block(LONG))
@@ -125,7 +125,7 @@ class PublisherCallTests {
 
 	/** Reactor throws such an error instead of passing it to the subscriber. */
 	@Test
-	void errorOfTheJvmReleasesAndIsSeenAsItIs() {
+	void jvmErrorReleasesAndPropagatesUnchanged() {
 		with((payments, context) -> {
 			Mono<String> body = Mono.fromCallable(() -> {
 				throw new NoClassDefFoundError("planned by test");
@@ -244,7 +244,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void failureBesideBlockingWorkDoesNotWaitForIt() {
+	void failureDoesNotWaitForConcurrentBlockingWork() {
 		with((payments, context) -> {
 			CountDownLatch end = new CountDownLatch(1);
 			Mono<String> work = Mono.fromCallable(() -> {
@@ -280,7 +280,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void nothingIsLeftLockedHoweverCancellationAndGrantMeet(CapturedOutput output) {
+	void noLockLeaksWhenCancellationRacesWithGrant(CapturedOutput output) {
 		with((payments, context) -> {
 			for (int i = 0; i < 1000; i++) {
 				Disposable subscription = (i % 2 == 0) ? payments.lines(Flux.never()).subscribe()
@@ -297,7 +297,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void nothingIsLeftLockedIfTheSubscriberCancelsInsteadOfAsking() {
+	void noLockLeaksIfTheSubscriberCancelsWithoutRequesting() {
 		with((payments, context) -> {
 			payments.lines(Flux.never()).subscribe(new BaseSubscriber<>() {
 
@@ -368,7 +368,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void timeoutOfTheMethodItselfIsNotAnswered() {
+	void timeoutInsideTheMethodIsNotSkipped() {
 		with((payments, context) -> assertThatExceptionOfType(LockBusyException.class)
 			.isThrownBy(() -> payments.failing().block(LONG))
 			.withMessage("of the method"));
@@ -417,7 +417,7 @@ class PublisherCallTests {
 	}
 
 	@Test
-	void callCanBeRepeatedAfterALoss() {
+	void callCanBeRetriedAfterALoss() {
 		with((payments, context) -> {
 			// On a busy machine, the short lease also ends during some of the later
 			// calls.

@@ -57,7 +57,7 @@ class RefusedCallTests {
 	}
 
 	@Test
-	void deniedCallerTakesNoLockAlsoWhereTransactionsAreConfiguredOutermost() {
+	void deniedCallerTakesNoLockEvenWhereTransactionsAreConfiguredOutermost() {
 		this.runner.withUserConfiguration(OutermostSecurity.class).run((context) -> {
 			logIn("GUEST");
 			assertThatExceptionOfType(AccessDeniedException.class)

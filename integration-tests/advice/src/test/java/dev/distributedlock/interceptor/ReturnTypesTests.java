@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReturnTypesTests {
 
 	@Test
-	void publisherThatOnlyTheClassOfTheBeanTellsIsHeldUntilItEnds() {
+	void publisherResolvedFromTheBeanClassIsLockedUntilItEnds() {
 		LockedBeans.engine().withBean(Monos.class).run((context) -> {
 			Monos bean = context.getBean(Monos.class);
 			Mono<Integer> held = bean.handle(() -> held(context));
@@ -46,7 +46,7 @@ class ReturnTypesTests {
 	}
 
 	@Test
-	void stageThatOnlyTheClassOfTheBeanTellsIsHeldUntilItIsComplete() {
+	void stageResolvedFromTheBeanClassIsLockedUntilItCompletes() {
 		LockedBeans.engine().withBean(Futures.class).run((context) -> {
 			Futures bean = context.getBean(Futures.class);
 			CompletableFuture<Optional<String>> call = bean.handle("x");
@@ -61,7 +61,7 @@ class ReturnTypesTests {
 	}
 
 	@Test
-	void skippedCallIsEmptyInTheTypeOfTheBean() {
+	void skippedCallReturnsTheEmptyValueOfTheResolvedType() {
 		LockedBeans.engine().withBean(Optionals.class).run((context) -> {
 			hold(context);
 			assertThat(context.getBean(Optionals.class).tried("x")).isEmpty();
@@ -69,7 +69,7 @@ class ReturnTypesTests {
 	}
 
 	@Test
-	void typesThatOnlyTheClassOfTheBeanTellsAreRefusedAsOthers() {
+	void typesResolvedFromTheBeanClassAreRejectedLikeOthers() {
 		LockedBeans.startFails(LockedBeans.context(), Suppliers.class, "handle",
 				"returns a java.util.function.Supplier", "released before the work is done");
 	}
@@ -77,7 +77,7 @@ class ReturnTypesTests {
 	@ParameterizedTest
 	@ValueSource(classes = { LazyStream.class, LazyInts.class, LazyIterator.class, LazySupplier.class,
 			LazyComparison.class, StreamInside.class, LateStream.class })
-	void whatIsRunOrReadByTheCallerIsRefused(Class<?> bean) {
+	void lazilyEvaluatedResultsAreRejected(Class<?> bean) {
 		LockedBeans.startFails(LockedBeans.context(), bean, "released before the work is done");
 	}
 

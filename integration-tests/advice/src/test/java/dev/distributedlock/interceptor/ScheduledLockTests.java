@@ -126,7 +126,7 @@ class ScheduledLockTests {
 	}
 
 	@Test
-	void jobThatNothingSchedulesIsReported(CapturedOutput output) {
+	void unscheduledJobIsReported(CapturedOutput output) {
 		this.runner.run((context) -> assertThat(output).doesNotContain("@EnableScheduling"));
 		LockedBeans.engine()
 			.withBean(Jobs.class)

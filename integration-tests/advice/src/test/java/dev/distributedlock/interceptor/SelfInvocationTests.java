@@ -23,7 +23,7 @@ class SelfInvocationTests {
 	private static final String REPORT = "calls its own locked methods: ";
 
 	@Test
-	void callOfAMethodOfTheBeanItselfIsReported(CapturedOutput output) {
+	void selfInvocationIsReported(CapturedOutput output) {
 		assertUnlocked(Inherited.class, output, "[run() calls work]");
 	}
 
@@ -39,17 +39,17 @@ class SelfInvocationTests {
 	}
 
 	@Test
-	void callOfWhatIsOverriddenIsNotReported(CapturedOutput output) {
+	void callToAnOverriddenMethodIsNotReported(CapturedOutput output) {
 		assertNotReported(Overriding.class, output);
 	}
 
 	@Test
-	void callOfAnotherObjectIsNotReported(CapturedOutput output) {
+	void callToAnotherObjectIsNotReported(CapturedOutput output) {
 		assertNotReported(Composed.class, output);
 	}
 
 	@Test
-	void callWhileTheBeanIsMadeIsReported(CapturedOutput output) {
+	void callDuringBeanCreationIsReported(CapturedOutput output) {
 		assertReported(LockedBeans.context(), Constructing.class, output,
 				"[init() calls work, the constructor calls work]");
 	}

@@ -48,7 +48,7 @@ class SeveralLocksTests {
 	}
 
 	@Test
-	void busyLockGivesBackAllOthersInReverse() {
+	void busyLockReleasesAllOthersInReverseOrder() {
 		LockedBeans.with(Transfers.class, (transfers, locks) -> {
 			locks.busy(LockKey.of("accounts", "c"));
 			assertThatExceptionOfType(LockBusyException.class)
@@ -60,7 +60,7 @@ class SeveralLocksTests {
 	}
 
 	@Test
-	void reactionOfOneAnnotationHoldsForAll() {
+	void whenBusyOfOneAnnotationAppliesToAll() {
 		LockedBeans.with(Transfers.class, (transfers, locks) -> {
 			locks.busy(LockKey.of("ledger"));
 			assertThat(transfers.repeated("1")).isNull();

@@ -63,7 +63,7 @@ class StageCallTests {
 	}
 
 	@Test
-	void whatTheMethodThrowsFailsTheStage() {
+	void methodExceptionFailsTheStage() {
 		with((api, payments, context) -> {
 			assertThat(failure(api.throwing())).isInstanceOf(IllegalStateException.class).hasMessage("body");
 			assertThat(failure(api.returningNull())).hasMessageContainingAll("Payments.returningNull()",
@@ -74,7 +74,7 @@ class StageCallTests {
 	}
 
 	@Test
-	void methodRunsOnAThreadThatIsLikeTheOneOfTheCaller() {
+	void methodRunsOnAThreadWithTheCallersContext() {
 		with((api, payments, context) -> {
 			payments.body.complete("x");
 			ClassLoader before = Thread.currentThread().getContextClassLoader();
@@ -92,7 +92,7 @@ class StageCallTests {
 	}
 
 	@Test
-	void lockIsHeldUntilTheWorkIsDoneAlsoIfTheCallerCancels() {
+	void lockIsHeldUntilTheWorkIsDoneEvenIfTheCallerCancels() {
 		with((api, payments, context) -> {
 			CompletableFuture<String> result = api.pay("1");
 			LockLease lease = payments.lease();
@@ -199,7 +199,7 @@ class StageCallTests {
 	}
 
 	@Test
-	void stageWhoseEndCannotBeWaitedForFailsTheCallAndKeepsNothingLocked() {
+	void unobservableStageFailsTheCallAndLeaksNoLock() {
 		with((api, payments, context) -> {
 			assertThat(failure(api.foreign().toCompletableFuture())).isInstanceOf(UnsupportedOperationException.class)
 				.hasMessage("foreign");

@@ -21,7 +21,7 @@ class StartupReportsTests {
 	private final ApplicationContextRunner runner = LockedBeans.engine().withBean(Orders.class);
 
 	@Test
-	void timesThatContradictEachOtherStopTheStartTogether() {
+	void contradictoryDurationsAreReportedTogetherAtStartup() {
 		this.runner.withBean(Contradicting.class)
 			.withPropertyValues("distributed-lock.locks.two.max-hold=1m")
 			.run((context) -> assertThat(context.getStartupFailure())

@@ -35,7 +35,7 @@ class StoreSupportCheckTests {
 				DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 
 	@Test
-	void storeThatCannotDoItStopsTheStart() {
+	void unsupportedFeatureFailsAtStartup() {
 		LockedBeans.startFails(this.simple, Readers.class, "mode = SHARED", "Readers.run()", "'simple'",
 				"distributed-lock.store");
 		LockedBeans.startFails(this.simple, Counted.class, "permits = 4", "'simple'");
@@ -47,7 +47,7 @@ class StoreSupportCheckTests {
 	}
 
 	@Test
-	void timesThatTheStoreCannotKeepStopTheStart() {
+	void unsupportedDurationsFailAtStartup() {
 		ApplicationContextRunner bounded = new ApplicationContextRunner().withUserConfiguration(BoundedStore.class)
 			.withConfiguration(AutoConfigurations.of(DistributedLockAutoConfiguration.class,
 					DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
@@ -58,7 +58,7 @@ class StoreSupportCheckTests {
 	}
 
 	@Test
-	void mistakesOfDifferentKindsAreReportedTogether() {
+	void errorsOfDifferentKindsAreReportedTogether() {
 		LockedBeans.startFails(this.simple, Wrong.class, "Wrong.run()", "mode = SHARED", "Wrong.hold()", "maxHold",
 				"2 methods cannot be locked");
 	}

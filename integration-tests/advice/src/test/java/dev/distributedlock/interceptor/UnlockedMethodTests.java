@@ -53,13 +53,13 @@ class UnlockedMethodTests {
 
 	@ParameterizedTest
 	@MethodSource("proxies")
-	void beanThatAFactoryPostProcessorNeedsIsRefused(ApplicationContextRunner runner) {
+	void beanThatAFactoryPostProcessorNeedsIsRejected(ApplicationContextRunner runner) {
 		assertUnproxied(runner.withBean("early", Plain.class).withBean(EarlyFactoryProcessor.class), "early");
 	}
 
 	@ParameterizedTest
 	@MethodSource("proxies")
-	void beanThatAFirstPostProcessorNeedsIsRefused(ApplicationContextRunner runner) {
+	void beanThatAFirstPostProcessorNeedsIsRejected(ApplicationContextRunner runner) {
 		assertUnproxied(runner.withBean("early", Plain.class).withBean(FirstProcessor.class), "early");
 	}
 
@@ -72,19 +72,19 @@ class UnlockedMethodTests {
 	}
 
 	@Test
-	void beanOfTheInfrastructureIsRefused() {
+	void infrastructureBeanIsRejected() {
 		assertUnproxied(LockedBeans.context().withBean("advice", LockedAdvice.class), "advice");
 	}
 
 	@Test
-	void beanThatAsksForNoProxyIsRefused() {
+	void beanThatAsksForNoProxyIsRejected() {
 		String name = Plain.class.getName() + ".ORIGINAL";
 		assertUnproxied(LockedBeans.context().withBean(name, Plain.class), name);
 	}
 
 	@ParameterizedTest
 	@MethodSource("proxies")
-	void methodThatASuperclassLendsToAnInterfaceIsLocked(ApplicationContextRunner runner, CapturedOutput output) {
+	void interfaceMethodImplementedByASuperclassIsLocked(ApplicationContextRunner runner, CapturedOutput output) {
 		runner.withUserConfiguration(InterfaceConfiguration.class).run((context) -> {
 			assertLocked(context, output, (locked) -> locked.getBean(Runs.class).run("42"));
 			assertThat(((RecordingLockRegistry) context.getBean(LockRegistry.class)).last().key().value())
@@ -101,7 +101,7 @@ class UnlockedMethodTests {
 
 	@ParameterizedTest
 	@MethodSource("proxies")
-	void methodsThatNoProxyHasAreRefused(ApplicationContextRunner runner) {
+	void methodsThatCannotBeProxiedAreRejected(ApplicationContextRunner runner) {
 		assertRefused(runner.withBean(PrivateInInterface.class), "runPrivate()", "is private");
 		assertRefused(runner.withBean(StaticInInterface.class), "runStatic()", "is static");
 		assertRefused(runner.withBean(OfPrivate.class), "run()", "is private");
@@ -109,14 +109,14 @@ class UnlockedMethodTests {
 
 	@ParameterizedTest
 	@MethodSource("proxies")
-	void callbacksOfTheContainerAreRefused(ApplicationContextRunner runner) {
+	void containerCallbacksAreRejected(ApplicationContextRunner runner) {
 		String reason = "is a callback that is not called through the bean's proxy";
 		assertRefused(runner.withBean(Constructed.class), "start()", reason, "ApplicationReadyEvent");
 		assertRefused(runner.withBean(Initialized.class), "afterPropertiesSet()", reason);
 	}
 
 	@Test
-	void methodsThatMakeBeansAreRefused() {
+	void beanFactoryMethodsAreRejected() {
 		String reason = "is a callback that is not called through the bean's proxy";
 		assertRefused(LockedBeans.context().withUserConfiguration(LockedBeanMethod.class), "job()", reason);
 		assertRefused(LockedBeans.context().withUserConfiguration(InheritedBeanMethod.class), "job()", reason);

@@ -33,7 +33,7 @@ class ActiveTransactionNoticeTests {
 	}
 
 	@Test
-	void nothingIsToldOfTransactionsInsideOfTheLock(CapturedOutput output) {
+	void transactionsInsideTheLockAreNotReported(CapturedOutput output) {
 		this.runner.run((context) -> {
 			context.getBean(Payments.class).transactional("a");
 			assertThat(context.getBean(Database.class).payers()).containsExactly("a");
@@ -42,7 +42,7 @@ class ActiveTransactionNoticeTests {
 	}
 
 	@Test
-	void nothingIsToldOfLocksThatWereTakenBeforeTheTransaction(CapturedOutput output) {
+	void locksAcquiredBeforeTheTransactionAreNotReported(CapturedOutput output) {
 		this.runner.run((context) -> {
 			context.getBean(Shop.class).lockedCheckout("a");
 			assertThat(context.getBean(Database.class).payers()).containsExactly("a");

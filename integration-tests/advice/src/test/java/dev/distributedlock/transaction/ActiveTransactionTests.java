@@ -82,7 +82,7 @@ class ActiveTransactionTests {
 	}
 
 	@Test
-	void lockOfAFailedCallIsHeldUntilTheTransactionIsOver() {
+	void lockOfAFailedCallIsHeldUntilTheTransactionEnds() {
 		with((transaction, payments) -> {
 			transaction.executeWithoutResult((status) -> {
 				assertThatIllegalStateException().isThrownBy(() -> payments.failing("a")).withMessage("body");
@@ -93,7 +93,7 @@ class ActiveTransactionTests {
 	}
 
 	@Test
-	void callbacksOfTheTransactionRunUnderTheLock() {
+	void transactionCallbacksRunUnderTheLock() {
 		with((transaction, payments) -> {
 			List<String> seen = new ArrayList<>();
 			transaction.executeWithoutResult((status) -> {
@@ -173,7 +173,7 @@ class ActiveTransactionTests {
 	}
 
 	@Test
-	void keysOfACallThatIsNotGrantedAreGivenBackAtOnce() {
+	void keysOfAFailedAcquisitionAreReleasedImmediately() {
 		with((transaction, payments) -> {
 			CountDownLatch done = new CountDownLatch(1);
 			CompletableFuture<Void> other = payments.holdUntil("b", done);
@@ -241,7 +241,7 @@ class ActiveTransactionTests {
 
 	/** As with {@code CallerRunsPolicy}, if the executor of the method is full. */
 	@Test
-	void lockOfAnAsynchronousMethodThatItsCallerRunsIsHeldUntilTheTransactionIsOver() {
+	void lockOfAnAsynchronousMethodThatItsCallerRunsIsHeldUntilTheTransactionEnds() {
 		this.runner.withUserConfiguration(CallerRuns.class).run((context) -> {
 			Payments payments = context.getBean(Payments.class);
 			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {

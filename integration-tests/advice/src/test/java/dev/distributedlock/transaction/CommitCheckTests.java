@@ -125,7 +125,7 @@ class CommitCheckTests {
 	}
 
 	@Test
-	void exceptionOfTheMethodIsNotMasked() {
+	void methodExceptionIsNotMasked() {
 		this.runner.run((context) -> {
 			assertThatIllegalStateException().isThrownBy(() -> context.getBean(Payments.class).failing())
 				.withMessage("body");
@@ -150,7 +150,7 @@ class CommitCheckTests {
 	}
 
 	@Test
-	void rollbackSaysThatNothingWasDone() {
+	void rollbackReportsThatNothingWasDone() {
 		this.runner.run((context) -> {
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> context.getBean(Payments.class).late())
 				.satisfies((ex) -> assertThat(ex.workMayHaveTakenEffect()).isFalse());
@@ -160,7 +160,7 @@ class CommitCheckTests {
 	}
 
 	@Test
-	void leaseThatWasAcquiredByHandAndForgottenDoesNotConcernLaterTransactions() {
+	void forgottenManualLeaseDoesNotAffectLaterTransactions() {
 		this.runner.run((context) -> {
 			LockLease forgotten = context.getBean(LockRegistry.class).acquire(LockRequest.of("forgotten"));
 			awaitLoss();
@@ -172,7 +172,7 @@ class CommitCheckTests {
 	}
 
 	@Test
-	void leaseThatWasAcquiredByHandAndIsLostInATransactionRollsItBack() {
+	void manualLeaseLostInATransactionRollsItBack() {
 		this.runner.run((context) -> {
 			LockLease lease = context.getBean(LockRegistry.class)
 				.acquire(LockRequest.of("by hand").leaseTime(Duration.ofSeconds(2)));
@@ -231,7 +231,7 @@ class CommitCheckTests {
 	}
 
 	@Test
-	void transactionThatKeepsALostLockIsRolledBackAlsoByAManagerWithoutListeners() {
+	void transactionThatKeepsALostLockIsRolledBackEvenByAManagerWithoutListeners() {
 		this.runner.withUserConfiguration(WithoutListeners.class).run((context) -> {
 			TransactionTemplate transaction = new TransactionTemplate(
 					context.getBean("withoutListeners", PlatformTransactionManager.class));

@@ -75,7 +75,7 @@ class EntitiesInArgumentsTests {
 	}
 
 	@Test
-	void cyclesAndLargeArgumentsCostLittle() {
+	void cyclesAndLargeArgumentsAreCheap() {
 		List<Object> cycle = new ArrayList<>();
 		cycle.add(new Holder(cycle));
 		AtomicInteger visited = new AtomicInteger();

@@ -86,7 +86,7 @@ class KeptLocksTests {
 	}
 
 	@Test
-	void allAreReleasedAlsoIfThereIsNoMemoryForOneRelease() {
+	void allAreReleasedEvenIfThereIsNoMemoryForOneRelease() {
 		this.locks.keep(acquire("a"));
 		this.locks.keep(closedWithoutMemory(acquire("b")));
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> this.locks.release(false));
@@ -115,7 +115,7 @@ class KeptLocksTests {
 	}
 
 	@Test
-	void lossIsToldAtTheEndOfTheCallAndBeforeTheCommit() {
+	void lossIsReportedAtTheEndOfTheCallAndBeforeTheCommit() {
 		LockLease lease = lost("a");
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.locks.release(lease));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> this.locks.check(List.of()))
@@ -137,7 +137,7 @@ class KeptLocksTests {
 	}
 
 	@Test
-	void lossAfterTheCheckIsWarnedOfAndTheOthersAreReleased(CapturedOutput output) {
+	void lossAfterTheCheckLogsAWarningAndTheOthersAreReleased(CapturedOutput output) {
 		this.locks.keep(acquire("a"));
 		lost("b");
 		this.locks.release(false);
@@ -158,7 +158,7 @@ class KeptLocksTests {
 	}
 
 	@Test
-	void lossInATransactionThatIsRolledBackIsNoReasonForAWarning(CapturedOutput output) {
+	void lossInARolledBackTransactionLogsNoWarning(CapturedOutput output) {
 		lost("a");
 		this.locks.release(true);
 		assertThat(output).doesNotContain("may have been committed");

@@ -54,7 +54,7 @@ class OpenPersistenceContextTests {
 			+ Stock.class.getName();
 
 	@Test
-	void entitiesThatWereReadBeforeTheLockAreTold(CapturedOutput output) {
+	void entitiesThatWereReadBeforeTheLockAreReported(CapturedOutput output) {
 		with((context) -> {
 			CyclicBarrier bothRead = new CyclicBarrier(2);
 			Runnable sale = () -> request(context, (shop) -> {
@@ -74,7 +74,7 @@ class OpenPersistenceContextTests {
 	}
 
 	@Test
-	void operationsAreToldToo(CapturedOutput output) {
+	void lockOperationsAreReportedToo(CapturedOutput output) {
 		with((context) -> {
 			request(context, (shop) -> {
 				shop.read("a");
@@ -100,7 +100,7 @@ class OpenPersistenceContextTests {
 
 	/** As an argument of a controller, which Spring has read before. */
 	@Test
-	void entitiesThatAreArgumentsAreTold(CapturedOutput output) {
+	void entitiesThatAreArgumentsAreReported(CapturedOutput output) {
 		with((context) -> {
 			Shop shop = context.getBean(Shop.class);
 			shop.save(new Stock(null, 100));
@@ -130,7 +130,7 @@ class OpenPersistenceContextTests {
 	}
 
 	@Test
-	void entitiesThatWereReadUnderTheLockAreNotTold(CapturedOutput output) {
+	void entitiesThatWereReadUnderTheLockAreNotReported(CapturedOutput output) {
 		with((context) -> {
 			request(context, (shop) -> context.getBean(Till.class).readAndSell("a"));
 			assertThat(context.getBean(Shop.class).read("a").remaining).isEqualTo(99);
@@ -139,7 +139,7 @@ class OpenPersistenceContextTests {
 	}
 
 	@Test
-	void whatAnActiveTransactionHasReadIsToldOnce(CapturedOutput output) {
+	void whatAnActiveTransactionHasReadIsReportedOnce(CapturedOutput output) {
 		with((context) -> {
 			request(context, (shop) -> context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
 				shop.read("a");

@@ -46,7 +46,7 @@ class ReactiveCommitCheckTests {
 
 	/** A caller that repeats the call would repeat that work. */
 	@Test
-	void whatAnotherTransactionCommittedMeanwhileIsTold() {
+	void whatAnotherTransactionCommittedMeanwhileIsReported() {
 		this.runner.run((context) -> {
 			Payments payments = context.getBean(Payments.class);
 			TransactionalOperator transaction = context.getBean(TransactionalOperator.class);

@@ -42,7 +42,7 @@ class ReactiveTransactionTests {
 	private final ApplicationContextRunner runner = ReactiveDatabase.context().withBean(Payments.class);
 
 	@Test
-	void transactionIsInsideOfTheLock(CapturedOutput output) {
+	void transactionIsInsideTheLock(CapturedOutput output) {
 		with((transaction, payments) -> {
 			payments.transactional("a").block(SOON);
 			assertThat(payments.database().payers()).containsExactly("a");
@@ -79,7 +79,7 @@ class ReactiveTransactionTests {
 	}
 
 	@Test
-	void transactionInsideOfTheLockIsCommittedAfterItsCallerHasLeft() {
+	void transactionInsideTheLockIsCommittedAfterItsCallerHasLeft() {
 		with((transaction, payments) -> {
 			ReactiveDatabase database = payments.database();
 			Sinks.Empty<Void> pause = Sinks.empty();
@@ -95,7 +95,7 @@ class ReactiveTransactionTests {
 
 	/** Its next statement would be committed alone, after the rollback of the first. */
 	@Test
-	void workOfACancelledTransactionDoesNotGoOn() {
+	void workOfACanceledTransactionStops() {
 		with((transaction, payments) -> {
 			ReactiveDatabase database = payments.database();
 			Sinks.Empty<Void> pause = Sinks.empty();
@@ -112,7 +112,7 @@ class ReactiveTransactionTests {
 	}
 
 	@Test
-	void cancelledTransactionReleases() {
+	void canceledTransactionReleases() {
 		with((transaction, payments) -> {
 			ReactiveDatabase database = payments.database();
 			String first = Flux.concat(payments.pay("a").thenReturn("paid"), Mono.never())
@@ -162,7 +162,7 @@ class ReactiveTransactionTests {
 	}
 
 	@Test
-	void nothingIsLeftLockedHoweverCancellationAndGrantMeet() {
+	void noLockLeaksWhenCancellationRacesWithGrant() {
 		with((transaction, payments) -> {
 			// Continues until a cancellation has come after a grant, however slow that
 			// is.

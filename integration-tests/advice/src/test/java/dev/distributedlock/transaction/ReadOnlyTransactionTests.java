@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ReadOnlyTransactionTests {
 
 	@Test
-	void methodsThatSeemToWriteAreNamedAndNoOthers(CapturedOutput output) {
+	void onlyMethodsThatSeemToWriteAreReported(CapturedOutput output) {
 		Database.context()
 			.withBean(Coupons.class)
 			.withBean(Implementation.class)

@@ -22,7 +22,7 @@ class SnapshotTests {
 	private final ApplicationContextRunner runner = Database.context().withBean(Payments.class).withBean(Shop.class);
 
 	@Test
-	void transactionThatBeganBeforeItsLockDoesNotSeeWhatTheHolderBeforeHasWritten() {
+	void transactionStartedBeforeItsLockMissesThePreviousHoldersWrites() {
 		this.runner.run((context) -> {
 			assertThat(context.getBean(Shop.class).checkoutInTransaction()).isEmpty();
 			assertThat(context.getBean(Database.class).payers()).containsExactly("other");
@@ -30,12 +30,12 @@ class SnapshotTests {
 	}
 
 	@Test
-	void transactionThatBeginsInsideOfItsLockDoes() {
+	void transactionStartedInsideItsLockSeesThePreviousHoldersWrites() {
 		this.runner.run((context) -> assertThat(context.getBean(Shop.class).checkout()).containsExactly("other"));
 	}
 
 	@Test
-	void templateInsideOfTheLockDoes() {
+	void templateInsideTheLockSeesThePreviousHoldersWrites() {
 		this.runner.run((context) -> {
 			context.getBean(Payments.class).pay("other");
 			assertThat(context.getBean(Payments.class).readWith(context.getBean(TransactionTemplate.class)))

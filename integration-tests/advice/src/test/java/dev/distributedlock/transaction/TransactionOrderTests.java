@@ -36,13 +36,13 @@ class TransactionOrderTests {
 	private final ApplicationContextRunner runner = Database.context().withBean(Payments.class);
 
 	@Test
-	void lockIsOutsideOfTheTransactionAndOutlivesItsCallbacks(CapturedOutput output) {
+	void lockIsOutsideTheTransactionAndOutlivesItsCallbacks(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner);
 		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
 	}
 
 	@Test
-	void transactionsOfLowestPrecedenceAreInsideOfTheLock(CapturedOutput output) {
+	void transactionsOfLowestPrecedenceAreInsideTheLock(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Innermost.class));
 		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
 	}
@@ -58,13 +58,13 @@ class TransactionOrderTests {
 	}
 
 	@Test
-	void lockOutlivesTransactionsOfAnOrderBeforeIt(CapturedOutput output) {
+	void lockOutlivesTransactionsThatAreOrderedBeforeIt(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Early.class));
 		assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=99");
 	}
 
 	@Test
-	void orderOfTheLockCanBeMovedOutsideOfAnyTransaction(CapturedOutput output) {
+	void orderOfTheLockCanBeMovedOutsideAnyTransaction(CapturedOutput output) {
 		assertLockOutlivesTransaction(
 				this.runner.withUserConfiguration(Early.class).withPropertyValues("distributed-lock.aop.order=99"));
 		assertThat(output).doesNotContain("begins before its lock is taken").doesNotContain("inside transaction");
@@ -79,7 +79,7 @@ class TransactionOrderTests {
 	}
 
 	@Test
-	void advisedOrdersAuthorizeBeforeTheLockAndWarnOfNothing(CapturedOutput output) {
+	void recommendedOrdersAuthorizeBeforeTheLockWithoutWarnings(CapturedOutput output) {
 		ApplicationContextRunner advised = this.runner.withUserConfiguration(Advised.class, Secured.class)
 			.withPropertyValues("distributed-lock.aop.order=401");
 		assertLockOutlivesTransaction(advised);

@@ -76,20 +76,20 @@ internal class FlowCallTests {
 	}
 
 	@Test
-	fun failureReleasesAndIsSeenAsItIs() = with { payments, context ->
+	fun failureReleasesAndPropagatesUnchanged() = with { payments, context ->
 		val failure = runCatching { payments.lines("1", flow { throw IOException("body") }).toList() }.exceptionOrNull()
 		assertThat(failure).isInstanceOf(IOException::class.java).hasMessage("body")
 		assertThat(held(context)).isZero()
 	}
 
 	@Test
-	fun collectorThatHasEnoughReleases() = with { payments, context ->
+	fun collectorThatStopsEarlyReleasesTheLock() = with { payments, context ->
 		assertThat(payments.lines("1", flow { while (true) { emit("x") } }).take(2).toList()).hasSize(2)
 		until("the release") { held(context) == 0 }
 	}
 
 	@Test
-	fun cancelledCollectionKeepsItsLockUntilItHasEnded() = with { payments, context ->
+	fun canceledCollectionKeepsItsLockUntilItHasEnded() = with { payments, context ->
 		val started = CompletableDeferred<Unit>()
 		val cleanUp = CompletableDeferred<Unit>()
 		val collection = launch(Dispatchers.Default) {

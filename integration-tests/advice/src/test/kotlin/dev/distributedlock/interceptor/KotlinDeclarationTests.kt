@@ -26,16 +26,16 @@ import java.util.Optional
 internal class KotlinDeclarationTests {
 
 	@Test
-	fun skippingWhatIsNeverNullIsRefused() {
+	fun skippingWithANonNullReturnTypeIsRejected() {
 		refuses(SkippedText::class.java, "SkippedText.run(String): whenBusy = \"SKIP\"", "String cannot be empty")
 		refuses(SkippedPlainText::class.java, "SkippedPlainText.run(): whenBusy = \"SKIP\"", "String cannot be empty")
 	}
 
 	@Test
-	fun skippingWhatMayBeEmptyIsNot() = starts(SkippedOthers::class.java)
+	fun skippingWithAReturnTypeThatMayBeEmptyIsAccepted() = starts(SkippedOthers::class.java)
 
 	@Test
-	fun workThatGoesOnAfterTheFunctionIsRefused() {
+	fun workThatOutlivesTheFunctionIsRejected() {
 		refuses(SuspendedMono::class.java, "SuspendedMono.run()", "returns a", "Mono")
 		refuses(SuspendedDeferred::class.java, "SuspendedDeferred.run()", "returns a", "Deferred")
 		refuses(PlainDeferred::class.java, "PlainDeferred.run()", "returns a kotlinx.coroutines.Deferred")
@@ -43,14 +43,14 @@ internal class KotlinDeclarationTests {
 	}
 
 	@Test
-	fun workOfATypeThatOnlyTheClassOfTheBeanTellsIsRefused() {
+	fun unfinishedWorkResolvedFromTheBeanClassIsRejected() {
 		refuses(Monos::class.java, "returns a", "Mono")
 		refuses(Deferreds::class.java, "returns a", "Deferred")
 		refuses(Flows::class.java, "returns a", "Flow")
 	}
 
 	@Test
-	fun whatTheCallerRunsOrReadsLaterIsRefused() {
+	fun lazilyEvaluatedResultsAreRejected() {
 		refuses(LazySequence::class.java, "returns a kotlin.sequences.Sequence")
 		refuses(LazyValue::class.java, "returns a kotlin.Lazy")
 		refuses(LazyFunction::class.java, "returns a kotlin.jvm.functions.Function0")
@@ -59,7 +59,7 @@ internal class KotlinDeclarationTests {
 	}
 
 	@Test
-	fun skippedCallOfATypeThatOnlyTheClassOfTheBeanTellsIsZero() {
+	fun skippedCallOfATypeResolvedFromTheBeanClassReturnsZero() {
 		LockedBeans.engine().withBean(Ints::class.java).run { context ->
 			assertThat(context.startupFailure).isNull()
 			context.getBean(LockRegistry::class.java).acquireAsync(LockRequest.of("generic")).toCompletableFuture().join()
@@ -68,12 +68,12 @@ internal class KotlinDeclarationTests {
 	}
 
 	@Test
-	fun continuationIsNoVariableOfTheKey() {
+	fun continuationIsNotAKeyVariable() {
 		refuses(ContinuationKey::class.java, "key = \"#p1\"", "p1")
 	}
 
 	@Test
-	fun functionThatResumesItselfIsNoSelfInvocation(output: CapturedOutput) {
+	fun functionThatResumesItselfIsNotASelfInvocation(output: CapturedOutput) {
 		starts(CoroutinePayments::class.java)
 		assertThat(output).doesNotContain("CoroutinePayments")
 	}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test
 internal class KotlinKeyTests {
 
 	@Test
-	fun valueOfAValueClassHasOneKeyInABoxAndWithout() = with<Values> { bean, locks ->
+	fun valueClassHasTheSameKeyBoxedAndUnboxed() = with<Values> { bean, locks ->
 		bean.text(OrderId("7"))
 		bean.textOrNull(OrderId("7"))
 		bean.texts(listOf(OrderId("7")))
@@ -52,12 +52,12 @@ internal class KotlinKeyTests {
 	}
 
 	@Test
-	fun finalFunctionThatDoesMoreThanAnOverloadIsRefused() {
+	fun finalFunctionThatDoesMoreThanAnOverloadIsRejected() {
 		refuses(OwnOverload::class.java, "OwnOverload.pay(String)", "is final")
 	}
 
 	@Test
-	fun unnamedLocksHaveTheNameOfTheSource() = with<Unnamed> { bean, locks ->
+	fun unnamedLocksUseTheSourceName() = with<Unnamed> { bean, locks ->
 		bean.pay("1")
 		bean.typed(OrderId("1"))
 		bean.same(OrderId("1"))

@@ -69,7 +69,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun leaseIsThereOnEachThreadAndGoneAfterwards() = with { payments, _ ->
+	fun leaseIsVisibleOnEachThreadAndGoneAfterward() = with { payments, _ ->
 		assertThat(payments.tokenOnEachThread("1").distinct()).hasSize(1)
 		assertThat(LockContext.find()).isEmpty()
 		withContext(Dispatchers.IO) { assertThat(LockContext.find()).isEmpty() }
@@ -118,7 +118,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun resultsOfAllKindsComeThrough() = with { payments, _ ->
+	fun resultsOfAllKindsAreReturned() = with { payments, _ ->
 		assertThat(payments.pay(Order("1")) { null }).isNull()
 		assertThat(payments.count("123")).isEqualTo(3)
 		assertThat(payments.nothing("1")).isEqualTo(Unit)
@@ -132,7 +132,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun failureReleasesAndIsSeenAsItIs() = with { payments, context ->
+	fun failureReleasesAndPropagatesUnchanged() = with { payments, context ->
 		val failure = runCatching { payments.pay(Order("1")) { throw IOException("body") } }.exceptionOrNull()
 		assertThat(failure).isInstanceOf(IOException::class.java).hasMessage("body")
 		assertThat(held(context)).isZero()
@@ -147,7 +147,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun cancelledWorkKeepsItsLockUntilItHasEnded() = with { payments, context ->
+	fun canceledWorkKeepsItsLockUntilItHasEnded() = with { payments, context ->
 		val started = CompletableDeferred<Unit>()
 		val cleanUp = CompletableDeferred<Unit>()
 		val call = launch(Dispatchers.Default) {
@@ -195,7 +195,7 @@ internal class SuspendingCallTests {
 	}
 
 	@Test
-	fun nothingIsLeftLockedHoweverCancellationAndGrantMeet() = with { payments, context ->
+	fun noLockLeaksWhenCancellationRacesWithGrant() = with { payments, context ->
 		for (i in 0 until 300) {
 			val call = launch(Dispatchers.Default) { payments.pay(Order("1")) { awaitCancellation() } }
 			repeat(i * 20) { Thread.onSpinWait() }

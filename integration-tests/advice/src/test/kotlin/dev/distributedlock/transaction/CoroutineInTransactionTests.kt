@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionTemplate
 internal class CoroutineInTransactionTests {
 
 	@Test
-	fun lockThatWouldBeReleasedBeforeTheCommitIsRefused() = with { payments, transaction ->
+	fun lockThatWouldBeReleasedBeforeTheCommitIsRejected() = with { payments, transaction ->
 		transaction.executeWithoutResult {
 			assertThatExceptionOfType(IllegalTransactionStateException::class.java)
 				.isThrownBy { runBlocking { payments.pay("a") } }
@@ -36,14 +36,14 @@ internal class CoroutineInTransactionTests {
 	}
 
 	@Test
-	fun functionThatRunsOutsideOfTheTransactionIsAccepted() = with { payments, transaction ->
+	fun functionThatRunsOutsideTheTransactionIsAccepted() = with { payments, transaction ->
 		transaction.executeWithoutResult { runBlocking(Dispatchers.IO) { payments.pay("a") } }
 		assertThat(payments.payers()).containsExactly("a")
 	}
 
 	/** Nothing is written that the next holder could miss. */
 	@Test
-	fun transactionThatOnlyReadsIsAccepted() = with { payments, transaction ->
+	fun readOnlyTransactionIsAccepted() = with { payments, transaction ->
 		transaction.isReadOnly = true
 		transaction.executeWithoutResult {
 			assertThat(runBlocking { payments.lines("a").toList() }).containsExactly("a")

@@ -71,7 +71,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void staleWriteIsRefusedByTheGuard() {
+	void staleWriteIsRejectedByTheGuard() {
 		this.stock.inTransaction(() -> {
 			this.guard.check(token(8));
 			this.stock.write(99);
@@ -87,7 +87,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void sameTokenWritesAsOftenAsItLikes() {
+	void sameTokenCanWriteRepeatedly() {
 		this.stock.inTransaction(() -> {
 			this.guard.check(token(7));
 			this.guard.check(token(7));
@@ -111,7 +111,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void checkOutsideOfATransactionIsRefused() {
+	void checkOutsideATransactionIsRejected() {
 		assertThatIllegalStateException().isThrownBy(() -> this.guard.check(token(7)))
 			.withMessageContaining("in the transaction that performs the write");
 	}
@@ -121,7 +121,7 @@ abstract class JdbcFencingGuardContract {
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void checkInATransactionOfAnotherDataSourceIsRefused(boolean autoCommit) {
+	void checkInATransactionOfAnotherDataSourceIsRejected(boolean autoCommit) {
 		try (HikariDataSource other = connect()) {
 			other.setAutoCommit(autoCommit);
 			JdbcFencingGuard elsewhere = new JdbcFencingGuard(other);
@@ -160,7 +160,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void successorWaitsForTheTransactionOfTheHolderBefore() throws Exception {
+	void successorWaitsForThePreviousHoldersTransaction() throws Exception {
 		this.stock.inTransaction(() -> this.guard.check(token(6)));
 		theSecondOfTwoTransactionsWaits();
 	}
@@ -191,7 +191,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void staleHolderThatWaitedForItsSuccessorIsRefused() throws Exception {
+	void staleHolderThatWaitedForItsSuccessorIsRejected() throws Exception {
 		CountDownLatch checked = new CountDownLatch(1);
 		CountDownLatch goOn = new CountDownLatch(1);
 		CompletableFuture<Void> successor = CompletableFuture.runAsync(() -> this.stock.inTransaction(() -> {
@@ -219,7 +219,7 @@ abstract class JdbcFencingGuardContract {
 	@ParameterizedTest
 	@ValueSource(ints = { TransactionDefinition.ISOLATION_READ_COMMITTED,
 			TransactionDefinition.ISOLATION_REPEATABLE_READ, TransactionDefinition.ISOLATION_SERIALIZABLE })
-	void committedTokensOnlyRise(int isolation) {
+	void committedTokensOnlyIncrease(int isolation) {
 		this.stock.transaction().setIsolationLevel(isolation);
 		AtomicInteger committed = new AtomicInteger();
 		List<CompletableFuture<Void>> writers = IntStream.range(0, 16)
@@ -258,7 +258,7 @@ abstract class JdbcFencingGuardContract {
 	}
 
 	@Test
-	void columnOfTheRowItselfRefusesAStaleWrite() {
+	void columnOfTheRowItselfRejectsAStaleWrite() {
 		this.stock.jdbc().sql("alter table stock add column fence bigint default 0 not null").update();
 		String statement = "update stock set remaining = ?, fence = ? where fence <= ?";
 		token(8).ensureWritten(this.stock.jdbc().sql(statement).params(99, 8, 8).update());
