@@ -164,7 +164,7 @@ class LockKeyTests {
 				}).getClass(), "proxy"), Arguments.of(new TestingAuthenticationToken("sam", "secret"), "name"));
 	}
 
-	/** Java 19 changed the text of many such numbers. */
+	/** Java 19 changed the string form of many such numbers. */
 	@Test
 	void floatingPointNumbersAreTheSameOnAllJavaVersions() {
 		assertThat(LockKey.of("orders", 1234567890123456789.0).value()).isEqualTo("orders:1234567890123456800");

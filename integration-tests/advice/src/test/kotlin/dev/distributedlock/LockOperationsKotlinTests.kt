@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test
 import java.io.IOException
 import java.util.Optional
 
-/** That this compiles is the most of it: Kotlin can infer no type of an exception. */
+/** The main point is that this compiles: Kotlin cannot infer an exception type. */
 class LockOperationsKotlinTests {
 
 	private val request = LockRequest.of("orders", 42)

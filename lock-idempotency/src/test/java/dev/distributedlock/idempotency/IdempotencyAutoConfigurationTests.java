@@ -46,7 +46,7 @@ class IdempotencyAutoConfigurationTests {
 		.withUserConfiguration(Application.class)
 		.withPropertyValues("distributed-lock.store=none", "spring.datasource.generate-unique-name=true");
 
-	/** On a class path that really lacks them. */
+	/** On a classpath that really lacks them. */
 	@Test
 	void applicationNeedsNeitherMetersNorSecurityNorWeb() throws Exception {
 		List<URL> urls = new ArrayList<>();
@@ -94,7 +94,7 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	/**
-	 * Its caller could catch the exception of a payment, and commit without the answer.
+	 * Its caller could catch the exception of a payment, and commit without the result.
 	 */
 	@Test
 	void methodWithoutATransactionOfItsOwnFailsAtStartup() {
@@ -126,7 +126,7 @@ class IdempotencyAutoConfigurationTests {
 		refuses(Submission.class, "Submission.pay", "submit() calls pay", "another bean");
 	}
 
-	/** The switch is about the store, and answers are in the database. */
+	/** The switch is about the store, and results are in the database. */
 	@Test
 	void methodsRunOnceEvenWithoutTheStoreForLocks() {
 		this.runner.withBean(Counter.class).withPropertyValues("distributed-lock.enabled=false").run((context) -> {
@@ -184,7 +184,7 @@ class IdempotencyAutoConfigurationTests {
 		});
 	}
 
-	/** The work would be committed, and its answer perhaps not. */
+	/** The work would be committed, and its result perhaps not. */
 	@Test
 	void transactionOfAnotherDataSourceIsRejected() {
 		this.runner.withBean(Billing.class)

@@ -294,7 +294,7 @@ class IdempotencyIntegrationTests {
 			pause.await();
 			cut(connections);
 			this.course.meanwhile = () -> null;
-			// A call of the same instance asks the database when its wait time ends.
+			// A call of the same instance tries the database when its wait time ends.
 			Awaitility.await("the end of the session")
 				.ignoreException(LockBusyException.class)
 				.until(() -> this.payments.payOnline(payment.order(), payment).run() == 2);
@@ -369,12 +369,12 @@ class IdempotencyIntegrationTests {
 			payTwiceInASnapshot(payment, run);
 			assertThat(paid(payment)).isEqualTo(run);
 			assertThat(this.payments.payBySnapshot(payment).run()).isEqualTo(run);
-			// The next snapshot contains this answer, and not the one that replaces it.
+			// The next snapshot contains this result, and not the one that replaces it.
 			expireAll();
 		}
 	}
 
-	/** Its own statements may fail before that for the answer. */
+	/** Its own statements may fail before the one that stores the result. */
 	@Test
 	void callThatTheDatabaseRollsBackCanBeRetried() throws Exception {
 		assumeTrue(this.database != Database.H2, "Its snapshot of a table begins when that table is read");

@@ -153,13 +153,13 @@ class RequestDigestsTests {
 			.withMessageContainingAll("RequestDigestsTests.pay", "pass values");
 	}
 
-	/** Else, a guess of a card number could be checked with what the table contains. */
+	/** Otherwise, a guess of a card number could be checked with what the table contains. */
 	@Test
 	void digestsOfEqualArgumentsDifferByKey() {
 		assertThat(request("4111")).isNotEqualTo(RequestDigests.of(method("pay", 1), "8", new Object[] { "4111" }));
 	}
 
-	/** Annotations for responses have no say. */
+	/** Annotations for responses are ignored. */
 	@Test
 	void requestsContainWhatResponsesHide() {
 		assertDiffer(new Masked("4111"), new Masked("4222"));
@@ -312,7 +312,7 @@ class RequestDigestsTests {
 
 	/**
 	 * The order of these collections differs between JVMs. If this test must be changed,
-	 * requests that are repeated during an upgrade are refused: say so in the changelog.
+	 * requests that are repeated during an upgrade are rejected: say so in the changelog.
 	 */
 	@Test
 	void digestsAreTheSameInEveryJvm() {

@@ -47,7 +47,7 @@ class ResultJsonTests {
 
 	private final ResultJson json = new ResultJson(JsonMapper.shared());
 
-	/** Else all properties of an older answer would be missing. */
+	/** Otherwise, all properties of an older result would be missing. */
 	@Test
 	void resultIsReadEvenWhenResponsesNameTheirPropertiesDifferently() {
 		ResultJson later = new ResultJson(
@@ -57,7 +57,7 @@ class ResultJsonTests {
 		assertThat(later.read(method, this.json.write(method, receipt))).isEqualTo(receipt);
 	}
 
-	/** An older or newer version of the application has written the answer. */
+	/** An older or newer version of the application has written the result. */
 	@Test
 	void resultIsReadEvenWhenPropertiesWereAddedOrRemoved() {
 		String old = this.json.write(returning(Receipt.class), new Receipt(42));
@@ -74,7 +74,7 @@ class ResultJsonTests {
 		assertThat(this.json.read(method, this.json.write(method, shapes))).isEqualTo(shapes);
 	}
 
-	/** A client would take what is missing for the result. */
+	/** A client would mistake the incomplete copy for the result. */
 	@Test
 	void resultWithOtherNamesIsRejected() {
 		String old = this.json.write(returning(Receipt.class), new Receipt(42));

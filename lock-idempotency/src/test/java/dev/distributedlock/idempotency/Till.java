@@ -56,7 +56,7 @@ class Till {
 	record Drawing(Shape shape) {
 	}
 
-	/** What tests know and decide of calls. */
+	/** Lets tests observe and control calls. */
 	static final class Course {
 
 		final AtomicInteger runs = new AtomicInteger();
@@ -148,7 +148,7 @@ class Till {
 			return new Drawing(new Circle(3));
 		}
 
-		/** Not even the exception for a large answer may be followed by a commit. */
+		/** Not even the exception for a large result may be followed by a commit. */
 		@Transactional(noRollbackFor = IllegalStateException.class)
 		@Idempotent(name = "large", key = "#id")
 		public String large(String id, int characters) throws Exception {

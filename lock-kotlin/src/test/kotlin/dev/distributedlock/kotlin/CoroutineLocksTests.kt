@@ -246,7 +246,7 @@ internal class CoroutineLocksTests {
 		Unit
 	}
 
-	/** The grant is there, and the coroutine is cancelled before it has run on. */
+	/** The lock is granted, but the coroutine is canceled before it resumes. */
 	@Test
 	fun lateGrantIsReleased() = runBlocking {
 		val grant = CompletableFuture<LockLease>()

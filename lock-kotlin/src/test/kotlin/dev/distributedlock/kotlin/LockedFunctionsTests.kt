@@ -21,7 +21,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner
 import java.lang.reflect.Proxy
 import java.time.Duration
 
-/** Locks by hand and by annotation, in one coroutine. */
+/** Programmatic and annotated locks, in one coroutine. */
 internal class LockedFunctionsTests {
 
 	open class Payments(private val locks: LockRegistry) {

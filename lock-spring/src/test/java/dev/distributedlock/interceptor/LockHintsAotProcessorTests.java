@@ -61,7 +61,7 @@ class LockHintsAotProcessorTests {
 		assertReadable(hints(GenericImplementation.class), Order.class, "id");
 	}
 
-	/** Start-up inspects the components, since each of them must be fit for a key. */
+	/** Startup inspects the components, since each of them must be fit for a key. */
 	@Test
 	void componentsOfRecordsThatAreKeysAreReadable() {
 		assertReadable(hints(WholeRecord.class), Address.class, "zip");
@@ -84,7 +84,7 @@ class LockHintsAotProcessorTests {
 	}
 
 	private static DefaultGenerationContext generation() {
-		// The type of its first argument has another name since Spring Framework 7.1.
+		// The type of its first argument has a different name since Spring Framework 7.1.
 		Constructor<?> context = Stream.of(DefaultGenerationContext.class.getConstructors())
 			.filter((constructor) -> constructor.getParameterCount() == 2)
 			.findFirst()

@@ -336,7 +336,7 @@ class LockSequenceTests {
 		return new LockSequence(new Registry(acquisition), List.of(A, B, C)).acquireForCall(Runnable::run);
 	}
 
-	/** Makes the future throw that runs an action, because it asks for this text. */
+	/** Makes the future that runs an action throw, because it asks for this string. */
 	private static final class Unprintable extends RuntimeException {
 
 		private static final long serialVersionUID = 1L;
@@ -363,7 +363,7 @@ class LockSequenceTests {
 
 	}
 
-	/** The end of a lease that makes the end of all throw, as a lack of memory does. */
+	/** A lease completion that makes the combined completion throw, as running out of memory does. */
 	private static final class Nowhere extends CompletableFuture<Void> {
 
 		@Override
@@ -384,7 +384,7 @@ class LockSequenceTests {
 
 	}
 
-	/** A failure for whose description there is no memory. */
+	/** A failure whose description runs out of memory. */
 	private static final class Undescribed extends CompletableFuture<Void> {
 
 		Undescribed() {

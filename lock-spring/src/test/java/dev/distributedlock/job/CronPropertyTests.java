@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Property tests over generated cron expressions and time zones. Most schedules begin
- * shortly before a change of daylight saving time. Set {@code test.cron.seeds} for more
+ * shortly before a daylight saving time change. Set {@code test.cron.seeds} for more
  * of them.
  */
 class CronPropertyTests {

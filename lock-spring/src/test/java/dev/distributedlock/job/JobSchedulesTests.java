@@ -43,8 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the time until which a job keeps its lock, and for attempts while the store
- * is away.
+ * Tests for the time until which a job keeps its lock, and for attempts while the store is unavailable.
  */
 class JobSchedulesTests {
 
@@ -200,7 +199,7 @@ class JobSchedulesTests {
 		return new CronTask(NOTHING, new CronTrigger(expression, ZoneId.of("UTC")));
 	}
 
-	/** A store that fails, while its clock goes on with each attempt. */
+	/** A store that fails, while its clock advances with each attempt. */
 	private static final class Away implements Function<LockRequest, LeaseGroup> {
 
 		private final Duration timeout;

@@ -46,8 +46,8 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that locks are renewed whatever code of the application blocks: listeners,
- * meters, observations and appenders of the log.
+ * Tests that locks are renewed no matter which application code blocks: listeners,
+ * meters, observations and log appenders.
  */
 @Tag("merge")
 class BlockedCodeTests {

@@ -207,7 +207,7 @@ class TransactionCallbacksTests {
 		assertThat(free("a")).isFalse();
 	}
 
-	/** As with JTA, after the time of the transaction is over. */
+	/** As with JTA, after the transaction has timed out. */
 	@Test
 	void leaseOfNoThreadIsDetachedEvenIfAnotherThreadEndsTheTransaction() {
 		SpringLockTransactions transactions = new SpringLockTransactions(new LossCheck());

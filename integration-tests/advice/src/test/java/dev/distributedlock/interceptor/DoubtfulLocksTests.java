@@ -12,7 +12,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the start-up warnings about locks that work, but probably not as intended.
+ * Tests for the startup warnings about locks that work, but probably not as intended.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class DoubtfulLocksTests {

@@ -21,7 +21,7 @@ import org.springframework.core.NestedExceptionUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for applications on class paths that really lack Kotlin libraries.
+ * Tests for applications on classpaths that really lack Kotlin libraries.
  */
 @Tag("merge")
 class KotlinLibrariesTests {
@@ -66,7 +66,7 @@ class KotlinLibrariesTests {
 		return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
 	}
 
-	/** Runs within the class path under test. */
+	/** Runs within the classpath under test. */
 	static final class Application {
 
 		private Application() {

@@ -53,7 +53,7 @@ class LockIdentityTests {
 		});
 	}
 
-	/** The class of the expression has another name on each instance. */
+	/** The class of the expression has a different name on each instance. */
 	@Test
 	void lambdaExpressionHasTheLockOfItsInterface() {
 		LockedBeans.context().withBean(Job.class, () -> () -> {

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the checks of key declarations at start-up, based on declared types: errors,
+ * Tests for the checks of key declarations at startup, based on declared types: errors,
  * warnings, and valid declarations.
  */
 @ExtendWith(OutputCaptureExtension.class)

@@ -177,7 +177,7 @@ class LockKeyExpressionTests {
 		});
 	}
 
-	/** The lower case of I is another letter in Turkish. */
+	/** The lower case of I is a different letter in Turkish. */
 	@Test
 	void caseConversionDoesNotDependOnTheLocale() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {

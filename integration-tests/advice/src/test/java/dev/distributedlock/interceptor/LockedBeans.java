@@ -30,7 +30,7 @@ final class LockedBeans {
 					AutoConfigurations.of(DistributedLockAopAutoConfiguration.class, AopAutoConfiguration.class));
 	}
 
-	/** Returns a context with the real engine and the store in memory. */
+	/** Returns a context with the real engine and the in-memory store. */
 	static ApplicationContextRunner engine() {
 		return new ApplicationContextRunner()
 			.withPropertyValues("distributed-lock.store=in-memory", "distributed-lock.shutdown-timeout=100ms")

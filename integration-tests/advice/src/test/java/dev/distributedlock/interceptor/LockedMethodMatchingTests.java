@@ -149,7 +149,7 @@ class LockedMethodMatchingTests {
 		});
 	}
 
-	/** As code does that works with any repository. */
+	/** Like generic code that works with any repository. */
 	@ParameterizedTest
 	@MethodSource("proxies")
 	void productOfFactoryBeanThatIsCalledThroughAGenericInterface(ApplicationContextRunner runner) {

@@ -28,7 +28,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the threads and the context in which methods run that return a stage.
+ * Tests for the threads and the context of methods that return a stage.
  */
 class MethodThreadsTests {
 

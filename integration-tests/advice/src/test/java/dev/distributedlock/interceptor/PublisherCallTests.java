@@ -168,7 +168,7 @@ class PublisherCallTests {
 		});
 	}
 
-	/** Such a caller may be a browser that is closed, or a time-out. */
+	/** Such a caller may be a browser that is closed, or a timeout. */
 	@Test
 	void monoEndsUnderItsLockOnAnyThreadAfterItsCallerHasLeft() {
 		with((payments, context) -> {

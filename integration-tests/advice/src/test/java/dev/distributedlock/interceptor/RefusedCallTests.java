@@ -112,7 +112,7 @@ class RefusedCallTests {
 			assertThat(orders.retried()).isEqualTo("third");
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "BODY", "UNLOCK",
 					"LOCK", "BODY", "UNLOCK", "LOCK", "BODY", "UNLOCK");
-			// The back-off is 60 ms. If it happened under the lock, it would come before
+			// The backoff is 60 ms. If it happened under the lock, it would come before
 			// the UNLOCK.
 			assertThat(orders.pauses()).hasSize(2).allMatch((millis) -> millis >= 50);
 		});

@@ -62,7 +62,7 @@ class ScheduledLockTests {
 		});
 	}
 
-	/** An instance could not ask before, and the store was away when the run ended. */
+	/** An instance could not ask before, and the store was unavailable when the run ended. */
 	@Test
 	void lockIsKeptUntilTheNextTimeFromTheBeginningOfTheRun() {
 		this.runner.run((context) -> {
@@ -72,7 +72,7 @@ class ScheduledLockTests {
 		});
 	}
 
-	/** The run of the last time has ended, and its lock is free for the next one. */
+	/** The previous run has ended, and its lock is free for the next one. */
 	@Test
 	void runWhoseLockIsGrantedShortlyBeforeTheNextTimeIsSkipped(CapturedOutput output) {
 		this.runner.withUserConfiguration(SlowStore.class).run((context) -> {
@@ -144,7 +144,7 @@ class ScheduledLockTests {
 
 	}
 
-	/** A store that answers after 30 seconds. */
+	/** A store that responds after 30 seconds. */
 	@Configuration(proxyBeanMethods = false)
 	static class SlowStore implements LockTransactions {
 

@@ -13,7 +13,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the reports that an application logs at start-up.
+ * Tests for the reports that an application logs at startup.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StartupReportsTests {

@@ -24,7 +24,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a lock which its store does not support prevents the start. Other stores do
+ * Tests that a lock which its store does not support fails at startup. Other stores do
  * not matter.
  */
 class StoreSupportCheckTests {

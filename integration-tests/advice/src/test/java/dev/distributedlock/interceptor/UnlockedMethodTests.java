@@ -39,8 +39,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for annotated methods that might run without their lock. Each case results in a
- * lock, a refusal to start, or a report. {@link LockedMethodMatchingTests} and
- * {@code InvalidLockDeclarationTests} cover the usual cases.
+ * lock, a startup failure, or a report. {@link LockedMethodMatchingTests} and
+ * {@code InvalidLockDeclarationTests} cover the common cases.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnlockedMethodTests {

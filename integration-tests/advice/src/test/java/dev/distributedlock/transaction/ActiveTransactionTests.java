@@ -31,8 +31,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for locks that are acquired while a transaction is active, and held until it is
- * over.
+ * Tests for locks that are acquired while a transaction is active, and held until it ends.
  */
 class ActiveTransactionTests {
 
@@ -229,7 +228,7 @@ class ActiveTransactionTests {
 				assertThat(early.join()).isEqualTo("done");
 				assertThat(payments.database().locked("payments", "early")).isTrue();
 				payments.pay("late");
-				// Re-entrant, since the transaction still holds the lock.
+				// Reentrant, since the transaction still holds the lock.
 				payments.stage("late", work);
 			});
 			assertThat(payments.database().locked("payments", "early")).isFalse();

@@ -108,7 +108,7 @@ class CommitCheckTests {
 		this.runner.withPropertyValues("distributed-lock.defaults.lease-time=2s").run((context) -> {
 			assertThatExceptionOfType(LockLostException.class)
 				.isThrownBy(() -> context.getBean(Ledger.class).inTheMiddle())
-				// Whoever repeats the call would write the first one again.
+				// A caller that retries would write the first one again.
 				.matches(LockLostException::workMayHaveTakenEffect);
 			// The first of the two was committed before the loss.
 			assertThat(context.getBean(Database.class).payers()).containsExactly("before");

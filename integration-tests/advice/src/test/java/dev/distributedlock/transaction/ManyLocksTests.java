@@ -166,7 +166,7 @@ class ManyLocksTests {
 			.sum();
 	}
 
-	/** Answers on another thread, so that its callers wait, as for a real server. */
+	/** Responds on another thread, so that its callers wait, as for a real server. */
 	static class RemoteStore extends DelegatingLockStore {
 
 		private final Executor responses = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,

@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for locks that are acquired while a reactive transaction is active, and held
- * until it is over, on a real database.
+ * until it ends, on a real database.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class ReactiveTransactionTests {
@@ -119,7 +119,7 @@ class ReactiveTransactionTests {
 				.as(transaction::transactional)
 				.blockFirst(SOON);
 			assertThat(first).isEqualTo("paid");
-			// The rollback of a cancelled subscription cannot be awaited.
+			// The rollback of a canceled subscription cannot be awaited.
 			Awaitility.await().untilAsserted(() -> assertThat(database.held()).isZero());
 		});
 	}

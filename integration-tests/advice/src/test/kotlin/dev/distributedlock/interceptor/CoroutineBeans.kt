@@ -13,7 +13,7 @@ internal fun with(test: suspend CoroutineScope.(CoroutinePayments, ApplicationCo
 	LockedBeans.engine()
 		.withPropertyValues("distributed-lock.locks.lost.lease-time=50ms", "distributed-lock.locks.lost.renew=false",
 			"distributed-lock.shutdown-timeout=10ms",
-			// The renewal after a third of it finds out that a lock was taken away.
+			// The renewal after a third of this time detects that a lock was taken away.
 			"distributed-lock.defaults.lease-time=9s")
 		.withBean(CoroutinePayments::class.java)
 		.run { context ->

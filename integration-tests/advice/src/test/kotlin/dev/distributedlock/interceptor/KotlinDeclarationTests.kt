@@ -20,7 +20,7 @@ import reactor.core.publisher.Mono
 import java.util.Optional
 
 /**
- * What stops the start of an application in Kotlin, and what does not.
+ * Which Kotlin declarations fail at startup, and which do not.
  */
 @ExtendWith(OutputCaptureExtension::class)
 internal class KotlinDeclarationTests {

@@ -9,7 +9,7 @@ import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
 
 /**
- * Keys and names of Kotlin, where the compiler gives members another name and values another type.
+ * Keys and names in Kotlin, where the compiler renames members and changes the types of values.
  */
 internal class KotlinKeyTests {
 

@@ -28,7 +28,7 @@ import java.io.IOException
 import java.util.concurrent.CountDownLatch
 
 /**
- * Suspending functions, as the compiler of Kotlin writes them, on the real engine.
+ * Suspending functions, as the Kotlin compiler generates them, on the real engine.
  */
 internal class SuspendingCallTests {
 
