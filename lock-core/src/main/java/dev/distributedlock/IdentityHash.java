@@ -1,7 +1,12 @@
 package dev.distributedlock;
 
-/** Detects the output of {@link Object#toString()}, such as {@code com.example.Item@1b2c3d}, in a string. Such a string differs from object to object. */
-// Matches the pattern and does not look up the class, because names in a caller's string must
+/**
+ * Detects the output of {@link Object#toString()}, such as
+ * {@code com.example.Item@1b2c3d}, in a string. Such a string differs from object to
+ * object.
+ */
+// Matches the pattern and does not look up the class, because names in a caller's string
+// must
 // not trigger class loading. Addresses such as pat.Lee@cafe.example continue after the
 // digits, and pat.Lee@cafe has too few digits.
 final class IdentityHash {
@@ -29,7 +34,10 @@ final class IdentityHash {
 		return false;
 	}
 
-	/** Returns the index after the last digit of a hash, or a negative value if there is no hash. */
+	/**
+	 * Returns the index after the last digit of a hash, or a negative value if there is
+	 * no hash.
+	 */
 	private static int endOfHash(String text, int start) {
 		int end = start;
 		while (end < text.length() && isDigit(text.charAt(end))) {

@@ -12,7 +12,11 @@ import java.util.OptionalLong;
 
 import org.jspecify.annotations.Nullable;
 
-/** Converts a value to its string form in a key. Equal values yield equal strings on all instances; values that cannot guarantee this are rejected. Messages contain the type of the value, never the value itself. */
+/**
+ * Converts a value to its string form in a key. Equal values yield equal strings on all
+ * instances; values that cannot guarantee this are rejected. Messages contain the type of
+ * the value, never the value itself.
+ */
 final class KeyPart {
 
 	/** Decimal numbers with more digits exceed the maximum key length. */
@@ -33,7 +37,9 @@ final class KeyPart {
 		return text;
 	}
 
-	/** Unwraps a container, whose own string form would differ from that of its content. */
+	/**
+	 * Unwraps a container, whose own string form would differ from that of its content.
+	 */
 	private static @Nullable Object content(@Nullable Object part) {
 		Object value = part;
 		while (value != null && !(value instanceof String || value instanceof Long)) {
@@ -103,7 +109,8 @@ final class KeyPart {
 	}
 
 	// Some JSON parsers read every number as a Double, so that the id 42 arrives as 42.0.
-	// The string form of a Double depends on the Java version, but its shortest decimal does
+	// The string form of a Double depends on the Java version, but its shortest decimal
+	// does
 	// not.
 	private static String floating(Number number) {
 		if (!Double.isFinite(number.doubleValue())) {

@@ -22,7 +22,10 @@ final class KeyPartType {
 
 	};
 
-	/** Cache for JDK types. A {@link ClassValue} would stay attached to these classes after the application is undeployed, and leak the class loader of this class. */
+	/**
+	 * Cache for JDK types. A {@link ClassValue} would stay attached to these classes
+	 * after the application is undeployed, and leak the class loader of this class.
+	 */
 	private static final Map<Class<?>, KeyPartType> JDK_TYPES = new ConcurrentHashMap<>();
 
 	private final Class<?> type;
@@ -50,7 +53,10 @@ final class KeyPartType {
 		return known;
 	}
 
-	/** Returns the reason why no instance of this class or its subclasses can be a key part. */
+	/**
+	 * Returns the reason why no instance of this class or its subclasses can be a key
+	 * part.
+	 */
 	@Nullable String refusal() {
 		return (this.refusal == null && Modifier.isFinal(this.type.getModifiers())) ? refusalOfInstances()
 				: this.refusal;

@@ -14,19 +14,20 @@ import org.jspecify.annotations.Nullable;
  * A key is a list of parts. Each part is escaped ({@code % : { }} and control characters
  * become {@code %XX}) and the parts are joined with {@code ':'}, so that different lists
  * of parts always give different keys: {@code of("a:b", "c")} and {@code of("a", "b:c")}
- * differ. Strings are compared literally: case-sensitive and without Unicode normalization.
+ * differ. Strings are compared literally: case-sensitive and without Unicode
+ * normalization.
  * <p>
- * A part is a string, a number, an enum constant (its name), {@code byte[]} (hexadecimal),
- * {@code char[]}, or another value with a meaningful {@code toString()}. An
- * {@link Optional} and a Kotlin value class are replaced by their content, and a key by
- * its parts. Numbers that are equal by {@link java.math.BigDecimal#compareTo} give the
+ * A part is a string, a number, an enum constant (its name), {@code byte[]}
+ * (hexadecimal), {@code char[]}, or another value with a meaningful {@code toString()}.
+ * An {@link Optional} and a Kotlin value class are replaced by their content, and a key
+ * by its parts. Numbers that are equal by {@link java.math.BigDecimal#compareTo} give the
  * same part: {@code 1.0} equals {@code 1}.
  * <p>
  * Values that cannot identify a lock are rejected with {@link InvalidLockKeyException}
- * before any I/O: {@code null}, blank strings, malformed UTF-16 (which several clients would
- * map to one key), keys longer than {@value #MAX_BYTES} bytes in UTF-8, collections and
- * arrays, objects whose string form contains an identity hash ({@code Item@1b2c3d}), and types
- * whose string form differs between instances of the application, such as
+ * before any I/O: {@code null}, blank strings, malformed UTF-16 (which several clients
+ * would map to one key), keys longer than {@value #MAX_BYTES} bytes in UTF-8, collections
+ * and arrays, objects whose string form contains an identity hash ({@code Item@1b2c3d}),
+ * and types whose string form differs between instances of the application, such as
  * {@link java.util.Date}.
  */
 public final class LockKey {
@@ -109,9 +110,9 @@ public final class LockKey {
 
 	/**
 	 * Returns whether this key starts with all parts of another key.
-	 *
 	 * @param first the key with the leading parts, such as a lock name
-	 * @return {@code true} if this key equals the given key or extends it with further parts
+	 * @return {@code true} if this key equals the given key or extends it with further
+	 * parts
 	 */
 	public boolean isWithin(LockKey first) {
 		return this.value.startsWith(first.value)

@@ -17,7 +17,8 @@ public enum LockKeyDisplay {
 	 * Shows a fingerprint such as {@code sha256/1b4f0e98}: the first four bytes of the
 	 * SHA-256 hash of the key's UTF-8 bytes. Operators can distinguish keys and check a
 	 * guess ({@code printf %s orders:42 | sha256sum}) without personal data in the
-	 * output. Anybody else can find a key by brute force, unless a {@linkplain #useSecret secret} is set.
+	 * output. Anybody else can find a key by brute force, unless a {@linkplain #useSecret
+	 * secret} is set.
 	 */
 	FINGERPRINT,
 
@@ -26,7 +27,10 @@ public enum LockKeyDisplay {
 
 	private static final int HASH_BYTES = 4;
 
-	/** Characters that can mislead the reader of a log: line breaks, invisible characters, and bidirectional control characters. */
+	/**
+	 * Characters that can mislead the reader of a log: line breaks, invisible characters,
+	 * and bidirectional control characters.
+	 */
 	private static final Pattern MISLEADING = Pattern.compile("[\\p{Cc}\\p{Cf}\\x{2028}\\x{2029}]");
 
 	// Static, because fingerprints must be equal wherever they are shown, even by code
@@ -34,8 +38,8 @@ public enum LockKeyDisplay {
 	private static volatile @Nullable Mac secret;
 
 	/**
-	 * Sets a secret for fingerprints, so that only those who know it can check guesses. Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
-	 *
+	 * Sets a secret for fingerprints, so that only those who know it can check guesses.
+	 * Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
 	 * @param text the secret, the same for all instances; {@code null} for none
 	 */
 	public static void useSecret(@Nullable String text) {
@@ -47,7 +51,6 @@ public enum LockKeyDisplay {
 
 	/**
 	 * Returns whether fingerprints are computed with a secret (HMAC).
-	 *
 	 * @return {@code true} if a secret is set
 	 */
 	public static boolean hasSecret() {

@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * <strong>Guarantee.</strong> While {@link #isValid()} is {@code true}, no other lease of
  * the same key is valid on any instance, provided that the store keeps its data and that
  * clock rates differ by no more than 1&nbsp;%. Validity is measured on this process's
- * monotonic clock from a moment before the store granted or renewed the lease, so the lease expires locally before it expires in the store.
+ * monotonic clock from a moment before the store granted or renewed the lease, so the
+ * lease expires locally before it expires in the store.
  * <p>
  * <strong>Not guaranteed.</strong> A thread can be paused (garbage collection, a stopped
  * process, a slow disk) after it called {@code isValid()} and before its next write takes
@@ -73,15 +74,18 @@ public interface LockLease extends AutoCloseable {
 	 * @throws IllegalArgumentException if the store does not support leases of that
 	 * length
 	 * @throws LockLostException if the lease was lost
-	 * @throws LockStoreException if the store did not respond; the lease is either unchanged or extended
+	 * @throws LockStoreException if the store did not respond; the lease is either
+	 * unchanged or extended
 	 * @throws IllegalStateException if it was closed
 	 */
 	void extend(Duration leaseTime);
 
 	/**
-	 * Registers a listener for the loss of this lease. A lease is lost when it expires without a successful renewal, when the store reports that this holder no
-	 * longer holds the lock, or when the registry is closed before the holder has
-	 * finished. The listener is called once, on a separate thread, so it may block. It is called immediately if the lease is already lost, and never after {@link #close()}.
+	 * Registers a listener for the loss of this lease. A lease is lost when it expires
+	 * without a successful renewal, when the store reports that this holder no longer
+	 * holds the lock, or when the registry is closed before the holder has finished. The
+	 * listener is called once, on a separate thread, so it may block. It is called
+	 * immediately if the lease is already lost, and never after {@link #close()}.
 	 * @param listener the listener
 	 */
 	void onLost(Consumer<LockLostEvent> listener);
@@ -111,11 +115,13 @@ public interface LockLease extends AutoCloseable {
 	}
 
 	/**
-	 * Keeps the lock held for at least the given time from now, even if this lease is closed earlier. Blocks for one round trip if the remaining lease is shorter.
-	 *
+	 * Keeps the lock held for at least the given time from now, even if this lease is
+	 * closed earlier. Blocks for one round trip if the remaining lease is shorter.
 	 * @param time the minimum time
 	 * @throws LockLostException if the lock is no longer held
-	 * @throws LockStoreException if the store did not confirm the time. Later renewals request it again; if this lease is closed before one succeeds, the lock is held only for the rest of its lease
+	 * @throws LockStoreException if the store did not confirm the time. Later renewals
+	 * request it again; if this lease is closed before one succeeds, the lock is held
+	 * only for the rest of its lease
 	 * @see LockRequest#holdAtLeast(Duration)
 	 */
 	default void holdAtLeast(Duration time) {
@@ -124,8 +130,9 @@ public interface LockLease extends AutoCloseable {
 
 	/**
 	 * Releases the lock, or ends this nested acquisition of it. Further calls have no
-	 * effect. An interrupt does not stop the release and the interrupt flag is preserved. If the store
-	 * cannot be reached, the release is retried in the background until the lease expires.
+	 * effect. An interrupt does not stop the release and the interrupt flag is preserved.
+	 * If the store cannot be reached, the release is retried in the background until the
+	 * lease expires.
 	 * @throws LockLostException if the lease was already lost: the work done under it may
 	 * have run in parallel with that of another holder
 	 */

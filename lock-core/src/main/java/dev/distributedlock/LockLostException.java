@@ -48,9 +48,9 @@ public class LockLostException extends DistributedLockException {
 	 * Returns whether the work protected by the lock may have taken effect. Check this
 	 * before retrying the work.
 	 * @return {@code false} if the body of the call did not run, or if the transaction in
-	 * which the loss was detected was rolled back; whether the body had effects outside of
-	 * that transaction is not known. {@code true} in all other cases: the work was done,
-	 * possibly in parallel with that of another holder, so verify the outcome
+	 * which the loss was detected was rolled back; whether the body had effects outside
+	 * of that transaction is not known. {@code true} in all other cases: the work was
+	 * done, possibly in parallel with that of another holder, so verify the outcome
 	 */
 	public boolean workMayHaveTakenEffect() {
 		return this.workMayHaveTakenEffect;

@@ -46,9 +46,11 @@ public interface LockMonitor {
 	Optional<LockHolder> findHolder(LockKey key);
 
 	/**
-	 * Queries the stores in use for the locks that any instance holds or waits for. Blocks for one round trip to each store. Stores that cannot list their locks are skipped, unless none can.
-	 *
-	 * @param within restricts the result to this key and the keys that start with its parts, such as all locks with one name; {@code null} for all locks
+	 * Queries the stores in use for the locks that any instance holds or waits for.
+	 * Blocks for one round trip to each store. Stores that cannot list their locks are
+	 * skipped, unless none can.
+	 * @param within restricts the result to this key and the keys that start with its
+	 * parts, such as all locks with one name; {@code null} for all locks
 	 * @param limit the maximum number of locks to return from each store
 	 * @return the locks by store name, in no particular order
 	 * @throws LockStoreException if a store does not respond
@@ -59,9 +61,10 @@ public interface LockMonitor {
 	}
 
 	/**
-	 * Queries the stores in use as {@link #stored(LockKey, int)} does, but skips stores that do not respond, provided that at least one does.
-	 *
-	 * @param within restricts the result to this key and the keys that start with its parts; {@code null} for all locks
+	 * Queries the stores in use as {@link #stored(LockKey, int)} does, but skips stores
+	 * that do not respond, provided that at least one does.
+	 * @param within restricts the result to this key and the keys that start with its
+	 * parts; {@code null} for all locks
 	 * @param limit the maximum number of locks to return from each store
 	 * @param silent receives the name and the failure of each store that does not respond
 	 * @return the locks by store name, in no particular order

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * the code has returned. If the code itself throws an exception, the caller always
  * receives that exception, with the loss added as a suppressed one.
  * <p>
- * <strong>Transactions.</strong> Start transactions inside the callback, so that they commit before the
- * lock is released. If a Spring transaction is already active, the {@code LockOperations} bean behaves like {@code @DistributedLock}: it holds the lock until that
- * transaction has completed, and not only until the code has returned. A
+ * <strong>Transactions.</strong> Start transactions inside the callback, so that they
+ * commit before the lock is released. If a Spring transaction is already active, the
+ * {@code LockOperations} bean behaves like {@code @DistributedLock}: it holds the lock
+ * until that transaction has completed, and not only until the code has returned. A
  * {@link LockRegistry} leaves this to its caller.
  */
 @SuppressWarnings({ "overloads", "FunctionalInterfaceClash" })
@@ -68,7 +69,8 @@ public interface LockOperations {
 
 	/**
 	 * Runs code under a lock. This form is for languages without checked exceptions, such
-	 * as Kotlin: <code>locks.execute(request) { lease -&gt; ... }</code>. Exceptions thrown by the code are propagated to the caller unchanged.
+	 * as Kotlin: <code>locks.execute(request) { lease -&gt; ... }</code>. Exceptions
+	 * thrown by the code are propagated to the caller unchanged.
 	 * @param <T> the type of the result
 	 * @param request what to lock
 	 * @param body the code

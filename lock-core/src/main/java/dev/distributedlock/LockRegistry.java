@@ -11,8 +11,9 @@ import dev.distributedlock.internal.LockSequence;
  * Grants distributed locks.
  * <p>
  * Acquisition is re-entrant within a call context: a thread that already holds a key gets
- * a nested lease with the same token, without a request to the store. The store is contacted only if the current lease is not renewed and the nested request asks for more time than remains. The
- * lock is released when the last lease of the grant is closed.
+ * a nested lease with the same token, without a request to the store. The store is
+ * contacted only if the current lease is not renewed and the nested request asks for more
+ * time than remains. The lock is released when the last lease of the grant is closed.
  * <p>
  * <strong>Mutual exclusion.</strong> Calls from different contexts exclude each other.
  * Nested calls under one outer lock share its grant and do not exclude each other, even
@@ -23,9 +24,12 @@ import dev.distributedlock.internal.LockSequence;
  * {@code acquireAsync} ignores what its thread has acquired and re-enters only attached
  * leases.
  * <p>
- * <strong>After a loss.</strong> Once an annotated method or a {@link LockOperations} call has lost a lock, nested acquisitions of that lock fail with a
+ * <strong>After a loss.</strong> Once an annotated method or a {@link LockOperations}
+ * call has lost a lock, nested acquisitions of that lock fail with a
  * {@link LockLostException} whose {@link LockLostException#workMayHaveTakenEffect()} is
- * {@code false}, because their body did not run. A lost lease that was acquired manually does not prevent a new acquisition, since it may have been forgotten; this is logged once if the lease is not closed soon.
+ * {@code false}, because their body did not run. A lost lease that was acquired manually
+ * does not prevent a new acquisition, since it may have been forgotten; this is logged
+ * once if the lease is not closed soon.
  * <p>
  * Threads of one instance that request the same key wait in one queue, first come, first
  * served, and only the first of them contacts the store. The order between instances is
@@ -65,10 +69,11 @@ public interface LockRegistry {
 	 * @throws LockShutdownException if the registry is closed, or is closed while waiting
 	 * @throws LockDeadlockException if the caller holds a shared lock and requests it
 	 * exclusively or with fewer holders, or if it was chosen to break a deadlock
-	 * @throws LockLostException if an enclosing annotated method or {@link LockOperations} call has lost this lock
+	 * @throws LockLostException if an enclosing annotated method or
+	 * {@link LockOperations} call has lost this lock
 	 * @throws UnsupportedOperationException if the store does not support the request
-	 * @throws IllegalArgumentException if the durations of the request, some of which may be configured,
-	 * contradict each other
+	 * @throws IllegalArgumentException if the durations of the request, some of which may
+	 * be configured, contradict each other
 	 */
 	LockLease acquire(LockRequest request);
 
@@ -95,9 +100,11 @@ public interface LockRegistry {
 	 * that the calling thread itself holds, unless that lease was attached to the thread.
 	 * <p>
 	 * Actions that depend on the stage may block. If the outcome is not known
-	 * immediately, they run on one of the library's threads. On Java 24 and later, each runs on its own virtual thread. On earlier versions, up to 128 run at a time and further ones are queued,
-	 * while their locks are held and renewed. Threads are added, at most 20 per second,
-	 * for as long as the queue makes no progress, so actions may wait for each other.
+	 * immediately, they run on one of the library's threads. On Java 24 and later, each
+	 * runs on its own virtual thread. On earlier versions, up to 128 run at a time and
+	 * further ones are queued, while their locks are held and renewed. Threads are added,
+	 * at most 20 per second, for as long as the queue makes no progress, so actions may
+	 * wait for each other.
 	 * @param request what to lock
 	 * @return a stage that completes with the lease, or with the exceptions of
 	 * {@link #acquire}
@@ -126,14 +133,16 @@ public interface LockRegistry {
 	}
 
 	/**
-	 * Acquires several locks, all or none. The call waits for locks in the same global order for all callers, regardless of the order of the requests, so that callers cannot
-	 * deadlock. A key that is requested more than once is acquired once. All wait times
-	 * count from the start of the call, so the call waits no longer than the longest of
-	 * them.
+	 * Acquires several locks, all or none. The call waits for locks in the same global
+	 * order for all callers, regardless of the order of the requests, so that callers
+	 * cannot deadlock. A key that is requested more than once is acquired once. All wait
+	 * times count from the start of the call, so the call waits no longer than the
+	 * longest of them.
 	 * <p>
-	 * Attempts for uncontended locks are sent to the store in one batch. If one lock is busy,
-	 * those after it are released before the call waits, and listeners are not notified
-	 * of them. A caller that does not wait may find such a lock busy in the meantime.
+	 * Attempts for uncontended locks are sent to the store in one batch. If one lock is
+	 * busy, those after it are released before the call waits, and listeners are not
+	 * notified of them. A caller that does not wait may find such a lock busy in the
+	 * meantime.
 	 *
 	 * <pre>{@code
 	 * try (LockLeases leases = locks.acquireAll(List.of(LockRequest.of("accounts", from), LockRequest.of("accounts", to)))) {

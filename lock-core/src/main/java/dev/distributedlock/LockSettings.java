@@ -67,8 +67,8 @@ public final class LockSettings {
 	}
 
 	/**
-	 * Returns the canonical form of a lock name, which is the same for all property sources. Environment variables preserve neither case nor separators.
-	 *
+	 * Returns the canonical form of a lock name, which is the same for all property
+	 * sources. Environment variables preserve neither case nor separators.
 	 * @param lockName the name of a lock
 	 * @return its letters and digits in lower case
 	 */

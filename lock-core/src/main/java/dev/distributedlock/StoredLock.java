@@ -9,7 +9,8 @@ import java.util.Objects;
  * @param key the lock
  * @param holders its holders, in the order of their grants; at most {@value #MAX_ENTRIES}
  * @param waiters the names of the waiting instances, in the order of the store's queue;
- * at most {@value #MAX_ENTRIES}. An instance appears once for all callers that share its local queue. Always empty if the store has no queue
+ * at most {@value #MAX_ENTRIES}. An instance appears once for all callers that share its
+ * local queue. Always empty if the store has no queue
  */
 public record StoredLock(LockKey key, List<LockHolder> holders, List<String> waiters) {
 

@@ -1,7 +1,8 @@
 package dev.distributedlock;
 
 /**
- * Thrown immediately when a lock is busy and too many callers in this instance are already waiting. The guarded code did not run.
+ * Thrown immediately when a lock is busy and too many callers in this instance are
+ * already waiting. The guarded code did not run.
  *
  * @see LockOptions#maxWaiting()
  */

@@ -36,8 +36,8 @@ import java.util.stream.BaseStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Types that override {@code toString()} but whose string form does not identify a value: it
- * differs between equal values, or between instances of the application.
+ * Types that override {@code toString()} but whose string form does not identify a value:
+ * it differs between equal values, or between instances of the application.
  */
 final class UnstableKeyTypes {
 

@@ -34,7 +34,8 @@ final class LockMessages {
 	}
 
 	/**
-	 * Returns a description of the holder that is safe to send to remote clients, to be appended to a sentence, or an empty string if the holder is not known.
+	 * Returns a description of the holder that is safe to send to remote clients, to be
+	 * appended to a sentence, or an empty string if the holder is not known.
 	 * @param here whether the holder is known to be in this instance
 	 */
 	static String held(@Nullable LockHolder holder, boolean here) {

@@ -164,7 +164,8 @@ public final class LockRegistryBuilder {
 
 	/**
 	 * Sets whether {@link LockLease#close()} returns before the store has confirmed the
-	 * release. The default is {@code false}. This saves a round trip. In exchange, the lock may still be held when other code sees that the work is done, and a loss just
+	 * release. The default is {@code false}. This saves a round trip. In exchange, the
+	 * lock may still be held when other code sees that the work is done, and a loss just
 	 * before the release is reported to listeners only.
 	 * @param asynchronousRelease whether to return early
 	 * @return this
@@ -175,7 +176,8 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets the tracer that records lock waits in the caller's trace. The default records nothing.
+	 * Sets the tracer that records lock waits in the caller's trace. The default records
+	 * nothing.
 	 * @param tracer the tracer
 	 * @return this
 	 */
@@ -186,8 +188,8 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Sets how deadlocks between locks are handled. The default is {@link DeadlockDetection#OFF}.
-	 *
+	 * Sets how deadlocks between locks are handled. The default is
+	 * {@link DeadlockDetection#OFF}.
 	 * @param mode the detection mode
 	 * @return this
 	 */
@@ -197,9 +199,10 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Limits the callers that wait while holding a pooled connection to half of the pool size, across all locks. Otherwise, callers that wait for
-	 * a busy lock could take all connections from calls that need no lock. Callers with
-	 * an explicit wait time or {@code maxWaiting} cause a warning instead.
+	 * Limits the callers that wait while holding a pooled connection to half of the pool
+	 * size, across all locks. Otherwise, callers that wait for a busy lock could take all
+	 * connections from calls that need no lock. Callers with an explicit wait time or
+	 * {@code maxWaiting} cause a warning instead.
 	 * @param heldPools returns the pool from which the current thread holds a connection,
 	 * {@code null} for none; called for each blocking acquisition
 	 * @return this

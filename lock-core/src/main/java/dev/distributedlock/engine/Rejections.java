@@ -142,7 +142,8 @@ final class Rejections {
 	/** Returns the exception for an extension beyond the store's maximum lease time. */
 	IllegalArgumentException leaseTooLong(Duration lease, Duration longest) {
 		return new IllegalArgumentException("'leaseTime' must be at most " + LockMessages.duration(longest)
-				+ ", the maximum lease time of the store '" + this.store + "', but was " + LockMessages.duration(lease));
+				+ ", the maximum lease time of the store '" + this.store + "', but was "
+				+ LockMessages.duration(lease));
 	}
 
 	/** Returns the rejection if the registry is closed. */

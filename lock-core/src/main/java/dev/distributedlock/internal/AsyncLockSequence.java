@@ -44,7 +44,10 @@ final class AsyncLockSequence {
 	/** What the caller holds until this sequence has ended. */
 	private final HeldLeases held;
 
-	/** Presized for all leases, because an allocation after a grant could run out of memory. */
+	/**
+	 * Presized for all leases, because an allocation after a grant could run out of
+	 * memory.
+	 */
 	private final List<LockLease> leases;
 
 	private final LeaseGroup acquired;
@@ -136,8 +139,8 @@ final class AsyncLockSequence {
 	}
 
 	/**
-	 * Cancels an attempt whose outcome nothing would process. A lease that it already has is
-	 * released with the others.
+	 * Cancels an attempt whose outcome nothing would process. A lease that it already has
+	 * is released with the others.
 	 */
 	private void giveUp(CompletableFuture<LockLease> attempt, Throwable cause) {
 		if (!attempt.completeExceptionally(cause) && !attempt.isCompletedExceptionally()) {
@@ -243,7 +246,8 @@ final class AsyncLockSequence {
 	}
 
 	/**
-	 * Releases all locks and continues. Continues even if the release runs out of memory, because the caller waits for the result.
+	 * Releases all locks and continues. Continues even if the release runs out of memory,
+	 * because the caller waits for the result.
 	 */
 	private void releaseUnused(Throwable cause, Runnable then) {
 		try {

@@ -115,7 +115,8 @@ public final class CallContext {
 	public static Scope attachAll(List<LockLease> leases) {
 		List<Scope> scopes = new ArrayList<>(leases.size());
 		Scope all = () -> {
-			// Closes the innermost scope first, because each scope restores the MDC of the enclosing one.
+			// Closes the innermost scope first, because each scope restores the MDC of
+			// the enclosing one.
 			for (int i = scopes.size() - 1; i >= 0; i--) {
 				scopes.get(i).close();
 			}
@@ -140,8 +141,9 @@ public final class CallContext {
 	/**
 	 * Specifies what an asynchronous call holds until the locks that it requests in this
 	 * scope are granted or rejected, as a coroutine does. Others may wait for these
-	 * leases, so the call can be part of a deadlock. Without this method, the call is excluded from deadlock detection: code
-	 * that starts asynchronous work may release its own locks before that work has begun.
+	 * leases, so the call can be part of a deadlock. Without this method, the call is
+	 * excluded from deadlock detection: code that starts asynchronous work may release
+	 * its own locks before that work has begun.
 	 * @param leases the leases, which replace those of an outer scope
 	 * @return a scope that must be closed by the current thread
 	 */

@@ -22,8 +22,9 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	}
 
 	/**
-	 * Returns a factory for threads that run potentially blocking code. They are virtual threads on Java 24 and later. In earlier versions, a virtual thread that blocks in a monitor can keep
-	 * all others from running.
+	 * Returns a factory for threads that run potentially blocking code. They are virtual
+	 * threads on Java 24 and later. In earlier versions, a virtual thread that blocks in
+	 * a monitor can keep all others from running.
 	 * @param name the name of the threads, to which their number is added
 	 * @return the factory
 	 */
@@ -58,7 +59,8 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	@Override
 	public Thread newThread(Runnable task) {
 		int number = this.count.incrementAndGet();
-		// Inherits no thread-locals, because a data source or a listener may choose the user or tenant
+		// Inherits no thread-locals, because a data source or a listener may choose the
+		// user or tenant
 		// from one.
 		Thread thread = new Thread(null, task, this.name.endsWith("-") ? this.name + number : this.name,
 				/* stackSize= */ 0, /* inheritThreadLocals= */ false);

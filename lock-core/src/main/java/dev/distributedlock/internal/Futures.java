@@ -41,8 +41,8 @@ public final class Futures {
 	/**
 	 * Waits for a future on a thread that may hold locks. On a thread of a
 	 * {@link ForkJoinPool}, {@link CompletableFuture#get(long, TimeUnit)} may run other
-	 * tasks meanwhile. Those tasks would be treated as holders of the waiting task's locks, or would wait for that task. This
-	 * method never runs other tasks.
+	 * tasks meanwhile. Those tasks would be treated as holders of the waiting task's
+	 * locks, or would wait for that task. This method never runs other tasks.
 	 * @param result what to wait for
 	 * @param nanos the maximum time in nanoseconds
 	 * @return {@code false} if the time passed without a result
@@ -55,7 +55,8 @@ public final class Futures {
 				ForkJoinPool.managedBlock(wait);
 			}
 			catch (RejectedExecutionException | InterruptedException | OutOfMemoryError ex) {
-				// The pool cannot compensate for this thread, because it is stopping or has
+				// The pool cannot compensate for this thread, because it is stopping or
+				// has
 				// reached its own or the system's thread limit.
 				wait.block();
 			}

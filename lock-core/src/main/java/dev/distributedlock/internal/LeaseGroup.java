@@ -151,7 +151,8 @@ public final class LeaseGroup implements LockLeases {
 			return (this.leases.size() > 1) ? CommandGroup.send(() -> endTogether(used)) : endTogether(used);
 		}
 		catch (Error ex) {
-			// Creating the futures may run out of memory. A lease can mark itself as closed without
+			// Creating the futures may run out of memory. A lease can mark itself as
+			// closed without
 			// allocating, and its registry then releases the lock.
 			for (int i = 0; i < this.leases.size(); i++) {
 				endQuietly(this.leases.get(i), used);
@@ -185,7 +186,8 @@ public final class LeaseGroup implements LockLeases {
 					first = firstWithOthers(ends);
 				}
 				finally {
-					// Completes the result even if adding the other failures runs out of memory, because the
+					// Completes the result even if adding the other failures runs out of
+					// memory, because the
 					// caller waits for it.
 					result.completeExceptionally(first);
 				}

@@ -27,7 +27,8 @@ public interface LockBatches {
 	 * batch are added; there may be none to add
 	 * @return {@code false} if nothing was sent, and the caller must acquire the next
 	 * lock itself
-	 * @throws LockStoreException if the store has failed, and another attempt is pointless
+	 * @throws LockStoreException if the store has failed, and another attempt is
+	 * pointless
 	 */
 	default boolean acquire(List<LockLease> leases) {
 		return false;

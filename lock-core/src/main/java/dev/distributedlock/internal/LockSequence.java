@@ -50,7 +50,10 @@ public final class LockSequence {
 	private static final Comparator<LockKey> BYTES = (one, other) -> Arrays
 		.compareUnsigned(one.value().getBytes(StandardCharsets.UTF_8), other.value().getBytes(StandardCharsets.UTF_8));
 
-	/** How long uncontended locks are still acquired after the longest wait time has elapsed: the time that the slowest stores may take for one response. */
+	/**
+	 * How long uncontended locks are still acquired after the longest wait time has
+	 * elapsed: the time that the slowest stores may take for one response.
+	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
 	private static final LockBatches.Factory NO_BATCHES = (sequence, held) -> LockBatches.NONE;
@@ -261,8 +264,8 @@ public final class LockSequence {
 	/**
 	 * Acquires all locks without blocking a thread. Re-enters leases that were attached
 	 * to the current thread, but not those that it has acquired.
-	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the
-	 * wait and releases the locks that were already granted
+	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the wait
+	 * and releases the locks that were already granted
 	 */
 	// The same future must be returned, because canceling it ends the wait.
 	@SuppressWarnings("unchecked")
@@ -279,8 +282,8 @@ public final class LockSequence {
 	 * thread.
 	 * @param user completes the future, and so runs the code that uses the locks; they
 	 * are valid at that moment
-	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the
-	 * wait and releases the locks that were already granted
+	 * @return a future with the outcome of {@link #acquire()}; canceling it ends the wait
+	 * and releases the locks that were already granted
 	 */
 	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
 		return new AsyncLockSequence(this, (lease) -> true, CallContext.heldWhileWaiting(), user).start();

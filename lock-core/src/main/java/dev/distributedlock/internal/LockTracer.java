@@ -24,7 +24,8 @@ public interface LockTracer {
 	 * Starts to record a wait. Neither this method nor its result may throw.
 	 * @param requests the locks of the call, at least one
 	 * @return receives the failure, or {@code null} if the locks were granted; it may be
-	 * called by any thread and more than once, and only the first call counts. The result is {@code null} if the caller is not traced
+	 * called by any thread and more than once, and only the first call counts. The result
+	 * is {@code null} if the caller is not traced
 	 */
 	@Nullable Consumer<@Nullable Throwable> start(List<LockRequest> requests);
 

@@ -27,7 +27,8 @@ public interface LockTransactions {
 	 * Called before a call on the current thread acquires locks.
 	 * @param call a description of the call, for messages
 	 * @param requests the locks that it will acquire
-	 * @param arguments the arguments of the call, which may have been read before the locks were acquired
+	 * @param arguments the arguments of the call, which may have been read before the
+	 * locks were acquired
 	 * @throws RuntimeException if the active transaction does not allow this
 	 */
 	default void beforeAcquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {

@@ -68,7 +68,8 @@ public final class RequestThreads {
 	}
 
 	/**
-	 * Counts a thread of this pool that holds a lock for which each caller sends its own request to the store.
+	 * Counts a thread of this pool that holds a lock for which each caller sends its own
+	 * request to the store.
 	 * @return the action to run once when the lock is released
 	 */
 	public Runnable hold() {

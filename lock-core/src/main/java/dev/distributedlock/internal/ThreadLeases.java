@@ -31,7 +31,8 @@ final class ThreadLeases {
 	/** Up to this number of leases, following the links is cheaper than an index. */
 	private static final int FEW = 8;
 
-	// Set to null when a thread has no leases, which is faster than removing the value after each
+	// Set to null when a thread has no leases, which is faster than removing the value
+	// after each
 	// lock.
 	private static final ThreadLocal<@Nullable ThreadLeases> CURRENT = new ThreadLocal<>();
 

@@ -7,8 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an acquisition that ends the span of its wait before it completes. If a dependent action ended the span, it could run after the caller's actions, and the span would then include
- * the work under the lock.
+ * The result of an acquisition that ends the span of its wait before it completes. If a
+ * dependent action ended the span, it could run after the caller's actions, and the span
+ * would then include the work under the lock.
  *
  * @param <T> the type of the result
  */

@@ -59,7 +59,10 @@ public final class LeaderElection implements AutoCloseable {
 
 	private final TimerThread thread;
 
-	/** Calls the {@linkplain LockLease#onLost loss listeners} of a leadership, which may end while an election listener is still running on the other thread. */
+	/**
+	 * Calls the {@linkplain LockLease#onLost loss listeners} of a leadership, which may
+	 * end while an election listener is still running on the other thread.
+	 */
 	private final TimerThread losses;
 
 	/** The lock of this instance's leadership, until its release has begun. */
@@ -87,7 +90,10 @@ public final class LeaderElection implements AutoCloseable {
 	/** The thread that closes this election. */
 	private volatile @Nullable Thread closing;
 
-	/** The clock reading until which the leader's calls may continue after closing has begun. */
+	/**
+	 * The clock reading until which the leader's calls may continue after closing has
+	 * begun.
+	 */
 	private volatile long closedBy;
 
 	/** Neither this election nor its registry was closed since the start. */
@@ -99,7 +105,8 @@ public final class LeaderElection implements AutoCloseable {
 	/**
 	 * Creates an election. Call {@link #start()} to take part in it.
 	 * @param registry grants the lock
-	 * @param name the name of the election and of its lock, whose options are configured under {@code distributed-lock.locks.<name>}
+	 * @param name the name of the election and of its lock, whose options are configured
+	 * under {@code distributed-lock.locks.<name>}
 	 */
 	public LeaderElection(LockRegistry registry, String name) {
 		this.registry = registry;
@@ -127,8 +134,10 @@ public final class LeaderElection implements AutoCloseable {
 	 * leadership ends, the lock is released after the listeners have returned, unless it
 	 * was lost. A listener that is added while this instance leads is notified as well.
 	 * <p>
-	 * A listener that keeps running for as long as this instance leads is not interrupted. It can detect the end of the leadership with {@link #isLeader()}, or with {@link LockLease#onLost} of
-	 * {@link LockContext#current()}. This instance cannot lead again until the listener returns.
+	 * A listener that keeps running for as long as this instance leads is not
+	 * interrupted. It can detect the end of the leadership with {@link #isLeader()}, or
+	 * with {@link LockLease#onLost} of {@link LockContext#current()}. This instance
+	 * cannot lead again until the listener returns.
 	 * @param listener the listener
 	 * @return this
 	 */
@@ -141,8 +150,8 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/**
-	 * Joins the election, or rejoins it after {@link #close()}. Does not
-	 * wait for the outcome.
+	 * Joins the election, or rejoins it after {@link #close()}. Does not wait for the
+	 * outcome.
 	 */
 	public void start() {
 		this.candidate = true;
@@ -181,7 +190,8 @@ public final class LeaderElection implements AutoCloseable {
 	 * instance is the leader. {@link LockContext#current()} then returns its lease, whose
 	 * token is the {@link #term()}. {@link #close()} waits until the scope has ended. If
 	 * this leadership ends earlier, that lease is lost.
-	 * @return a scope that removes the lease when it is closed, empty if this instance is not the leader
+	 * @return a scope that removes the lease when it is closed, empty if this instance is
+	 * not the leader
 	 */
 	public Optional<LockContext.Scope> attach() {
 		LeadershipLease held = leadership();
@@ -312,10 +322,16 @@ public final class LeaderElection implements AutoCloseable {
 		this.telling = null;
 	}
 
-	/** Ends this instance's leadership and its participation in the election. Waits up to ten seconds for calls in progress {@linkplain #attach() under the lock}, for listeners, and for the release of the lock. After that, the lock is released even if they are still running. Does not wait when called by a listener. */
+	/**
+	 * Ends this instance's leadership and its participation in the election. Waits up to
+	 * ten seconds for calls in progress {@linkplain #attach() under the lock}, for
+	 * listeners, and for the release of the lock. After that, the lock is released even
+	 * if they are still running. Does not wait when called by a listener.
+	 */
 	@Override
 	public void close() {
-		// Not left to the election thread: a listener may occupy it for as long as this instance leads.
+		// Not left to the election thread: a listener may occupy it for as long as this
+		// instance leads.
 		this.closing = Thread.currentThread();
 		this.closedBy = this.thread.nanos() + CLOSE_NANOS;
 		this.candidate = false;

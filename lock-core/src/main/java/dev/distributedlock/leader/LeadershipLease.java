@@ -68,7 +68,9 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 		};
 	}
 
-	/** Returns whether this lease is in use by a thread that can still finish its call. */
+	/**
+	 * Returns whether this lease is in use by a thread that can still finish its call.
+	 */
 	boolean isUsedBeside(@Nullable Thread closing) {
 		return this.working.keySet()
 			.stream()

@@ -13,8 +13,8 @@ import dev.distributedlock.LockKey;
  * by one instance; printable ASCII without spaces
  * @param instance the name of the acquiring instance, for display
  * @param lease how long the store keeps the lock unless it is renewed
- * @param waiting whether the owner keeps waiting after a denial and is to be added to
- * the {@linkplain StoreFeature#QUEUE queue}, if the store has one
+ * @param waiting whether the owner keeps waiting after a denial and is to be added to the
+ * {@linkplain StoreFeature#QUEUE queue}, if the store has one
  * @param tokens the maximum number of fencing tokens for the grant, at least one; the
  * engine hands a grant over between holders in its JVM, and each holder needs its own
  * token

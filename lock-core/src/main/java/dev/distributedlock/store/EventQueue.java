@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs application code, such as listeners and log appenders, for threads that
- * must not wait for it. All tasks run in order on one thread. While too many tasks are queued behind a slow one, further tasks are dropped. Thread-safe.
+ * Runs application code, such as listeners and log appenders, for threads that must not
+ * wait for it. All tasks run in order on one thread. While too many tasks are queued
+ * behind a slow one, further tasks are dropped. Thread-safe.
  */
 @Internal
 public final class EventQueue {

@@ -16,8 +16,8 @@ import dev.distributedlock.StoredLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store that can hold locks. The engine adds waiting, queueing,
- * renewal, re-entrancy and loss detection, in the same way for every store.
+ * A store that can hold locks. The engine adds waiting, queueing, renewal, re-entrancy
+ * and loss detection, in the same way for every store.
  * <p>
  * A store implements {@link #name}, {@link #acquire}, {@link #renew} and
  * {@link #release}. Everything else has a default, and {@link #traits} describes the
@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * <strong>Contract.</strong> No method waits for a lock to become free, and none blocks
  * the calling thread on I/O; {@link BlockingCalls} adapts drivers that do. Every method
- * is idempotent for the same owner, because a response may be lost after the
- * store has executed the command. A returned stage always completes. It fails with
+ * is idempotent for the same owner, because a response may be lost after the store has
+ * executed the command. A returned stage always completes. It fails with
  * {@link LockStoreException}, including for exceptions of the client library, and the
  * outcome is then unknown. Implementations are thread-safe.
  * <p>
@@ -44,7 +44,10 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LockStore extends AutoCloseable {
 
-	/** A wildcard for the first token of a grant that matches any grant of the owner. Used for attempts whose outcome is unknown. */
+	/**
+	 * A wildcard for the first token of a grant that matches any grant of the owner. Used
+	 * for attempts whose outcome is unknown.
+	 */
 	long ANY_GRANT = 0;
 
 	/**
@@ -83,9 +86,9 @@ public interface LockStore extends AutoCloseable {
 
 	/**
 	 * Renews several locks as {@link #renew} does. Locks are renewed independently of
-	 * each other: a failure, or a part of the store that does not respond, does not affect
-	 * the results for other locks. Override this method if the store can renew many locks
-	 * with few commands.
+	 * each other: a failure, or a part of the store that does not respond, does not
+	 * affect the results for other locks. Override this method if the store can renew
+	 * many locks with few commands.
 	 * @param commands what to renew; the most urgent first
 	 * @return one stage for each command, in the same order
 	 */
@@ -127,8 +130,13 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
-	 * Shortens the grant of an owner so that it expires after the given time, if it would otherwise last longer. The owner has finished its work, and the lock stays held only for the rest of its minimum hold time. The grant keeps its tokens, and the lock is never free before that time. The owner still releases it afterwards, unless its instance dies. The default implementation does nothing. This is safe but violates the contract: the lock of a dead instance then becomes free only when its lease expires.
-	 *
+	 * Shortens the grant of an owner so that it expires after the given time, if it would
+	 * otherwise last longer. The owner has finished its work, and the lock stays held
+	 * only for the rest of its minimum hold time. The grant keeps its tokens, and the
+	 * lock is never free before that time. The owner still releases it afterwards, unless
+	 * its instance dies. The default implementation does nothing. This is safe but
+	 * violates the contract: the lock of a dead instance then becomes free only when its
+	 * lease expires.
 	 * @param key the lock
 	 * @param owner the owner, which must hold it
 	 * @param rest the remaining time; a store that rounds must round up
@@ -161,7 +169,8 @@ public interface LockStore extends AutoCloseable {
 	 * @return {@code false} if the owner does not, or no longer, hold the lock
 	 */
 	default CompletionStage<Boolean> raiseTokens(LockKey key, String owner, long token) {
-		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' does not support a token floor"));
+		return CompletableFuture
+			.failedStage(new UnsupportedOperationException("'" + name() + "' does not support a token floor"));
 	}
 
 	/**
@@ -194,7 +203,8 @@ public interface LockStore extends AutoCloseable {
 	 * call may be missing. The cost may grow with the size of the store, so this is meant
 	 * for operators and for occasional checks. Only with
 	 * {@link StoreFeature#ADMINISTRATION}.
-	 * @param within restricts the result to this key and the keys that start with its parts, such as all locks with one name; {@code null} for all
+	 * @param within restricts the result to this key and the keys that start with its
+	 * parts, such as all locks with one name; {@code null} for all
 	 * @param limit the maximum number of locks to return
 	 * @return the locks
 	 */
@@ -203,8 +213,8 @@ public interface LockStore extends AutoCloseable {
 	}
 
 	/**
-	 * Revokes a grant of any instance, as if its lease had expired: the next owner gets the
-	 * lock, with larger tokens. The previous owner detects this immediately with
+	 * Revokes a grant of any instance, as if its lease had expired: the next owner gets
+	 * the lock, with larger tokens. The previous owner detects this immediately with
 	 * {@link StoreFeature#REVOCATION}, otherwise at its next renewal. Only with
 	 * {@link StoreFeature#ADMINISTRATION}.
 	 * @param key the lock
@@ -212,7 +222,8 @@ public interface LockStore extends AutoCloseable {
 	 * @return {@code false} if the lock is not held by a grant with that token
 	 */
 	default CompletionStage<Boolean> revoke(LockKey key, long token) {
-		return CompletableFuture.failedStage(new UnsupportedOperationException("'" + name() + "' cannot revoke grants"));
+		return CompletableFuture
+			.failedStage(new UnsupportedOperationException("'" + name() + "' cannot revoke grants"));
 	}
 
 	/**
@@ -228,8 +239,8 @@ public interface LockStore extends AutoCloseable {
 
 	/**
 	 * Releases the store's own resources: threads and subscriptions. Locks that are still
-	 * held end as if the instance had crashed. Further calls have no effect.
-	 * Objects supplied by the application, such as a client, stay open.
+	 * held end as if the instance had crashed. Further calls have no effect. Objects
+	 * supplied by the application, such as a client, stay open.
 	 */
 	@Override
 	default void close() {

@@ -13,8 +13,9 @@ import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A decorator that prefixes all keys, so that its locks are independent of those of applications with a different prefix or none. The prefix counts toward the {@linkplain LockKey#MAX_BYTES length} of a
- * key. It is only visible in the store itself.
+ * A decorator that prefixes all keys, so that its locks are independent of those of
+ * applications with a different prefix or none. The prefix counts toward the
+ * {@linkplain LockKey#MAX_BYTES length} of a key. It is only visible in the store itself.
  */
 @Internal
 public final class PrefixedLockStore extends DelegatingLockStore {

@@ -19,7 +19,8 @@ public enum StoreFeature {
 	 * exclusive requests are not starved. A lock that is granted to the first owner in
 	 * the queue is also granted to those behind it that can share it. Exclusive owners in
 	 * a {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room} can be
-	 * overtaken by owners that share the lock, until they are moved from there to the queue.
+	 * overtaken by owners that share the lock, until they are moved from there to the
+	 * queue.
 	 */
 	SHARED,
 
@@ -37,11 +38,12 @@ public enum StoreFeature {
 	 * A denied attempt that {@linkplain AcquireCommand#waiting() waits} adds its owner to
 	 * the queue; repeating the attempt keeps its place. No owner overtakes the queue: if
 	 * others are in front, an attempt at a free lock grants it to the first of them.
-	 * {@link LockStore#release} also removes an owner from the queue. A grant to a queued owner may be shorter than its lease until the owner renews it, and must be
-	 * if the store cannot detect that an owner has died. Such a grant blocks other owners
-	 * for no longer than a few seconds, or the lease if that is shorter. Messages may be
-	 * late, lost or repeated; a repeated attempt by the owner returns the same result. An
-	 * owner that does not repeat its attempt for three seconds may be forgotten, as its
+	 * {@link LockStore#release} also removes an owner from the queue. A grant to a queued
+	 * owner may be shorter than its lease until the owner renews it, and must be if the
+	 * store cannot detect that an owner has died. Such a grant blocks other owners for no
+	 * longer than a few seconds, or the lease if that is shorter. Messages may be late,
+	 * lost or repeated; a repeated attempt by the owner returns the same result. An owner
+	 * that does not repeat its attempt for three seconds may be forgotten, as its
 	 * instance may have died.
 	 */
 	QUEUE,
@@ -69,8 +71,8 @@ public enum StoreFeature {
 	TOKEN_FLOOR,
 
 	/**
-	 * The store isolates applications natively: its keys start with a prefix that it
-	 * was created with, or only one application can use it. For other stores,
+	 * The store isolates applications natively: its keys start with a prefix that it was
+	 * created with, or only one application can use it. For other stores,
 	 * {@link PrefixedLockStore} makes the prefix a part of each key.
 	 */
 	KEY_PREFIX,

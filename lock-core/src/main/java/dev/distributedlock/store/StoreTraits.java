@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param features the supported features
  * @param minLease the shortest lease that can be acquired
  * @param maxLease the longest lease that can be acquired or renewed
- * @param defaultLease the lease of locks that specify none, {@code null} for the library default
- * @param commandTimeout the maximum time the store needs to respond, {@code null} if
- * it specifies none; the application may override it
+ * @param defaultLease the lease of locks that specify none, {@code null} for the library
+ * default
+ * @param commandTimeout the maximum time the store needs to respond, {@code null} if it
+ * specifies none; the application may override it
  */
 public record StoreTraits(Set<StoreFeature> features, Duration minLease, Duration maxLease,
 		@Nullable Duration defaultLease, @Nullable Duration commandTimeout) {

@@ -96,7 +96,10 @@ public final class TimerThread implements Timeline, AutoCloseable {
 		};
 	}
 
-	/** Makes a caller whose stack is nearly full overflow here. Inside the executor, the error would corrupt the task queue, and no lock would be renewed afterwards. */
+	/**
+	 * Makes a caller whose stack is nearly full overflow here. Inside the executor, the
+	 * error would corrupt the task queue, and no lock would be renewed afterwards.
+	 */
 	private static void requireStack(int frames) {
 		if (frames > 0) {
 			requireStack(frames - 1);

@@ -31,7 +31,8 @@ import dev.distributedlock.internal.LockSequence;
  * A {@code Lock} cannot report that it was lost and has no fencing token, so prefer
  * {@link LockLease}s in your own code. {@link #unlock()} reports a loss only after the
  * work is done, when a rollback is the only remedy left. A thread that has lost this lock
- * cannot lock it again until it has unlocked it: the attempt also fails with a {@link LockLostException}.
+ * cannot lock it again until it has unlocked it: the attempt also fails with a
+ * {@link LockLostException}.
  */
 public final class LockAdapter implements Lock {
 
@@ -230,7 +231,10 @@ public final class LockAdapter implements Lock {
 		throw new UnsupportedOperationException("A distributed lock does not support conditions");
 	}
 
-	/** Identifies a lock that a thread holds, regardless of which adapter instance it used. */
+	/**
+	 * Identifies a lock that a thread holds, regardless of which adapter instance it
+	 * used.
+	 */
 	private record Locked(LockRegistry registry, LockKey key, int maxHolders) {
 
 	}

@@ -122,7 +122,8 @@ public final class LockTemplate implements LockOperations {
 		}
 	}
 
-	// Kept in this class, because loading another class after a grant could run out of memory.
+	// Kept in this class, because loading another class after a grant could run out of
+	// memory.
 	private static <T> T requireResult(LockRequest request, @Nullable T result) {
 		if (result == null) {
 			throw LockSequence.nullFromRegistry(request);

@@ -22,7 +22,8 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
- * Runs methods with {@link Idempotent} once for each key. When this advice runs, the transaction has begun and the key's lock is held.
+ * Runs methods with {@link Idempotent} once for each key. When this advice runs, the
+ * transaction has begun and the key's lock is held.
  */
 // Has the same order as the advice for the transaction and for the lock. Among advisors
 // with equal order, the one defined first runs first, and this one is defined last.

@@ -47,7 +47,9 @@ final class ObjectGraph {
 	/** As in Jackson, and well below what overflows the stack. */
 	private static final int MAX_DEPTH = 500;
 
-	/** Shared objects are visited once for each path to them, which can be exponential. */
+	/**
+	 * Shared objects are visited once for each path to them, which can be exponential.
+	 */
 	private static final int MAX_REVISITS = 1_000_000;
 
 	/** Types whose fields change with use, and the methods that lead to their data. */
@@ -180,7 +182,8 @@ final class ObjectGraph {
 	}
 
 	private void addElements(String path, ResolvableType declared, Object value) {
-		// The comparator of a result is not stored, so its copy may have a different order.
+		// The comparator of a result is not stored, so its copy may have a different
+		// order.
 		if (this.result && (SortedSet.class.isAssignableFrom(declared.toClass())
 				|| SortedMap.class.isAssignableFrom(declared.toClass()))) {
 			for (Object each : (value instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) value) {
@@ -313,7 +316,9 @@ final class ObjectGraph {
 				"'" + path + "' is a " + value.getClass().getName() + ", whose data cannot be read", cause);
 	}
 
-	/** Names the path and the class of a part that is not a value, but never its content. */
+	/**
+	 * Names the path and the class of a part that is not a value, but never its content.
+	 */
 	static final class UnreadableException extends RuntimeException {
 
 		private static final long serialVersionUID = 1L;

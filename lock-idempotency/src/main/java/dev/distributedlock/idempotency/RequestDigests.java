@@ -72,14 +72,17 @@ final class RequestDigests {
 	/**
 	 * Returns whether two requests differ at most by parameters and fields that a
 	 * deployment has added. Within one version they are then equal, because a request
-	 * with more paths has a different class, size or {@code null} at a path that both have.
+	 * with more paths has a different class, size or {@code null} at a path that both
+	 * have.
 	 */
 	static boolean isSame(String request, String other) {
 		return isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
 	}
 
 	/**
-	 * Returns whether the difference could result from a newer application version only adding something. If each side has something that the other lacks, it was renamed or is different.
+	 * Returns whether the difference could result from a newer application version only
+	 * adding something. If each side has something that the other lacks, it was renamed
+	 * or is different.
 	 */
 	static boolean isExtended(Set<String> one, Set<String> other) {
 		return one.containsAll(other) || other.containsAll(one);
@@ -95,8 +98,7 @@ final class RequestDigests {
 		Object principal = user.getPrincipal();
 		if (principal != null && name.equals(ObjectUtils.identityToString(principal))) {
 			throw new IllegalStateException("A repeated call cannot be recognized as coming from the same user: "
-					+ "make "
-					+ principal.getClass().getName() + " implement AuthenticatedPrincipal");
+					+ "make " + principal.getClass().getName() + " implement AuthenticatedPrincipal");
 		}
 		return name;
 	}

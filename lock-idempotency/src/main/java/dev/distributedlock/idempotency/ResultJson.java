@@ -64,7 +64,8 @@ final class ResultJson {
 			Map<String, String> restored = ObjectGraph.ofResult(declared, read(method, json));
 			ObjectGraph.ofResult(declared, answer).forEach((path, digest) -> {
 				if (!digest.equals(restored.get(path))) {
-					throw unkept(method, "a repeated call would get a different value or class for '" + path + "'", null);
+					throw unkept(method, "a repeated call would get a different value or class for '" + path + "'",
+							null);
 				}
 			});
 			return json;
@@ -115,8 +116,8 @@ final class ResultJson {
 
 	private static IllegalStateException unkept(IdempotentMethod method, String reason, @Nullable Throwable cause) {
 		return new IllegalStateException("The result of '" + method.name() + "' cannot be stored as JSON and "
-				+ "restored as "
-				+ method.answerType().getTypeName() + ", because " + reason + ": return a record whose components are "
+				+ "restored as " + method.answerType().getTypeName() + ", because " + reason
+				+ ": return a record whose components are "
 				+ "declared with their actual classes, without annotations that hide or mask them", cause);
 	}
 

@@ -18,7 +18,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The stored results, in the same database as the method's work. All methods except the purge methods participate in the caller's transaction.
+ * The stored results, in the same database as the method's work. All methods except the
+ * purge methods participate in the caller's transaction.
  */
 record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
 
@@ -37,7 +38,8 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/**
-	 * Rejects a transaction on another data source, which would commit without the result.
+	 * Rejects a transaction on another data source, which would commit without the
+	 * result.
 	 */
 	void checkIncludedIn(TransactionStatus transaction) {
 		Object bound = TransactionSynchronizationManager.getResource(Objects.requireNonNull(this.jdbc.getDataSource()));
@@ -62,20 +64,24 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/**
-	 * Removes the result that was found to be expired, but not a new one that the transaction cannot see. If there were no such row, MySQL would lock the gap into which the results of other calls are inserted.
+	 * Removes the result that was found to be expired, but not a new one that the
+	 * transaction cannot see. If there were no such row, MySQL would lock the gap into
+	 * which the results of other calls are inserted.
 	 */
 	void removeExpired(String id) {
 		this.jdbc.update("delete from " + this.name + " where id = ? and expires_at <= ?", id, this.clock.millis());
 	}
 
 	/**
-	 * Inserts a result. Fails if one already exists, even if the transaction cannot see it.
+	 * Inserts a result. Fails if one already exists, even if the transaction cannot see
+	 * it.
 	 */
 	void add(String id, IdempotentMethod method, String request, String json) {
 		int bytes = json.getBytes(StandardCharsets.UTF_8).length;
 		if (bytes > LARGEST) {
-			throw new IllegalStateException("The result of '" + method.name() + "' is " + bytes
-					+ " bytes as JSON, but at most " + LARGEST + " can be stored: return a smaller result, such as an id");
+			throw new IllegalStateException(
+					"The result of '" + method.name() + "' is " + bytes + " bytes as JSON, but at most " + LARGEST
+							+ " can be stored: return a smaller result, such as an id");
 		}
 		this.jdbc.update("insert into " + this.name + " (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
 				id, method.name(), request, json, this.clock.millis() + method.retention().toMillis());
@@ -95,7 +101,8 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/**
-	 * Deletes by id, because a range delete would also lock the gap into which results are inserted.
+	 * Deletes by id, because a range delete would also lock the gap into which results
+	 * are inserted.
 	 */
 	private boolean deleteSome() {
 		long now = this.clock.millis();

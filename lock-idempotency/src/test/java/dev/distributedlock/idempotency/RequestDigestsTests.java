@@ -153,7 +153,9 @@ class RequestDigestsTests {
 			.withMessageContainingAll("RequestDigestsTests.pay", "pass values");
 	}
 
-	/** Otherwise, a guess of a card number could be checked with what the table contains. */
+	/**
+	 * Otherwise, a guess of a card number could be checked with what the table contains.
+	 */
 	@Test
 	void digestsOfEqualArgumentsDifferByKey() {
 		assertThat(request("4111")).isNotEqualTo(RequestDigests.of(method("pay", 1), "8", new Object[] { "4111" }));

@@ -36,7 +36,9 @@ final class InvalidLockDeclarationFailureAnalyzer extends AbstractFailureAnalyze
 				mistake.subject(), mistake.reason());
 	}
 
-	/** Returns each action once, prefixed with the numbers of the errors that it fixes. */
+	/**
+	 * Returns each action once, prefixed with the numbers of the errors that it fixes.
+	 */
 	private static String actions(List<Mistake> mistakes) {
 		Map<String, String> numbers = numbers(mistakes).boxed()
 			.collect(Collectors.groupingBy((i) -> mistakes.get(i - 1).action(), LinkedHashMap::new,

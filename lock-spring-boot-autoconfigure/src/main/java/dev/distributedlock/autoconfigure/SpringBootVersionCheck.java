@@ -16,9 +16,9 @@ import org.springframework.core.Ordered;
 
 /**
  * Fails startup unless the modules on the class path support the application's version of
- * Spring Boot. Otherwise, auto-configurations would back off silently, and
- * before Spring Boot 2.7, annotated methods would run without their locks. It is an
- * initializer because these versions do not find the auto-configurations.
+ * Spring Boot. Otherwise, auto-configurations would back off silently, and before Spring
+ * Boot 2.7, annotated methods would run without their locks. It is an initializer because
+ * these versions do not find the auto-configurations.
  */
 final class SpringBootVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext>, Ordered {
 
@@ -60,7 +60,8 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 			String needed = boot3 ? "lock-spring-boot3" : "lock-spring-boot";
 			throw new StoreStartupException(
 					"This application runs on Spring Boot " + version + ", which needs dev.distributedlock:" + needed
-							+ "-starter, but it has the distributed lock modules for Spring Boot " + (boot3 ? 4 : 3) + ".",
+							+ "-starter, but it has the distributed lock modules for Spring Boot " + (boot3 ? 4 : 3)
+							+ ".",
 					"Replace the dependency " + present + "-starter with " + needed + "-starter, or " + present
 							+ "-autoconfigure with " + needed + "-autoconfigure.",
 					null);

@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * Logs one line at startup with the store, its address, the name of this instance and
- * the declared locks. Does not wait for the store.
+ * Logs one line at startup with the store, its address, the name of this instance and the
+ * declared locks. Does not wait for the store.
  */
 final class StartupLine {
 
@@ -48,8 +48,8 @@ final class StartupLine {
 				+ ", instance '" + this.instance + "', " + declared();
 		if (store.traits().has(StoreFeature.PROBE)) {
 			store.probe()
-				.whenComplete((facts, failure) -> write(store, (failure != null) ? " (not responding)" : facts(facts),
-						rest));
+				.whenComplete(
+						(facts, failure) -> write(store, (failure != null) ? " (not responding)" : facts(facts), rest));
 		}
 		else {
 			write(store, "", rest);

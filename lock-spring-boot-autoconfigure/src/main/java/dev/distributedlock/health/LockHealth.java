@@ -35,7 +35,8 @@ public final class LockHealth {
 
 	/**
 	 * Creates a health check.
-	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE supports probing}
+	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE supports
+	 * probing}
 	 * @param monitor provides the held locks and the pending acquisitions
 	 * @param details provides further details
 	 * @param timeout how long a call waits for the store

@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the order of the auto-configurations. One of them can move others forward through
- * its own ordering. The one for R2DBC transactions is last only because of its order value: if it is
- * moved forward, it finds no database.
+ * its own ordering. The one for R2DBC transactions is last only because of its order
+ * value: if it is moved forward, it finds no database.
  */
 class AutoConfigurationOrderTests {
 

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the last {@value #SIZE} lock events of this instance for the
- * {@link LockEventsEndpoint}. Recording an event allocates one small object and takes no lock; its strings are created when it is read.
+ * {@link LockEventsEndpoint}. Recording an event allocates one small object and takes no
+ * lock; its strings are created when it is read.
  */
 final class LockEventRing implements LockListener {
 
@@ -101,7 +102,8 @@ final class LockEventRing implements LockListener {
 	private void add(Entry entry) {
 		// Nothing between these steps can fail, so each number gets its event.
 		entry.number = this.newest.incrementAndGet();
-		// A thread that was paused here must not replace an event that was written after the ring wrapped around.
+		// A thread that was paused here must not replace an event that was written after
+		// the ring wrapped around.
 		this.entries.accumulateAndGet(slot(entry.number), entry, Entry::newer);
 	}
 
@@ -110,7 +112,8 @@ final class LockEventRing implements LockListener {
 	}
 
 	/**
-	 * Returns the events that follow the given sequence number, oldest first. A number that has not been assigned yet predates a restart, so all events are returned.
+	 * Returns the events that follow the given sequence number, oldest first. A number
+	 * that has not been assigned yet predates a restart, so all events are returned.
 	 */
 	LockEventsDescriptor after(long number, @Nullable String instance, LockKeyDisplay display) {
 		long end = this.newest.get();

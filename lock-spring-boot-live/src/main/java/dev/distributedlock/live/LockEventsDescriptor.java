@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Description of recent lock events of this instance. Durations and times are written as ISO-8601 strings.
+ * Description of recent lock events of this instance. Durations and times are written as
+ * ISO-8601 strings.
  *
  * @param instance the name of this instance, {@code null} if it has none
  * @param time the current time of this instance, from which a client can derive the clock

@@ -40,8 +40,8 @@ final class LockEventsEndpoint {
 
 	/**
 	 * Returns the events that follow the given sequence number.
-	 * @param after the sequence number of the last known event, {@code null} for
-	 * all retained events
+	 * @param after the sequence number of the last known event, {@code null} for all
+	 * retained events
 	 * @return the events
 	 */
 	@ReadOperation

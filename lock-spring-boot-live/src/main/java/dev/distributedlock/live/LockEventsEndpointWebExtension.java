@@ -41,8 +41,8 @@ final class LockEventsEndpointWebExtension {
 	/**
 	 * Returns the events that follow the given sequence number.
 	 * @param securityContext the security context of the caller
-	 * @param after the sequence number of the last known event, {@code null} for
-	 * all retained events
+	 * @param after the sequence number of the last known event, {@code null} for all
+	 * retained events
 	 * @return the events
 	 */
 	@ReadOperation

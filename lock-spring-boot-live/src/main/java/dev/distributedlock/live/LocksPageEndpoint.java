@@ -15,7 +15,8 @@ import org.springframework.core.io.ClassPathResource;
 
 /**
  * {@link WebEndpoint @WebEndpoint} that serves a live page of locks for a browser. The
- * page contains no data: it reads the sibling {@code locks} and {@code lockevents} endpoints with the user's permissions.
+ * page contains no data: it reads the sibling {@code locks} and {@code lockevents}
+ * endpoints with the user's permissions.
  */
 @WebEndpoint(id = "lockspage", defaultAccess = Access.READ_ONLY)
 final class LocksPageEndpoint {
@@ -59,7 +60,8 @@ final class LocksPageEndpoint {
 	}
 
 	/**
-	 * Inserts a Content Security Policy that allows only the page's own style and script. It is embedded in the page because an endpoint operation cannot set headers.
+	 * Inserts a Content Security Policy that allows only the page's own style and script.
+	 * It is embedded in the page because an endpoint operation cannot set headers.
 	 */
 	private static String withPolicy(String page, String origins) {
 		return page.replace("{policy}",

@@ -10,8 +10,10 @@ import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Replaces the lock store of an application under test with an in-memory store that uses a test clock. Methods annotated with
- * {@link dev.distributedlock.annotation.DistributedLock} are still locked. The {@link TestLocks} bean controls the store, the other instances and the clock.
+ * Replaces the lock store of an application under test with an in-memory store that uses
+ * a test clock. Methods annotated with
+ * {@link dev.distributedlock.annotation.DistributedLock} are still locked. The
+ * {@link TestLocks} bean controls the store, the other instances and the clock.
  *
  * <pre>
  * &#64;SpringBootTest
@@ -26,7 +28,9 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * </pre>
  *
  * Works with {@code @SpringBootTest}, with slices such as {@code @WebMvcTest}, and with
- * any other test that has a Spring context. Lock store beans defined by the application are not used. Tests with the same configuration share a context; {@link TestLocks#reset()} is called after each test method.
+ * any other test that has a Spring context. Lock store beans defined by the application
+ * are not used. Tests with the same configuration share a context;
+ * {@link TestLocks#reset()} is called after each test method.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -58,7 +58,10 @@ final class LockHistory implements LockListener {
 			.add("lock '" + lease.name() + "', acquired by thread '" + acquirer + "' and closed by '" + closer + "'");
 	}
 
-	/** Returns the leases that another thread closed without their being detached, for use in messages. */
+	/**
+	 * Returns the leases that another thread closed without their being detached, for use
+	 * in messages.
+	 */
 	List<String> closedElsewhere() {
 		return this.closedElsewhere.stream().distinct().toList();
 	}

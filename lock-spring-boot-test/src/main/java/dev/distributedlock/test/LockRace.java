@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The race observes the method behind the bean's advice. A caller that enters stays for a
- * moment ({@link #lingering}), which gives a second caller time to enter if nothing prevents it. Without
- * a lock, practically every run finds the overlap, even in methods that take a
- * microsecond. A call to a method that returns a {@code CompletionStage} counts as inside until the stage completes. If the method returns a publisher, the call must subscribe to it and wait for it to terminate.
+ * moment ({@link #lingering}), which gives a second caller time to enter if nothing
+ * prevents it. Without a lock, practically every run finds the overlap, even in methods
+ * that take a microsecond. A call to a method that returns a {@code CompletionStage}
+ * counts as inside until the stage completes. If the method returns a publisher, the call
+ * must subscribe to it and wait for it to terminate.
  *
  * @param <T> the type of the bean
  */
@@ -59,9 +61,11 @@ public final class LockRace<T> {
 	}
 
 	/**
-	 * Runs a race for code that locks programmatically and marks the critical section itself.
+	 * Runs a race for code that locks programmatically and marks the critical section
+	 * itself.
 	 * @param callers the number of concurrent callers, at least two
-	 * @param call the action of each caller; it must call {@link Section#enter()} while holding the lock
+	 * @param call the action of each caller; it must call {@link Section#enter()} while
+	 * holding the lock
 	 * @return the result
 	 */
 	public static LockRaceResult byHand(int callers, Call<Section> call) {
@@ -78,9 +82,9 @@ public final class LockRace<T> {
 
 	/**
 	 * Returns a race in which callers stay inside for the given time.
-	 * @param linger the time to stay inside; default 20 ms. A shorter time is faster if many callers
-	 * enter one after the other; a longer one finds overlaps of callers that take time to
-	 * reach the section
+	 * @param linger the time to stay inside; default 20 ms. A shorter time is faster if
+	 * many callers enter one after the other; a longer one finds overlaps of callers that
+	 * take time to reach the section
 	 * @return the race
 	 */
 	public LockRace<T> lingering(Duration linger) {

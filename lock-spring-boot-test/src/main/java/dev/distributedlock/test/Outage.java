@@ -1,8 +1,8 @@
 package dev.distributedlock.test;
 
 /**
- * A period during which the application cannot reach the store. Other instances still can, and
- * leases continue to expire in the store.
+ * A period during which the application cannot reach the store. Other instances still
+ * can, and leases continue to expire in the store.
  */
 @FunctionalInterface
 public interface Outage extends AutoCloseable {

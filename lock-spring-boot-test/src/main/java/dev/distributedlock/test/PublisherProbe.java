@@ -8,7 +8,8 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 
 /**
- * Observes the subscribers of a publisher; each counts as inside from subscription to termination. This is a separate class because Reactor may be absent.
+ * Observes the subscribers of a publisher; each counts as inside from subscription to
+ * termination. This is a separate class because Reactor may be absent.
  */
 final class PublisherProbe {
 

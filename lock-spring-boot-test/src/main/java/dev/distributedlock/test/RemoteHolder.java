@@ -14,7 +14,8 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
  * A lock held by another instance of the application. The other instance renews it until
- * the lock is {@linkplain #release() released} or the instance {@linkplain #crash() crashes}.
+ * the lock is {@linkplain #release() released} or the instance {@linkplain #crash()
+ * crashes}.
  */
 public final class RemoteHolder implements AutoCloseable {
 
@@ -87,8 +88,9 @@ public final class RemoteHolder implements AutoCloseable {
 	}
 
 	/**
-	 * Simulates a crash of the other instance. The lock is not released and remains held for the
-	 * rest of its {@linkplain #LEASE lease}; see {@link TestLocks#advance(Duration)}.
+	 * Simulates a crash of the other instance. The lock is not released and remains held
+	 * for the rest of its {@linkplain #LEASE lease}; see
+	 * {@link TestLocks#advance(Duration)}.
 	 */
 	public void crash() {
 		this.renewed = false;

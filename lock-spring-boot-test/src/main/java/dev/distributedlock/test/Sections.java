@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
 /**
- * The callers inside the guarded section. A caller that enters stays for a moment, which gives another caller time to enter, no matter how short the section is.
+ * The callers inside the guarded section. A caller that enters stays for a moment, which
+ * gives another caller time to enter, no matter how short the section is.
  */
 final class Sections {
 
@@ -30,7 +31,8 @@ final class Sections {
 	/**
 	 * Enters the section.
 	 * @param who the name of the caller
-	 * @throws InterruptedException if interrupted; in that case the caller has not entered
+	 * @throws InterruptedException if interrupted; in that case the caller has not
+	 * entered
 	 */
 	void enter(String who) throws InterruptedException {
 		entering(who);

@@ -127,8 +127,8 @@ final class TestLockStore extends DelegatingLockStore {
 	}
 
 	/**
-	 * Revokes a grant held by the application, which detects the loss at the next renewal, even if
-	 * it cannot reach the store.
+	 * Revokes a grant held by the application, which detects the loss at the next
+	 * renewal, even if it cannot reach the store.
 	 */
 	void evict(LockKey key, long token) {
 		this.grants.owner(key, token).ifPresent((owner) -> {

@@ -19,7 +19,9 @@ import dev.distributedlock.support.LockTemplate;
 import org.assertj.core.api.AssertProvider;
 
 /**
- * Controls the lock environment of an application under test: the store, the other instances, the network and the clock. Available as a bean in tests annotated with {@link AutoConfigureTestLocks}.
+ * Controls the lock environment of an application under test: the store, the other
+ * instances, the network and the clock. Available as a bean in tests annotated with
+ * {@link AutoConfigureTestLocks}.
  *
  * <pre>
  * &#64;Test
@@ -34,8 +36,9 @@ import org.assertj.core.api.AssertProvider;
  * }
  * </pre>
  *
- * Locks are identified as in their annotation: by a name and a key value, by a name alone, or by a key alone. The clock runs in real time and can also be advanced manually; leases, renewals and wait
- * times all use it.
+ * Locks are identified as in their annotation: by a name and a key value, by a name
+ * alone, or by a key alone. The clock runs in real time and can also be advanced
+ * manually; leases, renewals and wait times all use it.
  */
 public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoCloseable {
 
@@ -67,7 +70,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Returns a registry for code that is tested without an application context. In an application context, the application has its own registry.
+	 * Returns a registry for code that is tested without an application context. In an
+	 * application context, the application has its own registry.
 	 * @return the registry, which is the same instance on every call
 	 */
 	public LockRegistry registry() {
@@ -95,8 +99,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Simulates another instance holding a lock. The other instance renews the lock until it
-	 * releases it, {@linkplain RemoteHolder#crash() crashes}, or the test ends.
+	 * Simulates another instance holding a lock. The other instance renews the lock until
+	 * it releases it, {@linkplain RemoteHolder#crash() crashes}, or the test ends.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key, empty if the lock has no key
 	 * @return the hold
@@ -107,8 +111,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Simulates another instance holding a lock, possibly together with others, as a reader or
-	 * with a permit.
+	 * Simulates another instance holding a lock, possibly together with others, as a
+	 * reader or with a permit.
 	 * @param request the request of the other instance; its options are not used
 	 * @return the hold
 	 * @throws IllegalStateException if the current holders do not allow another one
@@ -120,9 +124,9 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Revokes a lock while the application holds it. The store forgets the
-	 * lock, and the holder detects the loss immediately, as after a pause that was
-	 * longer than the lease. A locked method then fails even if it runs to completion.
+	 * Revokes a lock while the application holds it. The store forgets the lock, and the
+	 * holder detects the loss immediately, as after a pause that was longer than the
+	 * lease. A locked method then fails even if it runs to completion.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key
 	 * @throws IllegalStateException if the application does not hold it
@@ -143,7 +147,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Makes the next store operation of the given type fail with a non-retryable error. The caller gets a {@link dev.distributedlock.LockStoreException}.
+	 * Makes the next store operation of the given type fail with a non-retryable error.
+	 * The caller gets a {@link dev.distributedlock.LockStoreException}.
 	 * @param operation the operation that should fail
 	 */
 	public void failNext(StoreOperation operation) {
@@ -160,8 +165,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Discards the response to the next operation of the given type, after the store has run it.
-	 * The library then has to determine the outcome.
+	 * Discards the response to the next operation of the given type, after the store has
+	 * run it. The library then has to determine the outcome.
 	 * @param operation the operation whose response is lost
 	 */
 	public void loseReply(StoreOperation operation) {
@@ -187,8 +192,9 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Advances the clock, and runs everything that becomes due in that time: leases are renewed or expire, and waiting callers retry or time out. All this is done when the method
-	 * returns, except for work on the callers' own threads.
+	 * Advances the clock, and runs everything that becomes due in that time: leases are
+	 * renewed or expire, and waiting callers retry or time out. All this is done when the
+	 * method returns, except for work on the callers' own threads.
 	 * @param duration the amount of time to advance the clock by
 	 */
 	public void advance(Duration duration) {
@@ -196,7 +202,8 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	}
 
 	/**
-	 * Advances the clock while the application is paused, as in a long GC pause. Locks with a shorter lease are lost. Other instances renew their locks.
+	 * Advances the clock while the application is paused, as in a long GC pause. Locks
+	 * with a shorter lease are lost. Other instances renew their locks.
 	 * @param duration the amount of time to advance the clock by
 	 */
 	public void stall(Duration duration) {
@@ -249,7 +256,10 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	/**
 	 * Resets what a test has set up, and clears the history: outages are healed, planned
-	 * failures are removed, other instances release their locks, and waits are no longer skipped. Locks that the test's own thread has not released are revoked with a warning. Runs after each test method. The test fails if a lease was closed by a thread other than the one that acquired it without having been
+	 * failures are removed, other instances release their locks, and waits are no longer
+	 * skipped. Locks that the test's own thread has not released are revoked with a
+	 * warning. Runs after each test method. The test fails if a lease was closed by a
+	 * thread other than the one that acquired it without having been
 	 * {@linkplain dev.distributedlock.LockLease#detach() detached}.
 	 */
 	public void reset() {
@@ -264,7 +274,10 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 		this.history.clear();
 	}
 
-	/** Returns the leases that another thread closed without their being detached, for use in messages. */
+	/**
+	 * Returns the leases that another thread closed without their being detached, for use
+	 * in messages.
+	 */
 	List<String> closedElsewhere() {
 		return this.history.closedElsewhere();
 	}

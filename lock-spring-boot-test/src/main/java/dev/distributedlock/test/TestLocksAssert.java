@@ -60,8 +60,8 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	}
 
 	/**
-	 * Verifies that the application has requested a lock but failed to acquire it since the test
-	 * began.
+	 * Verifies that the application has requested a lock but failed to acquire it since
+	 * the test began.
 	 * @param name the name of the lock, or its key if it has no name
 	 * @param keyParts the value of its key
 	 * @return this

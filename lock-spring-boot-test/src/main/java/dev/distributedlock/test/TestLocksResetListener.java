@@ -13,8 +13,8 @@ import org.springframework.test.context.TestExecutionListener;
 
 /**
  * Resets {@link TestLocks} after each test method. Fails a test that leaves leases open
- * on its thread, from any registry, or whose leases are closed by other threads
- * without being detached.
+ * on its thread, from any registry, or whose leases are closed by other threads without
+ * being detached.
  */
 // The thread also runs later tests, including those of other contexts. They would appear
 // to hold the locks, and their transactions would be rolled back when such a lock is
@@ -58,7 +58,8 @@ final class TestLocksResetListener implements TestExecutionListener, Ordered {
 	}
 
 	/**
-	 * Resets the locks, and returns the leases that other threads closed without being detached.
+	 * Resets the locks, and returns the leases that other threads closed without being
+	 * detached.
 	 */
 	private static List<String> reset(TestContext testContext) {
 		TestLocks locks = (testContext.hasApplicationContext())

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * A clock that runs in real time and that a test can advance.
  */
-// Each scheduled task has a due time on this clock, and a real-time timer that fires if the
+// Each scheduled task has a due time on this clock, and a real-time timer that fires if
+// the
 // clock is not advanced. The thread that removes the task from the plan runs it: either
 // the timer's thread, or the thread that advances the clock, which runs the tasks that
 // become due, each at its time and in order. The monitor guards the plan and is never
@@ -134,7 +135,8 @@ final class TestTime implements Timeline, AutoCloseable {
 	/** Advances the clock; every task that becomes due runs at its time. */
 	void advance(Duration duration) {
 		advance(nanos() + duration.toNanos(), (planned) -> true, () -> false);
-		// Runs what those tasks have scheduled for the current time, such as events for listeners.
+		// Runs what those tasks have scheduled for the current time, such as events for
+		// listeners.
 		advance(nanos(), (planned) -> true, () -> false);
 	}
 

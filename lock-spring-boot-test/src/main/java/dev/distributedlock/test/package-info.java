@@ -1,5 +1,6 @@
 /**
- * Lock support for application tests: {@link dev.distributedlock.test.TestLocks} controls the store, the other instances and the clock; {@link dev.distributedlock.test.LockRace}
+ * Lock support for application tests: {@link dev.distributedlock.test.TestLocks} controls
+ * the store, the other instances and the clock; {@link dev.distributedlock.test.LockRace}
  * runs competing callers.
  */
 @NullMarked

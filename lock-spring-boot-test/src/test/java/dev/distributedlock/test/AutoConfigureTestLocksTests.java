@@ -20,7 +20,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.entry;
 
 /**
- * Tests how the locked methods of a whole application with test locks behave under faults.
+ * Tests how the locked methods of a whole application with test locks behave under
+ * faults.
  */
 @SpringBootTest(classes = ShopApplication.class, properties = "distributed-lock.store=redis")
 @AutoConfigureTestLocks

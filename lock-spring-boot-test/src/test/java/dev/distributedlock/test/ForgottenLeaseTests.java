@@ -22,7 +22,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests that acquire a lock and do not release it, with the listener that the test kit adds to all Spring tests.
+ * Tests that acquire a lock and do not release it, with the listener that the test kit
+ * adds to all Spring tests.
  */
 class ForgottenLeaseTests {
 

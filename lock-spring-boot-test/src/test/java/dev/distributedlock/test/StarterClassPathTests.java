@@ -9,8 +9,8 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the starter, which is on this class path, does not bring in dependencies that make Spring
- * Boot configure caches and connections differently.
+ * Tests that the starter, which is on this class path, does not bring in dependencies
+ * that make Spring Boot configure caches and connections differently.
  */
 class StarterClassPathTests {
 

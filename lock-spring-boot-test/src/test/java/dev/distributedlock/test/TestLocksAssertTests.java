@@ -12,7 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that each assertion passes when it should, and has a useful message when it fails.
+ * Tests that each assertion passes when it should, and has a useful message when it
+ * fails.
  */
 class TestLocksAssertTests {
 

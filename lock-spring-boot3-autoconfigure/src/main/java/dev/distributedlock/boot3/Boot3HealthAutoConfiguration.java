@@ -16,8 +16,8 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the lock store health indicator on Spring
- * Boot 3.
+ * {@link AutoConfiguration Auto-configuration} for the lock store health indicator on
+ * Spring Boot 3.
  */
 @AutoConfiguration(afterName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration",
 		beforeName = "org.springframework.boot.actuate.autoconfigure.health.HealthContributorAutoConfiguration")

@@ -24,7 +24,8 @@ import org.springframework.core.env.Environment;
  * {@link RedisConnectionDetails} of Spring Boot 3, which come from a service connection
  * or from {@code spring.data.redis.*}.
  */
-// Ordered before the store, because the store condition no longer matches once the store is defined.
+// Ordered before the store, because the store condition no longer matches once the store
+// is defined.
 @AutoConfiguration(after = RedisAutoConfiguration.class,
 		beforeName = "dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration")
 @ConditionalOnClass(RedisLocation.class)

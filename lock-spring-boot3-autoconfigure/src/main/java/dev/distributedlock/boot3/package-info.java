@@ -1,7 +1,6 @@
 /**
  * Adapters for the APIs that differ between Spring Boot 3.5 and 4: health, Undertow,
- * error pages and Redis connection details. All other code is shared by both
- * generations.
+ * error pages and Redis connection details. All other code is shared by both generations.
  */
 @Internal
 @NullMarked

@@ -9,8 +9,9 @@ public enum LockMode {
 	EXCLUSIVE,
 
 	/**
-	 * Allows any number of shared holders but no exclusive one: a read lock. New readers do not overtake a waiting writer. On etcd, ZooKeeper, Consul and
-	 * MongoDB, that applies to the first two waiting writers.
+	 * Allows any number of shared holders but no exclusive one: a read lock. New readers
+	 * do not overtake a waiting writer. On etcd, ZooKeeper, Consul and MongoDB, that
+	 * applies to the first two waiting writers.
 	 */
 	SHARED
 

@@ -34,7 +34,8 @@ final class ListenerIndex {
 		ResolvableType event = ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, type);
 		for (@Nullable
 		ApplicationContext each = context; each != null; each = each.getParent()) {
-			// The listeners of an unknown context type cannot be listed, so assume that some exist.
+			// The listeners of an unknown context type cannot be listed, so assume that
+			// some exist.
 			if (!(each instanceof AbstractApplicationContext known)
 					|| known.getApplicationListeners().stream().anyMatch((listener) -> supports(listener, event))
 					|| lazyListeners(known.getBeanFactory()).anyMatch((declared) -> isAbove(declared, event))) {

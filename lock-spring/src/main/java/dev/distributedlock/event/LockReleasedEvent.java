@@ -12,8 +12,8 @@ import dev.distributedlock.LockKey;
  * @param key the identity of the lock
  * @param token the fencing token of the grant
  * @param held the time from the grant to the release
- * @param confirmed whether the store confirmed the release; if not, the lock becomes available when
- * its lease expires
+ * @param confirmed whether the store confirmed the release; if not, the lock becomes
+ * available when its lease expires
  */
 public record LockReleasedEvent(String name, LockKey key, long token, Duration held, boolean confirmed) {
 }

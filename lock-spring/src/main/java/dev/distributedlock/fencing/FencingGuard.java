@@ -9,14 +9,16 @@ import dev.distributedlock.StaleTokenException;
  * of times, so that a holder may write repeatedly.
  * <p>
  * <strong>Check first, then read, then write.</strong> Once a holder has been checked,
- * all earlier holders are rejected. Their late writes therefore cannot change what it reads afterward. A check immediately before the write is weaker: it prevents a
- * stale holder from writing after its successor, but not between the successor's read and
+ * all earlier holders are rejected. Their late writes therefore cannot change what it
+ * reads afterward. A check immediately before the write is weaker: it prevents a stale
+ * holder from writing after its successor, but not between the successor's read and
  * write.
  * <p>
  * Whether another holder can be accepted between the check and the write depends on the
  * guard and is documented there.
  * <p>
- * Guards are meant for exclusive locks. Concurrent holders of a shared lock have different tokens and would reject each other.
+ * Guards are meant for exclusive locks. Concurrent holders of a shared lock have
+ * different tokens and would reject each other.
  */
 @FunctionalInterface
 public interface FencingGuard {
@@ -31,8 +33,9 @@ public interface FencingGuard {
 	void check(FencingToken token);
 
 	/**
-	 * Checks the token of a remote caller that holds a lock. The called service
-	 * derives the lock from the resource that it writes. The caller must not choose the lock, because it could then present the token of another lock.
+	 * Checks the token of a remote caller that holds a lock. The called service derives
+	 * the lock from the resource that it writes. The caller must not choose the lock,
+	 * because it could then present the token of another lock.
 	 * @param lock the lock that protects the resource
 	 * @param token the token of the caller
 	 * @throws StaleTokenException as for {@link #check(FencingToken)}
@@ -53,7 +56,8 @@ public interface FencingGuard {
 	}
 
 	/**
-	 * Checks the tokens of all locks that the current thread holds, for a resource that is protected by more than one lock.
+	 * Checks the tokens of all locks that the current thread holds, for a resource that
+	 * is protected by more than one lock.
 	 * @throws StaleTokenException if one of them is rejected
 	 * @throws IllegalStateException if the thread has no fencing token
 	 * @see FencingToken#all()

@@ -40,7 +40,8 @@ public record FencingToken(String lockName, LockKey key, long value) {
 		.comparing((token) -> token.key.value().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
 	/**
-	 * Stores count tokens from an offset or in microseconds since 1970, which do not exceed this value until the year 2255.
+	 * Stores count tokens from an offset or in microseconds since 1970, which do not
+	 * exceed this value until the year 2255.
 	 */
 	private static final long LARGEST = 1L << 53;
 
@@ -109,8 +110,8 @@ public record FencingToken(String lockName, LockKey key, long value) {
 
 	/**
 	 * Returns the tokens of all locks that the current thread runs under, one for each
-	 * key. They are in the canonical key order, so that guards that use locks
-	 * themselves do not cause deadlocks.
+	 * key. They are in the canonical key order, so that guards that use locks themselves
+	 * do not cause deadlocks.
 	 * @return the tokens
 	 */
 	public static List<FencingToken> all() {
@@ -137,16 +138,18 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	/**
 	 * Creates the exception with which a guard rejects this token, and reports the
 	 * rejection to the lock's listeners.
-	 * @param guard a description of the guard that has seen a larger token, used in the message
+	 * @param guard a description of the guard that has seen a larger token, used in the
+	 * message
 	 * @param seen the larger token
 	 * @return the exception, to be thrown by the caller
 	 */
 	public StaleTokenException refusedBy(String guard, long seen) {
-		return reported(new StaleTokenException(
-				"Write under lock " + lock() + " rejected: its fencing token " + this.value + " is stale: " + guard
-						+ " has seen " + seen + ". Another holder has acquired the lock since; acquire the lock "
-						+ "again",
-				this.lockName, this.value, seen));
+		return reported(
+				new StaleTokenException(
+						"Write under lock " + lock() + " rejected: its fencing token " + this.value + " is stale: "
+								+ guard + " has seen " + seen
+								+ ". Another holder has acquired the lock since; acquire the lock " + "again",
+						this.lockName, this.value, seen));
 	}
 
 	private StaleTokenException reported(StaleTokenException refusal) {

@@ -30,7 +30,8 @@ public final class CalledMethod {
 	 * @return the methods
 	 */
 	public static Set<Method> allOf(Class<?> targetClass) {
-		// The introspector may return the bridge method that a public class has for a method inherited from a non-public superclass.
+		// The introspector may return the bridge method that a public class has for a
+		// method inherited from a non-public superclass.
 		return MethodIntrospector.selectMethods(targetClass, (Method candidate) -> true)
 			.stream()
 			.map((candidate) -> of(candidate, targetClass))
@@ -51,7 +52,8 @@ public final class CalledMethod {
 	}
 
 	/**
-	 * Returns the methods whose calls are dispatched to the given method: those that it overrides, and the method itself.
+	 * Returns the methods whose calls are dispatched to the given method: those that it
+	 * overrides, and the method itself.
 	 * @param method the method
 	 * @param targetClass the class that it is called on, which may implement interfaces
 	 * that the declaring class does not implement
@@ -67,7 +69,8 @@ public final class CalledMethod {
 	}
 
 	private static Method ofInterfaces(Method method, Class<?> proxyClass) {
-		// A call through a generic interface is dispatched to the bridge of the overriding
+		// A call through a generic interface is dispatched to the bridge of the
+		// overriding
 		// method, or to the generic method if the compiler has generated no bridge, as in
 		// Kotlin.
 		Method called = BridgeMethodResolver.findBridgedMethod(method);

@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown at startup when lock declarations are invalid. Contains the errors of all beans that could be checked at that point.
+ * Thrown at startup when lock declarations are invalid. Contains the errors of all beans
+ * that could be checked at that point.
  */
 public final class InvalidLockDeclarationException extends IllegalStateException {
 

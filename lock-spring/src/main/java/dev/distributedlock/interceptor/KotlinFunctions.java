@@ -18,9 +18,10 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * Describes methods as they are declared in source code. In Java, a Kotlin suspending function has an additional parameter, its continuation, and a different return type. For
- * all other methods, both views are the same. Requires Kotlin classes only if there are
- * such functions.
+ * Describes methods as they are declared in source code. In Java, a Kotlin suspending
+ * function has an additional parameter, its continuation, and a different return type.
+ * For all other methods, both views are the same. Requires Kotlin classes only if there
+ * are such functions.
  */
 public final class KotlinFunctions {
 
@@ -49,10 +50,10 @@ public final class KotlinFunctions {
 	}
 
 	/**
-	 * Returns whether {@code @JvmOverloads} generated the given method. Such a method is final, has the
-	 * annotations of its function and does nothing but call it. As a final method, it
-	 * runs on the proxy itself, so this call goes through the proxy, and only the
-	 * function needs the lock.
+	 * Returns whether {@code @JvmOverloads} generated the given method. Such a method is
+	 * final, has the annotations of its function and does nothing but call it. As a final
+	 * method, it runs on the proxy itself, so this call goes through the proxy, and only
+	 * the function needs the lock.
 	 * @param method the method
 	 * @return whether the method is generated
 	 */

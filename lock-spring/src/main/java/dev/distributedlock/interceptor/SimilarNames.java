@@ -18,8 +18,8 @@ public final class SimilarNames {
 	 * Returns the suggestion to append to a message.
 	 * @param name the unknown name
 	 * @param known the known names
-	 * @return {@code (did you mean 'orders'?)} with a leading space, or an empty string if
-	 * no known name is similar
+	 * @return {@code (did you mean 'orders'?)} with a leading space, or an empty string
+	 * if no known name is similar
 	 */
 	public static String didYouMean(String name, Collection<String> known) {
 		return find(name, known).map((other) -> " (did you mean '" + other + "'?)").orElse("");

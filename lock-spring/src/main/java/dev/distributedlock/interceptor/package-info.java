@@ -10,9 +10,10 @@
  * </pre>
  *
  * This package contains what all of them need: the place where a lock is declared
- * ({@code DeclarationSite}), the exception for a declaration that cannot work, the target method of a call ({@code CalledMethod}), and a view of methods as their source
- * declares them ({@code KotlinFunctions}). Types are public for use by the other
- * packages, not by applications.
+ * ({@code DeclarationSite}), the exception for a declaration that cannot work, the target
+ * method of a call ({@code CalledMethod}), and a view of methods as their source declares
+ * them ({@code KotlinFunctions}). Types are public for use by the other packages, not by
+ * applications.
  */
 @Internal
 @NullMarked

@@ -168,7 +168,8 @@ public final class JobLocks {
 
 	/**
 	 * Keeps a claim until shortly before the next run. The store must confirm that before
-	 * the run begins: instances that have not received a response yet retry later, possibly after the lease has expired.
+	 * the run begins: instances that have not received a response yet retry later,
+	 * possibly after the lease has expired.
 	 * @return the claim, or {@code null} if the store has granted it too late
 	 */
 	private @Nullable LeaseGroup kept(Call call, LeaseGroup claim) {
@@ -213,7 +214,8 @@ public final class JobLocks {
 		return execute(call, "a run", () -> retrying(call.job(), () -> call.locks().apply(request)));
 	}
 
-	// A manual call does not throw either: a call from a startup listener would otherwise fail every instance that starts while another one runs the job.
+	// A manual call does not throw either: a call from a startup listener would otherwise
+	// fail every instance that starts while another one runs the job.
 	private static @Nullable Object execute(Call call, String kind, Supplier<LeaseGroup> lock) throws Throwable {
 		LeaseGroup execution;
 		try {
@@ -232,7 +234,8 @@ public final class JobLocks {
 	}
 
 	/**
-	 * Returns the request for the claim. It has its own name, so that the job's meters count only runs, but it uses the options that are configured for the job.
+	 * Returns the request for the claim. It has its own name, so that the job's meters
+	 * count only runs, but it uses the options that are configured for the job.
 	 */
 	private LockRequest claimOf(Call call) {
 		LockRequest job = call.declared();
@@ -240,7 +243,10 @@ public final class JobLocks {
 		return new LockRequest(job.name() + ".claim", job.key(), options).waitTime(Duration.ZERO);
 	}
 
-	/** Returns the request for the execution lock; if no time is given, the default applies. */
+	/**
+	 * Returns the request for the execution lock; if no time is given, the default
+	 * applies.
+	 */
 	private static LockRequest execution(LockRequest job, @Nullable Duration waitTime) {
 		LockOptions options = LockOptions.builder()
 			.waitTime(waitTime)

@@ -32,8 +32,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Derives a job's timing from what Spring has scheduled for its method: how long a
- * run is claimed, how long it may wait, and when it is too late.
+ * Derives a job's timing from what Spring has scheduled for its method: how long a run is
+ * claimed, how long it may wait, and when it is too late.
  *
  * @param tasks provides what Spring has scheduled
  * @param clock the clock used for the schedules
@@ -50,7 +50,8 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	private static final Duration PATIENCE = Duration.ofMinutes(10);
 
 	/**
-	 * The maximum time by which a cron job's claim ends before its next run. Clocks differ, and a record store may be late to detect that a lease has expired.
+	 * The maximum time by which a cron job's claim ends before its next run. Clocks
+	 * differ, and a record store may be late to detect that a lease has expired.
 	 */
 	private static final Duration CLOCKS = Duration.ofMinutes(2);
 
@@ -89,10 +90,13 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Returns whether the time until the next run is within both a fixed limit and a given fraction of the interval that ends with that run.
+	 * Returns whether the time until the next run is within both a fixed limit and a
+	 * given fraction of the interval that ends with that run.
 	 */
-	// The intervals of a cron expression vary, and it cannot be queried for the previous run. So this looks for a run within the minimum length that the interval must have.
-	// It also looks nearby, because Spring may miss runs across a daylight saving time change.
+	// The intervals of a cron expression vary, and it cannot be queried for the previous
+	// run. So this looks for a run within the minimum length that the interval must have.
+	// It also looks nearby, because Spring may miss runs across a daylight saving time
+	// change.
 	private static boolean isAtEndOfInterval(CronTask task, Instant now, Instant next, Duration limit, int parts) {
 		Duration left = Duration.between(now, next);
 		return left.compareTo(limit) <= 0 && IntStream.of(2, parts)
@@ -169,7 +173,9 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	}
 
 	/**
-	 * Returns the time at which a run's claim ends, or {@code null} if there is no next run. The claim ends a tenth of the interval before the next run, but at most two minutes before it, or one second if each instance has its own run times.
+	 * Returns the time at which a run's claim ends, or {@code null} if there is no next
+	 * run. The claim ends a tenth of the interval before the next run, but at most two
+	 * minutes before it, or one second if each instance has its own run times.
 	 */
 	static @Nullable Instant keptUntil(Task task, Instant started, Instant ended) {
 		if (task instanceof FixedRateTask rate) {

@@ -78,9 +78,9 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * </tr>
  * </table>
  * <p>
- * All series of a name are registered together, starting at zero: for declared names at startup, for other names on their first event. At most
- * {@value #MAX_NAMES} names have their own series; further names share the series of
- * {@value #OVERFLOW_NAME}.
+ * All series of a name are registered together, starting at zero: for declared names at
+ * startup, for other names on their first event. At most {@value #MAX_NAMES} names have
+ * their own series; further names share the series of {@value #OVERFLOW_NAME}.
  */
 public final class LockMetrics implements LockListener, MeterBinder, ApplicationListener<ContextRefreshedEvent> {
 
@@ -203,8 +203,10 @@ public final class LockMetrics implements LockListener, MeterBinder, Application
 
 	private MeterSeries create(String name) {
 		if (name.equals(OVERFLOW_NAME)) {
-			logger.warn("Code has used {} distinct lock names. A name should be a constant, because it appears in "
-					+ "logs and meters. Put the variable part in the key: LockRequest.of(\"orders\", id)", MAX_NAMES);
+			logger.warn(
+					"Code has used {} distinct lock names. A name should be a constant, because it appears in "
+							+ "logs and meters. Put the variable part in the key: LockRequest.of(\"orders\", id)",
+					MAX_NAMES);
 		}
 		return new MeterSeries(this.registries, name, this.store.get());
 	}

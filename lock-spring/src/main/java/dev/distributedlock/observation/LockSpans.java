@@ -23,9 +23,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
- * Adds the wait for locks to the caller's trace, as a child of its current span. The
- * span contains the lock names, the store and the outcome, but never a key. A caller
- * without a trace gets no span.
+ * Adds the wait for locks to the caller's trace, as a child of its current span. The span
+ * contains the lock names, the store and the outcome, but never a key. A caller without a
+ * trace gets no span.
  */
 // This is a span and not an Observation, because Spring Boot would also turn an
 // Observation into timers that duplicate distributed.lock.acquire.
@@ -128,7 +128,8 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 	}
 
 	/**
-	 * Represents a failure in a span. It contains only the type, because the message, or a cause from the store client, may contain a key.
+	 * Represents a failure in a span. It contains only the type, because the message, or
+	 * a cause from the store client, may contain a key.
 	 */
 	private static final class NotAcquired extends Exception {
 

@@ -65,7 +65,8 @@ final class ArgumentContents {
 	}
 
 	/**
-	 * Returns the objects that satisfy a condition. Does not descend into matching objects.
+	 * Returns the objects that satisfy a condition. Does not descend into matching
+	 * objects.
 	 * @param contextIsOpen whether the thread has a persistence context
 	 */
 	static List<Object> find(@Nullable Object[] arguments, boolean contextIsOpen, Predicate<Object> condition) {

@@ -24,7 +24,8 @@ import org.springframework.transaction.TransactionExecutionListener;
 // after everything that the commit causes to be flushed. If it throws an exception, the
 // manager rolls back the transaction.
 //
-// A lease that was acquired programmatically and lost before the transaction began does not count.
+// A lease that was acquired programmatically and lost before the transaction began does
+// not count.
 // Earlier, unrelated work on the thread may have forgotten to close it.
 //
 // A savepoint commits nothing, and its transaction is checked later. A batch with a

@@ -58,7 +58,8 @@ public final class DataSourceTransactions {
 	}
 
 	/**
-	 * Runs on another thread, because JTA enlists every connection of the current thread in its transaction.
+	 * Runs on another thread, because JTA enlists every connection of the current thread
+	 * in its transaction.
 	 */
 	private static boolean isAutoCommit(DataSource dataSource) {
 		ConnectionCallback<Boolean> look = Connection::getAutoCommit;
@@ -72,7 +73,8 @@ public final class DataSourceTransactions {
 	/**
 	 * Returns whether a connection takes part in a transaction of the data source.
 	 * @param connection the connection that Spring supplies to the current thread
-	 * @return whether writes through the connection are committed or rolled back with the transaction
+	 * @return whether writes through the connection are committed or rolled back with the
+	 * transaction
 	 * @throws SQLException if the connection failed
 	 */
 	public boolean include(Connection connection) throws SQLException {

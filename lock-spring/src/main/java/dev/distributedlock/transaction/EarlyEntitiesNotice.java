@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns, once per method, that a lock is acquired after entities were read: they are either arguments or in the thread's persistence context, as with Boot's open session in
+ * Warns, once per method, that a lock is acquired after entities were read: they are
+ * either arguments or in the thread's persistence context, as with Boot's open session in
  * view.
  */
 // An empty context is harmless, because everything that is read later is read under the
@@ -54,8 +55,7 @@ final class EarlyEntitiesNotice {
 					+ "read them before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a "
 					+ "database connection while it waits. Alternatively, refresh the entities under the lock; a "
 					+ "@Version attribute turns a lost update into an error. Reported once for each method; see "
-					+ "docs/transactions.md", call, locks,
-					String.join(", ", before));
+					+ "docs/transactions.md", call, locks, String.join(", ", before));
 		}
 	}
 

@@ -69,8 +69,12 @@ public final class HeldConnections {
 		return (JPA) ? ManagedEntities.connectedSource(key, resource) : null;
 	}
 
-	/** Returns whether a connection of a data source has actually been borrowed from the pool. */
-	// The string form of a lazy proxy is the only way to detect this without fetching a connection.
+	/**
+	 * Returns whether a connection of a data source has actually been borrowed from the
+	 * pool.
+	 */
+	// The string form of a lazy proxy is the only way to detect this without fetching a
+	// connection.
 	static boolean isFetched(@Nullable DataSource source, Supplier<Connection> connection) {
 		return !(source instanceof LazyConnectionDataSourceProxy)
 				|| !connection.get().toString().startsWith("Lazy Connection proxy");

@@ -72,7 +72,8 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 
 	/**
 	 * Defers the release to a synchronization that is registered last. Others with the
-	 * same order that were registered in the meantime, such as transactional event listeners, must still run under the lock.
+	 * same order that were registered in the meantime, such as transactional event
+	 * listeners, must still run under the lock.
 	 */
 	@Override
 	public void beforeCompletion() {

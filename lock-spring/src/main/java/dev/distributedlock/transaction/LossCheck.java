@@ -37,10 +37,11 @@ public final class LossCheck {
 			catch (LockLostException ex) {
 				String message = "Transaction " + TransactionNames.quoted(transaction)
 						+ " is rolled back instead of being committed, so that nothing is written by a stale holder. ";
-				throw around.stream().anyMatch(this.written::contains) ? new LockLostException(message
-						+ "An earlier transaction under this lock, or under an enclosing lock, may have been "
-						+ "committed. "
-						+ ex.getMessage(), ex, lease.name()) : LockLosses.rolledBack(message + ex.getMessage(), ex);
+				throw around.stream().anyMatch(this.written::contains)
+						? new LockLostException(message
+								+ "An earlier transaction under this lock, or under an enclosing lock, may have been "
+								+ "committed. " + ex.getMessage(), ex, lease.name())
+						: LockLosses.rolledBack(message + ex.getMessage(), ex);
 			}
 		}
 	}

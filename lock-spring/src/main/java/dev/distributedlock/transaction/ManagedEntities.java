@@ -28,8 +28,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Inspects a thread's persistence contexts. Requires Spring's ORM support and
- * Hibernate, because JPA has no API for this purpose.
+ * Inspects a thread's persistence contexts. Requires Spring's ORM support and Hibernate,
+ * because JPA has no API for this purpose.
  */
 final class ManagedEntities {
 

@@ -16,8 +16,8 @@ import org.springframework.transaction.annotation.AnnotationTransactionAttribute
 import org.springframework.transaction.support.ResourceHolder;
 
 /**
- * Lets a method that suspends the caller's transaction release its locks when it
- * ends, which is after its own commit.
+ * Lets a method that suspends the caller's transaction release its locks when it ends,
+ * which is after its own commit.
  */
 /*-
  * REQUIRES_NEW and NOT_SUPPORTED alone do not prove that the work stays out of the active

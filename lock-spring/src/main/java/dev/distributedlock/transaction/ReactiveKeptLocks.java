@@ -11,8 +11,7 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
 /**
- * Releases the locks that a reactive transaction keeps, when the transaction
- * ends.
+ * Releases the locks that a reactive transaction keeps, when the transaction ends.
  */
 final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
 

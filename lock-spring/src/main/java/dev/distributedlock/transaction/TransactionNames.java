@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Formats the names of transactions for messages. Transactions that are started programmatically, as with {@code TransactionTemplate} and Spring Batch, have no name.
+ * Formats the names of transactions for messages. Transactions that are started
+ * programmatically, as with {@code TransactionTemplate} and Spring Batch, have no name.
  */
 final class TransactionNames {
 

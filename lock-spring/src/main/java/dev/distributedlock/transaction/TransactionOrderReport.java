@@ -67,7 +67,8 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 	}
 
 	// Close to the checks before the call, so that @PostAuthorize stays inside the
-	// transaction. That is why Spring Security recommends a low order value for transactions.
+	// transaction. That is why Spring Security recommends a low order value for
+	// transactions.
 	private static String orders(int security) {
 		return "set distributed-lock.aop.order=" + (security + 1) + " and @EnableTransactionManagement(order = "
 				+ (security + 2) + "), so that method security authorizes the caller first";

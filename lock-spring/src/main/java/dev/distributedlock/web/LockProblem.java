@@ -5,7 +5,9 @@ import dev.distributedlock.DistributedLockException;
 import org.springframework.http.HttpStatus;
 
 /**
- * The HTTP response for an exception of this library. Declare a bean of this type to add a response for an additional exception.
+ * The HTTP response for an exception of this library. Declare a bean of this type to add
+ * a response for an additional exception.
+ *
  * @param exception the exception, or a supertype
  * @param status the response status
  * @param type the suffix of the problem type

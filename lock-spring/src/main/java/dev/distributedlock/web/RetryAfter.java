@@ -7,8 +7,9 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
 
 /**
- * Estimates when to retry after a lock was busy. This is not a forecast, because it is unknown when the holder will finish. The failed call has waited for its full wait time, so
- * the client should wait for the same time again. If the holder's lease ends earlier,
+ * Estimates when to retry after a lock was busy. This is not a forecast, because it is
+ * unknown when the holder will finish. The failed call has waited for its full wait time,
+ * so the client should wait for the same time again. If the holder's lease ends earlier,
  * that time is used, because the holder has released the lock, crashed or renewed the
  * lease by then.
  */

@@ -363,7 +363,10 @@ class LockSequenceTests {
 
 	}
 
-	/** A lease completion that makes the combined completion throw, as running out of memory does. */
+	/**
+	 * A lease completion that makes the combined completion throw, as running out of
+	 * memory does.
+	 */
 	private static final class Nowhere extends CompletableFuture<Void> {
 
 		@Override

@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Property tests over generated cron expressions and time zones. Most schedules begin
- * shortly before a daylight saving time change. Set {@code test.cron.seeds} for more
- * of them.
+ * shortly before a daylight saving time change. Set {@code test.cron.seeds} for more of
+ * them.
  */
 class CronPropertyTests {
 

@@ -43,7 +43,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for the time until which a job keeps its lock, and for attempts while the store is unavailable.
+ * Tests for the time until which a job keeps its lock, and for attempts while the store
+ * is unavailable.
  */
 class JobSchedulesTests {
 

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Runs schema.sql, the script of the fencing guard, and data.sql on one instance at a
- * time. "If not exists" is not enough for two instances that start at the same time:
- * both may find that a table does not exist, and one of them then fails. Locks are not
+ * time. "If not exists" is not enough for two instances that start at the same time: both
+ * may find that a table does not exist, and one of them then fails. Locks are not
  * available before the beans are ready, so this uses a file lock in the shared directory.
  */
 @Component

@@ -7,7 +7,8 @@ import org.springframework.stereotype.Component;
 
 /**
  * Simulates the work of a purchase between reading and writing, such as a price
- * calculation or a call to a payment provider. During this time, another buyer can interfere.
+ * calculation or a call to a payment provider. During this time, another buyer can
+ * interfere.
  */
 @Component
 public final class Work {

@@ -32,8 +32,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Operations that a test invokes on one particular instance. The instances find this class because they
- * are started with the class path of the tests.
+ * Operations that a test invokes on one particular instance. The instances find this
+ * class because they are started with the class path of the tests.
  */
 @RestController
 @RequestMapping("/rehearsal")

@@ -112,11 +112,14 @@ class LockKeyExpressionTests {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			refuses(() -> keys.any(new Holder(null)), "#holder.value", "Keys.any(", "evaluated to null");
 			refuses(() -> keys.any(new Holder(" ")), "#holder.value", "Keys.any(", "evaluated to a blank string");
-			refuses(() -> keys.any(new Holder(List.of())), "#holder.value", "Keys.any(", "evaluated to an empty collection");
+			refuses(() -> keys.any(new Holder(List.of())), "#holder.value", "Keys.any(",
+					"evaluated to an empty collection");
 			refuses(() -> keys.any(new Holder(new long[0])), "#holder.value", "evaluated to an empty collection");
 			refuses(() -> keys.any(new Holder(Arrays.asList("secret", null))), "#holder.value", "evaluated to null");
-			refuses(() -> keys.any(new Holder(List.of(List.of("secret")))), "#holder.value", "evaluated to a java.util.");
-			refuses(() -> keys.any(new Holder(new Date())), "#holder.value", "evaluated to a java.util.Date", "toInstant()");
+			refuses(() -> keys.any(new Holder(List.of(List.of("secret")))), "#holder.value",
+					"evaluated to a java.util.");
+			refuses(() -> keys.any(new Holder(new Date())), "#holder.value", "evaluated to a java.util.Date",
+					"toInstant()");
 			refuses(() -> keys.any(new Holder(new Order[0][])), "#holder.value", "evaluated to an empty collection");
 			refuses(() -> keys.any(new Holder(new int[][] { {} })), "#holder.value", "evaluated to a int[]");
 			refuses(() -> keys.template(new Order("secret@[B@1", Kind.BIG), 1), "order-#{", "identity hash");

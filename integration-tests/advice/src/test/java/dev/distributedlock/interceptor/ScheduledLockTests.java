@@ -62,7 +62,9 @@ class ScheduledLockTests {
 		});
 	}
 
-	/** An instance could not ask before, and the store was unavailable when the run ended. */
+	/**
+	 * An instance could not ask before, and the store was unavailable when the run ended.
+	 */
 	@Test
 	void lockIsKeptUntilTheNextTimeFromTheBeginningOfTheRun() {
 		this.runner.run((context) -> {

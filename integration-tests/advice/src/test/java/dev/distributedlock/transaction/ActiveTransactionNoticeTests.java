@@ -25,9 +25,9 @@ class ActiveTransactionNoticeTests {
 			Shop shop = context.getBean(Shop.class);
 			shop.checkout();
 			shop.checkout();
-			assertThat(output).containsOnlyOnce("Payments.pay(String) takes lock [payments] inside transaction '"
-					+ Shop.class.getName() + ".checkout', which is already active. The lock is held until the "
-					+ "transaction ends.");
+			assertThat(output).containsOnlyOnce(
+					"Payments.pay(String) takes lock [payments] inside transaction '" + Shop.class.getName()
+							+ ".checkout', which is already active. The lock is held until the " + "transaction ends.");
 			assertThat(output).containsOnlyOnce("Payments.refund(String) takes lock [payments]");
 		});
 	}

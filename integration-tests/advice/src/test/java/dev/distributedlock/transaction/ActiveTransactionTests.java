@@ -31,7 +31,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * Tests for locks that are acquired while a transaction is active, and held until it ends.
+ * Tests for locks that are acquired while a transaction is active, and held until it
+ * ends.
  */
 class ActiveTransactionTests {
 

@@ -29,7 +29,8 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 
 /**
- * A real database with one table, as set up by Spring Boot, and the real engine on the in-memory store. Data that is visible outside a transaction has been committed.
+ * A real database with one table, as set up by Spring Boot, and the real engine on the
+ * in-memory store. Data that is visible outside a transaction has been committed.
  */
 final class Database {
 

@@ -51,7 +51,8 @@ class TransactionOrderTests {
 	void lockOutlivesTransactionsOfHighestPrecedence(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Outermost.class));
 		assertThat(output)
-			.containsOnlyOnce("Transaction advice has order " + Ordered.HIGHEST_PRECEDENCE + " and lock advice has order 2147483547")
+			.containsOnlyOnce("Transaction advice has order " + Ordered.HIGHEST_PRECEDENCE
+					+ " and lock advice has order 2147483547")
 			.containsOnlyOnce("remove the order from @EnableTransactionManagement")
 			.containsOnlyOnce("Payments.pay(boolean) takes lock [payments] inside transaction '"
 					+ Payments.class.getName() + ".pay'");

@@ -57,7 +57,10 @@ class ApplicationsTests {
 		assertThat(this.payments.pay()).isEqualTo("mocked");
 	}
 
-	/** Spring Framework 7 would use the value's string representation, and therefore a different lock. */
+	/**
+	 * Spring Framework 7 would use the value's string representation, and therefore a
+	 * different lock.
+	 */
 	@Test
 	void optionalToStringIsNotUsedAsAKey() {
 		Optional<UUID> id = Optional.of(new UUID(0, 1));

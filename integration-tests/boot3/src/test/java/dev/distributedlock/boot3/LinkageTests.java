@@ -35,7 +35,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LinkageTests {
 
 	/**
-	 * The classes that may have unresolved references, and the prefix of those references. Each is guarded by a condition or by a check for its presence.
+	 * The classes that may have unresolved references, and the prefix of those
+	 * references. Each is guarded by a condition or by a check for its presence.
 	 */
 	private static final Map<String, String> GUARDED = Map.ofEntries(
 			Map.entry("LockHealthIndicator", "org/springframework/boot/health/"),

@@ -120,8 +120,8 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * The layers: the core without Spring, the library without Spring Boot,
-	 * the auto-configuration without stores, and the stores, which use Spring only to be
+	 * The layers: the core without Spring, the library without Spring Boot, the
+	 * auto-configuration without stores, and the stores, which use Spring only to be
 	 * configured.
 	 */
 	ArchRule floorsAreKept() {

@@ -22,8 +22,8 @@ import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
 
 /**
- * Requires that a class does not convert a {@link LockKey} to a string by itself. Keys may be
- * personal data, and {@link LockKeyDisplay} decides how they are shown.
+ * Requires that a class does not convert a {@link LockKey} to a string by itself. Keys
+ * may be personal data, and {@link LockKeyDisplay} decides how they are shown.
  */
 final class KeyTextCondition extends ArchCondition<JavaClass> {
 

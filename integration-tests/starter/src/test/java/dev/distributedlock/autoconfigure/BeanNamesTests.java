@@ -48,7 +48,9 @@ class BeanNamesTests {
 	private static final String HEALTH = "distributedLockHealthIndicator";
 
 	/**
-	 * Nobody chooses a name that contains the package. With any other name, an application bean would cause a startup failure, or one of the two would replace the other.
+	 * Nobody chooses a name that contains the package. With any other name, an
+	 * application bean would cause a startup failure, or one of the two would replace the
+	 * other.
 	 * <p>
 	 * Compares applications of both kinds, with each store, to the same without the
 	 * library. Creates no beans, and needs no servers.

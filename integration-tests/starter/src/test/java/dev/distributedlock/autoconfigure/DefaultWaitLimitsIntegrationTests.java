@@ -76,9 +76,9 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests which callers are served and which are rejected under the default wait limits, with
- * Tomcat, Redis, HikariCP and PostgreSQL. Locks stay held until all callers wait, so no
- * result depends on timing.
+ * Tests which callers are served and which are rejected under the default wait limits,
+ * with Tomcat, Redis, HikariCP and PostgreSQL. Locks stay held until all callers wait, so
+ * no result depends on timing.
  */
 @Tag("merge")
 @ExtendWith(OutputCaptureExtension.class)
@@ -214,7 +214,8 @@ class DefaultWaitLimitsIntegrationTests {
 				(i) -> bean(TransactionTemplate.class).executeWithoutResult((status) -> shop.order(0)));
 		until(() -> credits.stream().anyMatch(Future::isDone) || (shop.inside() == 1 && waiting() > 10
 				&& bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections() == 20));
-		// A holder that is merely slow is not a deadlock, no matter how often it is inspected.
+		// A holder that is merely slow is not a deadlock, no matter how often it is
+		// inspected.
 		Awaitility.await()
 			.during(Duration.ofSeconds(2))
 			.atMost(PATIENCE)

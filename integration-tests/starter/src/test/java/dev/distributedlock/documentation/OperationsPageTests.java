@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/operations.md} names the log markers that users' alerts depend on.
+ * Tests that {@code docs/operations.md} names the log markers that users' alerts depend
+ * on.
  */
 class OperationsPageTests {
 

@@ -107,7 +107,8 @@ final class ManyKeys {
 	}
 
 	/**
-	 * Interrupts a caller before its request or at any later moment, possibly after it has acquired the lock.
+	 * Interrupts a caller before its request or at any later moment, possibly after it
+	 * has acquired the lock.
 	 */
 	private void beInterrupted(int number, LockRequest request, boolean before) {
 		Thread self = Thread.currentThread();

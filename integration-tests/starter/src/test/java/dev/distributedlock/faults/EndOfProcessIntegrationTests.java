@@ -32,7 +32,8 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a locked method may shut down the application, which then exits just like one without locks. The shutdown timeout is too long to wait for.
+ * Tests that a locked method may shut down the application, which then exits just like
+ * one without locks. The shutdown timeout is too long to wait for.
  */
 @Tag("merge")
 class EndOfProcessIntegrationTests {

@@ -14,8 +14,8 @@ import dev.distributedlock.store.log.LogCommand.Numbered;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of applying an entry: the responses for its sender and the messages for other
- * instances. Empty for an entry without effect.
+ * The result of applying an entry: the responses for its sender and the messages for
+ * other instances. Empty for an entry without effect.
  */
 final class Decisions {
 
@@ -45,7 +45,9 @@ final class Decisions {
 		this.lost.add(loss);
 	}
 
-	/** Removes the message about a grant that the response to its owner already reports. */
+	/**
+	 * Removes the message about a grant that the response to its owner already reports.
+	 */
 	void withoutGrantTo(LockKey key, String owner) {
 		this.granted.removeIf((grant) -> grant.key().equals(key) && grant.owner().equals(owner));
 	}

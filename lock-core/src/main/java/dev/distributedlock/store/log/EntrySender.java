@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends entries in order on a separate thread, because log clients sometimes block
- * their callers, which {@link ReplicatedLog#append} must not do. Thread-safe.
+ * Sends entries in order on a separate thread, because log clients sometimes block their
+ * callers, which {@link ReplicatedLog#append} must not do. Thread-safe.
  *
  * @param <T> the type of the client's entries
  */
@@ -110,7 +110,8 @@ public final class EntrySender<T> implements AutoCloseable {
 					sendNext();
 				}
 				catch (Error ex) {
-					// An OutOfMemoryError, for example, affects only the response to this entry.
+					// An OutOfMemoryError, for example, affects only the response to this
+					// entry.
 					logger.warn("An entry for {} was not sent", this.log, ex);
 				}
 			}
@@ -143,7 +144,8 @@ public final class EntrySender<T> implements AutoCloseable {
 				}
 			});
 		}
-		// Includes undeclared checked exceptions, such as those from Kotlin code that the client calls.
+		// Includes undeclared checked exceptions, such as those from Kotlin code that the
+		// client calls.
 		catch (Exception ex) {
 			next.fail(ex);
 		}

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
 
 /**
- * The frame around each entry and each snapshot: a magic number, the version of the content, and
- * a checksum. Anything else in a log is foreign or corrupt data.
+ * The frame around each entry and each snapshot: a magic number, the version of the
+ * content, and a checksum. Anything else in a log is foreign or corrupt data.
  */
 enum Frame {
 

@@ -36,10 +36,10 @@ import dev.distributedlock.store.record.RecordHolder;
 import dev.distributedlock.store.record.RecordTime;
 
 /**
- * Makes all decisions for the locks of a partition. The result is a function of the log's entries
- * and therefore the same in every instance. It does not read a clock or call other
- * components, and it only iterates in an order that is determined by the entries. Not
- * thread-safe.
+ * Makes all decisions for the locks of a partition. The result is a function of the log's
+ * entries and therefore the same in every instance. It does not read a clock or call
+ * other components, and it only iterates in an order that is determined by the entries.
+ * Not thread-safe.
  */
 final class LockStateMachine {
 
@@ -125,7 +125,8 @@ final class LockStateMachine {
 
 	/**
 	 * Applies the next entry. An entry that was already applied has no effect.
-	 * @throws LockStoreException if the entry is of a later version that all other instances support
+	 * @throws LockStoreException if the entry is of a later version that all other
+	 * instances support
 	 */
 	Decisions apply(long position, long epoch, long millis, byte[] record) {
 		Decisions decisions = new Decisions();

@@ -120,7 +120,10 @@ final class LogCodec {
 			.put(attempt.maxHolders());
 	}
 
-	/** Writes the lease in milliseconds, rounded up, because the owner relies on the whole lease. */
+	/**
+	 * Writes the lease in milliseconds, rounded up, because the owner relies on the whole
+	 * lease.
+	 */
 	private static BytesOut put(BytesOut out, Duration lease) {
 		Duration bounded = (lease.compareTo(MAX_LEASE) < 0) ? lease : MAX_LEASE;
 		return out.put(bounded.plusNanos(999_999).toMillis());

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface LogCommand {
 
 	/**
-	 * One or more attempts. A new attempt is sent alone; the retries of waiters are batched.
+	 * One or more attempts. A new attempt is sent alone; the retries of waiters are
+	 * batched.
 	 */
 	record Attempts(List<AcquireCommand> attempts) implements LogCommand {
 

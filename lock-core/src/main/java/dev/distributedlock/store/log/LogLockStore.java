@@ -283,7 +283,8 @@ public class LogLockStore implements LockStore {
 	 * compute the same number.
 	 */
 	private int partitionOf(LockKey key) {
-		// Computed before any state changes, because a later stack overflow could make other commands
+		// Computed before any state changes, because a later stack overflow could make
+		// other commands
 		// lose their responses.
 		CRC32 hash = new CRC32();
 		hash.update(key.value().getBytes(StandardCharsets.UTF_8));

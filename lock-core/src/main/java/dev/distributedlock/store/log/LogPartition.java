@@ -31,7 +31,10 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogPartition.class);
 
-	/** Keeps the idle time below the time for which a session is remembered; see {@link Sessions#FORGET_MILLIS}. */
+	/**
+	 * Keeps the idle time below the time for which a session is remembered; see
+	 * {@link Sessions#FORGET_MILLIS}.
+	 */
 	static final int MAX_IDLE = 100;
 
 	private final int number;
@@ -67,15 +70,16 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	/**
 	 * Grants of this session that are missing from the restored state. Later entries may
-	 * contain them, so their loss is certain only when an entry sent after the restore has been read back. Changed only by the thread that applies entries.
+	 * contain them, so their loss is certain only when an entry sent after the restore
+	 * has been read back. Changed only by the thread that applies entries.
 	 */
 	private final Set<Lost> doubtful = ConcurrentHashMap.newKeySet();
 
 	private long doubtfulUntil;
 
 	/**
-	 * The failure that left an entry partially applied: the state machine must not be used until it
-	 * is restored. Used only by the thread that applies entries.
+	 * The failure that left an entry partially applied: the state machine must not be
+	 * used until it is restored. Used only by the thread that applies entries.
 	 */
 	private @Nullable Throwable torn;
 
@@ -92,7 +96,10 @@ final class LogPartition implements ReplicatedLog.Follower {
 	 */
 	private @Nullable LockStoreException unreadable;
 
-	/** The number of consecutive snapshots that could not be stored. Used only by the message thread. */
+	/**
+	 * The number of consecutive snapshots that could not be stored. Used only by the
+	 * message thread.
+	 */
 	private int unkept;
 
 	LogPartition(int number, UUID session, ReplicatedLog log, Messages messages, PendingResponses pending,
@@ -148,7 +155,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	/**
-	 * Returns whether an owner is known to be in the queue, so that its attempt is a retry.
+	 * Returns whether an owner is known to be in the queue, so that its attempt is a
+	 * retry.
 	 */
 	boolean isWaiting(String owner) {
 		return this.waiting.contains(owner);
@@ -175,7 +183,10 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	/**
 	 * Writes an entry if grants are in doubt, or if there are locks and no entry was
-	 * applied since the last call. Leases expire only when an entry is applied, and the time between one leader's last entry and the next leader's first entry does not count. Also writes an entry periodically, so that the other instances know this session and the version that it supports.
+	 * applied since the last call. Leases expire only when an entry is applied, and the
+	 * time between one leader's last entry and the next leader's first entry does not
+	 * count. Also writes an entry periodically, so that the other instances know this
+	 * session and the version that it supports.
 	 */
 	void writeIfNeeded() {
 		boolean idle;
@@ -205,7 +216,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 			return;
 		}
 		catch (RuntimeException | Error ex) {
-			// Set first, because there may not be enough memory to stop the partition now.
+			// Set first, because there may not be enough memory to stop the partition
+			// now.
 			this.torn = ex;
 			stopIfTorn();
 			return;
@@ -254,7 +266,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 		decisions.lost().stream().filter((loss) -> !wasTold(loss)).forEach(this::tell);
 		decisions.granted().stream().filter((grant) -> grant.session().equals(this.session)).forEach((granted) -> {
 			forget(granted.owner());
-			// Before all partitions have agreed, the owner detects the grant by retrying its attempt.
+			// Before all partitions have agreed, the owner detects the grant by retrying
+			// its attempt.
 			if (this.greeting.isAccepted()) {
 				Grant grant = new Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease());
 				this.messages.tell((listener) -> listener.granted(grant));

@@ -68,7 +68,9 @@ public final class LogReader implements AutoCloseable {
 					throw ex;
 				}
 				catch (Throwable ex) {
-					// An OutOfMemoryError or an undeclared checked exception, as thrown by Kotlin code, must not end this thread: the store would be unusable until
+					// An OutOfMemoryError or an undeclared checked exception, as thrown
+					// by Kotlin code, must not end this thread: the store would be
+					// unusable until
 					// the next restart.
 					logger.warn("Reading the lock log in {} failed, restarting the reader", this.log, ex);
 				}

@@ -35,7 +35,8 @@ final class Messages implements AutoCloseable {
 
 	Messages(String name) {
 		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			// Listeners must not run with the thread-locals of the user whose call created the store.
+			// Listeners must not run with the thread-locals of the user whose call
+			// created the store.
 			Thread thread = new Thread(null, task, name, /* stackSize= */ 0,
 					/* inheritThreadLocals= */ false);
 			// Otherwise, newer JDKs set the system class loader.

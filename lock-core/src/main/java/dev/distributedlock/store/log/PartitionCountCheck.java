@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ensures that all instances use the same number of partitions. Otherwise, two instances
  * would look for the same lock in different partitions. Responses to commands are delayed
- * until this is confirmed. Renewals and releases do not need the confirmation, because they only
- * concern grants that this instance already has, and a partition without a leader must
- * not affect those in the others. Thread-safe.
+ * until this is confirmed. Renewals and releases do not need the confirmation, because
+ * they only concern grants that this instance already has, and a partition without a
+ * leader must not affect those in the others. Thread-safe.
  */
 final class PartitionCountCheck {
 
@@ -28,8 +28,8 @@ final class PartitionCountCheck {
 	private @Nullable CompletableFuture<Void> current;
 
 	/**
-	 * Distinguishes requests, so that responses from before the last {@link #forget()} are
-	 * ignored.
+	 * Distinguishes requests, so that responses from before the last {@link #forget()}
+	 * are ignored.
 	 */
 	@GuardedBy("guard")
 	private long round;
@@ -68,7 +68,8 @@ final class PartitionCountCheck {
 					.map(this::ask)
 					.toArray(CompletableFuture<?>[]::new);
 				long mine = ++this.round;
-				// Runs before any caller gets its response, because a grant or the shutdown of this instance
+				// Runs before any caller gets its response, because a grant or the
+				// shutdown of this instance
 				// may follow immediately.
 				this.current = CompletableFuture.allOf(answers).thenRun(() -> accept(mine));
 			}

@@ -11,8 +11,8 @@ import dev.distributedlock.store.log.Decisions.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that this session has sent but not read back yet. Each gets a response or fails
- * after a timeout, because a log can accept an entry and then lose it. Thread-safe.
+ * The entries that this session has sent but not read back yet. Each gets a response or
+ * fails after a timeout, because a log can accept an entry and then lose it. Thread-safe.
  */
 final class PendingResponses {
 
@@ -41,8 +41,9 @@ final class PendingResponses {
 	}
 
 	/**
-	 * Completes the response to an entry that was read back. Earlier ones that are still pending fail,
-	 * because the state machine no longer accepts them, see {@link Sessions#accept}.
+	 * Completes the response to an entry that was read back. Earlier ones that are still
+	 * pending fail, because the state machine no longer accepts them, see
+	 * {@link Sessions#accept}.
 	 */
 	void answer(long number, List<Answer> answers) {
 		this.pending.headMap(number).keySet().forEach((earlier) -> fail(earlier, overtaken()));

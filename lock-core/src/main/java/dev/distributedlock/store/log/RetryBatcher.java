@@ -15,9 +15,8 @@ import dev.distributedlock.store.log.LogCommand.Attempts;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches the retries of waiters for a short time, so that they share an entry.
- * Every waiter retries about once a second, and every instance reads every entry.
- * Thread-safe.
+ * Batches the retries of waiters for a short time, so that they share an entry. Every
+ * waiter retries about once a second, and every instance reads every entry. Thread-safe.
  */
 final class RetryBatcher {
 
@@ -41,7 +40,11 @@ final class RetryBatcher {
 	@GuardedBy("guard")
 	private List<Repeat> collected = new ArrayList<>();
 
-	/** The preallocated list that replaces the collected attempts when they are sent. If allocating it failed at that point, the attempts would remain, and no timer would be scheduled for them again. */
+	/**
+	 * The preallocated list that replaces the collected attempts when they are sent. If
+	 * allocating it failed at that point, the attempts would remain, and no timer would
+	 * be scheduled for them again.
+	 */
 	@GuardedBy("guard")
 	private List<Repeat> next = new ArrayList<>();
 

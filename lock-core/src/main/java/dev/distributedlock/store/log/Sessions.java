@@ -37,8 +37,8 @@ final class Sessions {
 	}
 
 	/**
-	 * Returns whether all sessions can read an entry format version. This includes those that
-	 * ended a short time ago, because their instances may have been restarted.
+	 * Returns whether all sessions can read an entry format version. This includes those
+	 * that ended a short time ago, because their instances may have been restarted.
 	 */
 	boolean allRead(int version) {
 		return !this.sessions.isEmpty()

@@ -4,22 +4,23 @@
  * agree on the log. A transport implements
  * {@link dev.distributedlock.store.log.ReplicatedLog} and contains no lock logic.
  * <ul>
- * <li><b>Exclusion</b>: a deterministic state machine over the log decides on grants.
- * An instance has a grant when it has read back its own entry and its replica has
- * decided so. No command is answered from local state alone.</li>
- * <li><b>Expiry</b>: leases expire by the log's time, based on the timestamps that the log's
- * leader adds to entries when it accepts them. The time does not advance during a leader change, so neither clock differences nor the duration of an election can end a lease.
- * Each entry ends all expired leases of its partition.</li>
+ * <li><b>Exclusion</b>: a deterministic state machine over the log decides on grants. An
+ * instance has a grant when it has read back its own entry and its replica has decided
+ * so. No command is answered from local state alone.</li>
+ * <li><b>Expiry</b>: leases expire by the log's time, based on the timestamps that the
+ * log's leader adds to entries when it accepts them. The time does not advance during a
+ * leader change, so neither clock differences nor the duration of an election can end a
+ * lease. Each entry ends all expired leases of its partition.</li>
  * <li><b>Token</b>: {@code max(last + 1, stamp in µs)} for each partition, stored in its
- * state. Tokens keep increasing after the log was lost, unless the clock was set back by more
- * than the time that has passed since.</li>
+ * state. Tokens keep increasing after the log was lost, unless the clock was set back by
+ * more than the time that has passed since.</li>
  * <li><b>Exactly once</b>: an entry contains the session of its instance and a number. It
  * has no effect unless its number is larger than the last one of its session. An attempt
  * that is resent by a client can therefore not take effect after a release that was sent
  * later.</li>
  * <li><b>Queue</b>: first come, first served. The entry that frees a lock also grants it
- * to the next waiter. Instances read their grants, losses and revocations from the
- * log, without separate messages.</li>
+ * to the next waiter. Instances read their grants, losses and revocations from the log,
+ * without separate messages.</li>
  * </ul>
  * <b>Versions:</b> an entry contains the latest version that its sender reads, and one of
  * a later version has an effect only when all instances read it. So instances can be

@@ -4,8 +4,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when this instance backs off before it writes a record, so that all instances get
- * their writes through. Times are in nanoseconds.
+ * Decides when this instance backs off before it writes a record, so that all instances
+ * get their writes through. Times are in nanoseconds.
  */
 final class Contention {
 

@@ -16,7 +16,10 @@ import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.Timeline;
 
-/** Polls for grants when the store cannot send messages between instances. One query at a time covers all locks that this instance waits for. */
+/**
+ * Polls for grants when the store cannot send messages between instances. One query at a
+ * time covers all locks that this instance waits for.
+ */
 @Internal
 public final class GrantPoll {
 
@@ -41,13 +44,16 @@ public final class GrantPoll {
 
 	/**
 	 * Creates a poller that is not started yet.
-	 *
 	 * @param subscribers the waiting owners, and the listeners to notify
 	 * @param timeline the clock of the store
 	 * @param interval the time between two queries
-	 * @param growth the factor by which the interval grows from query to query until an owner retries its attempt, which each does about once a second; 1 for a constant interval
-	 * @param needed whether polling is needed because grants do not currently arrive as messages
-	 * @param query reads the records of several locks; locks without a record are absent from the result
+	 * @param growth the factor by which the interval grows from query to query until an
+	 * owner retries its attempt, which each does about once a second; 1 for a constant
+	 * interval
+	 * @param needed whether polling is needed because grants do not currently arrive as
+	 * messages
+	 * @param query reads the records of several locks; locks without a record are absent
+	 * from the result
 	 */
 	public GrantPoll(Subscribers subscribers, Timeline timeline, Duration interval, double growth,
 			BooleanSupplier needed, Function<Set<LockKey>, CompletionStage<Map<LockKey, Observed>>> query) {

@@ -27,7 +27,8 @@ import dev.distributedlock.store.record.RecordWriter.Round;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that this instance has recently used or seen, and the operations that involve several of them. Thread-safe: its methods continue on the thread of the
+ * The locks that this instance has recently used or seen, and the operations that involve
+ * several of them. Thread-safe: its methods continue on the thread of the
  * {@link RecordCalls}.
  */
 final class KnownLocks {
@@ -46,7 +47,8 @@ final class KnownLocks {
 	private final Map<LockKey, KnownLock> locks = new HashMap<>();
 
 	/**
-	 * The locks that were released most recently, oldest first. A caller that reacquires a lock immediately after releasing it must leave gaps for other instances, too.
+	 * The locks that were released most recently, oldest first. A caller that reacquires
+	 * a lock immediately after releasing it must leave gaps for other instances, too.
 	 */
 	private final Map<LockKey, Contention> freed = new LinkedHashMap<>();
 
@@ -200,7 +202,8 @@ final class KnownLocks {
 				found.put(key, observe(key, stored));
 			}
 			catch (LockStoreException | InvalidLockKeyException ex) {
-				// A value written by another program or version must not hide the other locks.
+				// A value written by another program or version must not hide the other
+				// locks.
 			}
 		});
 		return found;

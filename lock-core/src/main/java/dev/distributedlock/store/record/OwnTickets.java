@@ -29,7 +29,9 @@ final class OwnTickets {
 	/** How often each ticket is rewritten, which restores one that was removed. */
 	private static final long REWRITE = RecordQueue.FORGET_AFTER / 2;
 
-	/** A Consul transaction is limited to 64 operations, for tickets and everything else. */
+	/**
+	 * A Consul transaction is limited to 64 operations, for tickets and everything else.
+	 */
 	private static final int MAX_IN_REQUEST = 16;
 
 	private final Map<String, Entry> entries = new LinkedHashMap<>();
@@ -210,7 +212,10 @@ final class OwnTickets {
 
 		NONE,
 
-		/** The ticket's write got no response, and may take effect after the waiter's admission. */
+		/**
+		 * The ticket's write got no response, and may take effect after the waiter's
+		 * admission.
+		 */
 		UNKNOWN,
 
 		WRITTEN
@@ -223,7 +228,11 @@ final class OwnTickets {
 
 		private State state = State.NONE;
 
-		/** Whether the waiter has retried since it was last known to be queued. Only then is its ticket written, because the write tells other instances that the waiter is alive. */
+		/**
+		 * Whether the waiter has retried since it was last known to be queued. Only then
+		 * is its ticket written, because the write tells other instances that the waiter
+		 * is alive.
+		 */
 		private boolean asked;
 
 		private long writtenAt;

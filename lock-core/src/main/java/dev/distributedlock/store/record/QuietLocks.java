@@ -9,10 +9,10 @@ import dev.distributedlock.internal.Internal;
 /**
  * Decides when waiters count as alive without writing. Times are in microseconds.
  * <p>
- * Waiters write a heartbeat about once a second, which is wasted while
- * a holder keeps the lock for a long time, as a leader does. A lock is <em>quiet</em> from when
- * each holder has held it for two seconds until a lease is about to end. Waiters that
- * have died in the meantime are detected when the lock changes hands.
+ * Waiters write a heartbeat about once a second, which is wasted while a holder keeps the
+ * lock for a long time, as a leader does. A lock is <em>quiet</em> from when each holder
+ * has held it for two seconds until a lease is about to end. Waiters that have died in
+ * the meantime are detected when the lock changes hands.
  */
 @Internal
 public final class QuietLocks {
@@ -21,7 +21,10 @@ public final class QuietLocks {
 
 	private static final long QUIET_AFTER = TimeUnit.SECONDS.toMicros(2);
 
-	/** Enough time to detect that a lease is ending, and then which waiters send no heartbeat. */
+	/**
+	 * Enough time to detect that a lease is ending, and then which waiters send no
+	 * heartbeat.
+	 */
 	private static final long MARGIN = TimeUnit.MILLISECONDS.toMicros(4_500);
 
 	/** Limits the dead waiters that a record collects during a long leadership. */

@@ -30,7 +30,10 @@ final class ReaderGroups {
 	 * forgotten, they would be reported as lost, and the group would expire like a dead holder.
 	 */
 
-	/** Below this number, readers are stored individually, so that operators can see each of them. */
+	/**
+	 * Below this number, readers are stored individually, so that operators can see each
+	 * of them.
+	 */
 	private static final int MIN_MEMBERS = 8;
 
 	/** How long a write that got no response may still take to reach the store. */
@@ -188,7 +191,8 @@ final class ReaderGroups {
 				members.add(new RecordHolder(member.owner(), member.instance(), member.address(), member.first() + by,
 						member.last() + by, member.since(), member.until(), member.maxHolders()));
 			}
-			// Another instance has granted the lock to the group, with a token for each member.
+			// Another instance has granted the lock to the group, with a token for each
+			// member.
 			long token = stored.first();
 			for (RecordWaiter member : this.waiters) {
 				members.add(new RecordHolder(member.owner(), member.instance(), member.address(), token,

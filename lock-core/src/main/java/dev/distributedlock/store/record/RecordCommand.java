@@ -57,7 +57,10 @@ final class RecordCommand<T> {
 		/** Renews or releases a lock that others may be waiting for. */
 		URGENT,
 
-		/** Shortens the lease after the last section, so that the store lets the lock expire. */
+		/**
+		 * Shortens the lease after the last section, so that the store lets the lock
+		 * expire.
+		 */
 		SHORTENING
 
 	}

@@ -53,7 +53,9 @@ public record RecordHolder(String owner, String instance, String address, long f
 		return this.first <= token && token <= ((this.count == 1) ? this.last : this.first);
 	}
 
-	/** Extends the lease. The lease is never shortened, because the owner relies on it. */
+	/**
+	 * Extends the lease. The lease is never shortened, because the owner relies on it.
+	 */
 	RecordHolder lastingUntil(long candidate) {
 		return (candidate <= this.until) ? this : endingAt(candidate);
 	}

@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The holders of a lock, in the order of their grants. Times are in microseconds.
  * <p>
- * A reader's command takes constant time. Hundreds of them are re-evaluated after each rejected write, and an instance that is slow to do so has its next write rejected as well.
+ * A reader's command takes constant time. Hundreds of them are re-evaluated after each
+ * rejected write, and an instance that is slow to do so has its next write rejected as
+ * well.
  */
 final class RecordHolders {
 

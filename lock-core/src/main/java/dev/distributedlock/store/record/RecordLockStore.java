@@ -31,20 +31,21 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps locks in a {@link RecordStore}, with a queue, readers, permits and
- * administration. A lock that is not held has no record, so an uncontended lock is acquired with one write and
- * released with another.
+ * administration. A lock that is not held has no record, so an uncontended lock is
+ * acquired with one write and released with another.
  * <p>
- * An instance counts a lease from when it first saw it, so wall clocks may differ by up to 15
- * minutes. A holder detects a revocation at its next renewal. In the background, the
- * instance observes the records of other instances, removes those of dead ones, and logs
- * a warning if their clocks disagree with its own.
+ * An instance counts a lease from when it first saw it, so wall clocks may differ by up
+ * to 15 minutes. A holder detects a revocation at its next renewal. In the background,
+ * the instance observes the records of other instances, removes those of dead ones, and
+ * logs a warning if their clocks disagree with its own.
  * <p>
  * Thread-safe.
  */
 public class RecordLockStore implements LockStore {
 
 	/**
-	 * A short default lease, which limits how long a crash blocks a lock. Renewals are batched, so the overhead is small.
+	 * A short default lease, which limits how long a crash blocks a lock. Renewals are
+	 * batched, so the overhead is small.
 	 */
 	public static final Duration DEFAULT_LEASE = Duration.ofSeconds(10);
 
@@ -64,8 +65,8 @@ public class RecordLockStore implements LockStore {
 	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
 
 	/**
-	 * Creates a lock store with a default lease of 10 s and a command timeout of 2 s. Does not contact the server.
-	 *
+	 * Creates a lock store with a default lease of 10 s and a command timeout of 2 s.
+	 * Does not contact the server.
 	 * @param name the name of the store type, in lower case
 	 * @param store the record store, which is closed together with this lock store
 	 */
@@ -75,11 +76,12 @@ public class RecordLockStore implements LockStore {
 
 	/**
 	 * Creates a lock store. Does not contact the server.
-	 *
 	 * @param name the name of the store type, in lower case
 	 * @param store the record store, which is closed together with this lock store
-	 * @param traits the limits of the store, to which the features of record-based stores are added
-	 * @param tokenOffset the number to add to each fencing token, so that tokens keep increasing after a migration from another store
+	 * @param traits the limits of the store, to which the features of record-based stores
+	 * are added
+	 * @param tokenOffset the number to add to each fencing token, so that tokens keep
+	 * increasing after a migration from another store
 	 */
 	public RecordLockStore(String name, RecordStore store, StoreTraits.Builder traits, long tokenOffset) {
 		this(name, store, traits, new RecordTokens(tokenOffset), new TimerThread("distributed-lock-" + name),

@@ -17,9 +17,9 @@ import dev.distributedlock.store.record.RecordStore.Stored;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches values by polling a server that has no change notifications, with one query at a time for all of
- * them. The polling interval grows from 10 to 100 ms until a value changes. Has
- * a thread only while there are watches. Thread-safe.
+ * Watches values by polling a server that has no change notifications, with one query at
+ * a time for all of them. The polling interval grows from 10 to 100 ms until a value
+ * changes. Has a thread only while there are watches. Thread-safe.
  */
 public final class RecordPoll {
 

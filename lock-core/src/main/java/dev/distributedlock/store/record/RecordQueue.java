@@ -38,7 +38,9 @@ final class RecordQueue {
 	}
 
 	/**
-	 * Adds a waiter at the end. A waiter that retries keeps its place. A retry has to be written only if the instance would otherwise be considered dead, or the waiter would be removed.
+	 * Adds a waiter at the end. A waiter that retries keeps its place. A retry has to be
+	 * written only if the instance would otherwise be considered dead, or the waiter
+	 * would be removed.
 	 */
 	void enlist(RecordWaiter waiter) {
 		long now = waiter.seen();
@@ -50,7 +52,9 @@ final class RecordQueue {
 		this.changed |= !heard || known == null || now - known.seen() > FORGET_AFTER / 2;
 	}
 
-	/** Returns the first waiter, after removing those in front that have stopped retrying. */
+	/**
+	 * Returns the first waiter, after removing those in front that have stopped retrying.
+	 */
 	@Nullable RecordWaiter first(long now) {
 		while (!this.waiters.isEmpty()) {
 			RecordWaiter first = this.waiters.values().iterator().next();

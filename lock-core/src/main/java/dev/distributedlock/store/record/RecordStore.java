@@ -13,13 +13,14 @@ import dev.distributedlock.store.LockStore.Subscription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A store of small values that are replaced by compare-and-set, which is all that {@link RecordLockStore} needs from a server. The store does not interpret the values, which are ASCII text, and
- * does not need to expire them.
+ * A store of small values that are replaced by compare-and-set, which is all that
+ * {@link RecordLockStore} needs from a server. The store does not interpret the values,
+ * which are ASCII text, and does not need to expire them.
  * <p>
  * <strong>Versions.</strong> Each write of a key has a larger version than all earlier
  * ones, even after its value was removed. Fencing tokens are 1024 times a version, which
- * must therefore stay below 2<sup>51</sup>. A server-wide revision is a good
- * version; a counter that restarts with each value is not.
+ * must therefore stay below 2<sup>51</sup>. A server-wide revision is a good version; a
+ * counter that restarts with each value is not.
  * <p>
  * <strong>Calls.</strong> One thread calls all methods, so none may block;
  * {@link dev.distributedlock.store.BlockingCalls} adapts drivers that do. Stages may
@@ -32,9 +33,9 @@ public interface RecordStore extends AutoCloseable {
 	 * Creates, replaces or removes a value, provided that it is still the one that was
 	 * seen. A confirmed write must survive whatever the store promises to survive.
 	 * <p>
-	 * A rejection means that this call has written nothing. If a response is lost, the stage
-	 * must fail: a driver that retries the write is rejected because of its first attempt,
-	 * and a released lock would be reported as lost.
+	 * A rejection means that this call has written nothing. If a response is lost, the
+	 * stage must fail: a driver that retries the write is rejected because of its first
+	 * attempt, and a released lock would be reported as lost.
 	 * @param swap what to write
 	 * @return whether it was written, and what is stored
 	 */
@@ -69,8 +70,8 @@ public interface RecordStore extends AutoCloseable {
 
 	/**
 	 * Lists one page of values, in the order of their keys, so that all of them are
-	 * observed in turn. The default extracts the page from up to 100 000 values returned by
-	 * {@link #list}; override it if the server supports pagination.
+	 * observed in turn. The default extracts the page from up to 100 000 values returned
+	 * by {@link #list}; override it if the server supports pagination.
 	 * @param after the key after which the page begins, empty for the first page
 	 * @param limit the size of a page; a smaller page is the last one
 	 * @return the values by key string
@@ -124,7 +125,10 @@ public interface RecordStore extends AutoCloseable {
 		return Optional.empty();
 	}
 
-	/** Releases the resources of the store. A client supplied by the application stays open. */
+	/**
+	 * Releases the resources of the store. A client supplied by the application stays
+	 * open.
+	 */
 	@Override
 	default void close() {
 	}

@@ -93,7 +93,10 @@ final class RecordWriter {
 		return this.seen;
 	}
 
-	/** Records that there was no value at the given time, which bounds the age of its stamps. */
+	/**
+	 * Records that there was no value at the given time, which bounds the age of its
+	 * stamps.
+	 */
 	void wasAbsentAt(long micros) {
 		if (!knowsRecord()) {
 			this.seen = SeenRecord.absentAt(micros);
@@ -174,7 +177,9 @@ final class RecordWriter {
 			RecordWriter.this.tickets.join();
 		}
 
-		/** Returns whether the record is small, and other instances do not write to it. */
+		/**
+		 * Returns whether the record is small, and other instances do not write to it.
+		 */
 		boolean isUncontested() {
 			LockRecord lock = RecordWriter.this.seen.lock();
 			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom()
@@ -267,14 +272,18 @@ final class RecordWriter {
 				RecordWriter.this.tickets.visited(visit, view, RecordWriter.this.seen, micros());
 				if (!endIfUnchanged()) {
 					requireTime();
-					// If later commands could join, a steady stream of departures would keep the round from ever
+					// If later commands could join, a steady stream of departures would
+					// keep the round from ever
 					// ending.
 					proceed();
 				}
 			});
 		}
 
-		/** Continues with a response from the store. If the call or the continuation fails, the round fails. */
+		/**
+		 * Continues with a response from the store. If the call or the continuation
+		 * fails, the round fails.
+		 */
 		<T> void await(CompletionStage<T> answer, Consumer<T> next) {
 			this.sentAt = nanos();
 			CompletionStage<?> ignored = answer.thenAccept(next).exceptionally((failure) -> {
@@ -331,7 +340,8 @@ final class RecordWriter {
 			requireTime();
 			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
-				// The record known now would be stale after the pause, so the write would be rejected again.
+				// The record known now would be stale after the pause, so the write would
+				// be rejected again.
 				RecordWriter.this.calls.timeline().after(pause, this::read);
 			}
 			else {

@@ -155,7 +155,8 @@ final class SeenRecord {
 	}
 
 	/**
-	 * Returns the version in which an expired lease was first seen, if all live waiters have retried since; otherwise 0.
+	 * Returns the version in which an expired lease was first seen, if all live waiters
+	 * have retried since; otherwise 0.
 	 */
 	long versionOfExpiredLease(long now) {
 		return this.holders.stream()

@@ -24,7 +24,10 @@ public final class Subscribers {
 
 	private final ConcurrentMap<String, LockKey> waiting = new ConcurrentHashMap<>();
 
-	/** Removes an owner once it is granted the lock: if the lock is lost later, no release would remove it. */
+	/**
+	 * Removes an owner once it is granted the lock: if the lock is lost later, no release
+	 * would remove it.
+	 */
 	private final StoreListener granted = new StoreListener() {
 
 		@Override

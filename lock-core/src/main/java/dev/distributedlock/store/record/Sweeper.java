@@ -146,7 +146,8 @@ final class Sweeper {
 			}
 		}
 		catch (LockStoreException | InvalidLockKeyException ex) {
-			// A value written by another program or version must not hide the other locks.
+			// A value written by another program or version must not hide the other
+			// locks.
 		}
 	}
 

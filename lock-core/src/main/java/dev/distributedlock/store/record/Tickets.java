@@ -149,7 +149,10 @@ final class Tickets {
 		this.completeView = null;
 	}
 
-	/** Returns the lock to make decisions on, with the known tickets appended to its queue. */
+	/**
+	 * Returns the lock to make decisions on, with the known tickets appended to its
+	 * queue.
+	 */
 	LockRecord extend(LockRecord lock, SeenRecord seen, long now) {
 		this.viewNeeded = false;
 		this.own.forgetAbandoned(now);
@@ -262,7 +265,10 @@ final class Tickets {
 		return isOpen(seen) && (this.own.hasObsolete() || this.own.isAnyMissing(seen.owners()) || isLookaheadDue(seen));
 	}
 
-	/** Returns whether this instance needs to read more tickets to admit with its next release. */
+	/**
+	 * Returns whether this instance needs to read more tickets to admit with its next
+	 * release.
+	 */
 	private boolean isLookaheadDue(SeenRecord seen) {
 		LockRecord lock = seen.lock();
 		if (lock.lastToken() == this.readFor) {

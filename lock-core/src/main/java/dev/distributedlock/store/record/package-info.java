@@ -1,6 +1,6 @@
 /**
- * Support for stores that keep one record per lock. {@code LockRecord} manages the holders, the queue and
- * tokens.
+ * Support for stores that keep one record per lock. {@code LockRecord} manages the
+ * holders, the queue and tokens.
  * <p>
  * A server that can replace a small value by compare-and-set only has to implement
  * {@link dev.distributedlock.store.record.RecordStore}, and

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Describes the holder of a lock, which may be any instance. Durations are written as ISO-8601 strings.
+ * Describes the holder of a lock, which may be any instance. Durations are written as
+ * ISO-8601 strings.
  *
  * @param name the name of the lock
  * @param key the identity of the lock or its fingerprint
@@ -31,8 +32,10 @@ record HolderDescriptor(String name, String key, @Nullable Boolean held,
 	 *
 	 * @param instance the name of the holding instance
 	 * @param token the fencing token
-	 * @param heldFor how long the lock has been held, {@code null} if the store does not report it
-	 * @param remaining the remaining lease time without further renewal, {@code null} if the store does not report it
+	 * @param heldFor how long the lock has been held, {@code null} if the store does not
+	 * report it
+	 * @param remaining the remaining lease time without further renewal, {@code null} if
+	 * the store does not report it
 	 * @param mode {@code exclusive}, {@code shared} or {@code permits=n}
 	 * @param others the number of other holders, {@code null} where all holders are
 	 * listed

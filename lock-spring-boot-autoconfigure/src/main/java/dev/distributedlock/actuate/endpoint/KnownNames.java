@@ -9,7 +9,9 @@ import dev.distributedlock.LockKeyDisplay;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock names that this instance knows. A key read from a store starts with the lock name. If the lock is unnamed, however, the first part of the key may be personal data. That part is therefore shown as a name only if it is a known name.
+ * The lock names that this instance knows. A key read from a store starts with the lock
+ * name. If the lock is unnamed, however, the first part of the key may be personal data.
+ * That part is therefore shown as a name only if it is a known name.
  */
 final class KnownNames {
 

@@ -36,7 +36,9 @@ public final class LockRevocation {
 
 	private static final String UNKNOWN = "unknown";
 
-	/** The maximum number of locks to scan when looking for a lock with several holders. */
+	/**
+	 * The maximum number of locks to scan when looking for a lock with several holders.
+	 */
 	private static final int SEARCHED = 1000;
 
 	private final boolean enabled;
@@ -121,7 +123,8 @@ public final class LockRevocation {
 				.orElse(UNKNOWN);
 		}
 		catch (LockStoreException ex) {
-			// A store with a lot of other data may be too slow to list locks and still be able to revoke a grant.
+			// A store with a lot of other data may be too slow to list locks and still be
+			// able to revoke a grant.
 			return UNKNOWN;
 		}
 	}

@@ -26,7 +26,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param instances the names of this instance and of those that hold or wait for a lock
  * in a store, {@code null} unless requested
  * @param stored the locks of all instances, {@code null} unless requested
- * @param truncated whether the list of stored locks is incomplete, {@code null} unless requested
+ * @param truncated whether the list of stored locks is incomplete, {@code null} unless
+ * requested
  * @param silentStores the names of the stores that did not respond, {@code null} if all
  * did
  * @param heldTotal the number of grants, {@code null} if {@code held} is complete
@@ -52,7 +53,8 @@ record LocksDescriptor(String store, @Nullable String instance, List<DefinitionD
 	 * @param whenBusy how a call that does not get the lock is handled
 	 * @param options the options in effect
 	 * @param configured the options that {@code distributed-lock.locks.<name>} sets
-	 * @param declared the options of the annotation; the defaults apply to all other options
+	 * @param declared the options of the annotation; the defaults apply to all other
+	 * options
 	 */
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
 			@Nullable String whenBusy, LockOptions options, LockOptions configured, LockOptions declared) {

@@ -38,7 +38,8 @@ import org.springframework.lang.Nullable;
 
 /**
  * {@link Endpoint @Endpoint} that shows the declared locks and the locks that this
- * instance or any other holds or waits for. With {@code unrestricted} access, it can also revoke grants, provided that revocation is enabled.
+ * instance or any other holds or waits for. With {@code unrestricted} access, it can also
+ * revoke grants, provided that revocation is enabled.
  * <p>
  * Keys may be personal data. Unless values are shown, each key appears as a fingerprint;
  * equal keys have equal fingerprints (see {@link LockKeyDisplay}).
@@ -97,10 +98,11 @@ public final class LocksEndpoint {
 	 * @param name the lock name to filter by, or {@code null} for all locks
 	 * @param state describes only locks that are held, or only those that are waited for,
 	 * among the first {@value #MAX_LIMIT} in each store; {@code null} for both
-	 * @param limit the maximum number of locks to return from the stores, 1 to {@value #MAX_LIMIT};
-	 * {@value #DEFAULT_LIMIT} if {@code null}
-	 * @param page the 1-based page number, with the limit as the page size, among the first
-	 * {@value #MAX_LIMIT} locks in each store; {@code null} for an arbitrary selection
+	 * @param limit the maximum number of locks to return from the stores, 1 to
+	 * {@value #MAX_LIMIT}; {@value #DEFAULT_LIMIT} if {@code null}
+	 * @param page the 1-based page number, with the limit as the page size, among the
+	 * first {@value #MAX_LIMIT} locks in each store; {@code null} for an arbitrary
+	 * selection
 	 * @return the description
 	 * @throws InvalidEndpointRequestException if a parameter is invalid, or if no store
 	 * can list its locks
@@ -119,7 +121,8 @@ public final class LocksEndpoint {
 	 * {@code locks/orders?key=42}, or by the name alone if it has no key. A lock without
 	 * a name is addressed by its key in place of the name, such as {@code locks/42}. A
 	 * key with more than one part is addressed by its full {@linkplain LockKey#value()
-	 * identity}, such as {@code locks/orders?identity=orders:eu:42}; the name is then only echoed in the response.
+	 * identity}, such as {@code locks/orders?identity=orders:eu:42}; the name is then
+	 * only echoed in the response.
 	 * @param name the name of the lock
 	 * @param key the key value, if the key has a single part
 	 * @param identity the full identity, as an alternative to the key
@@ -133,15 +136,17 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Revokes a grant held by any instance, as if its lease had expired. The lock is addressed as
-	 * for {@link #holder(String, String, String)}.
+	 * Revokes a grant held by any instance, as if its lease had expired. The lock is
+	 * addressed as for {@link #holder(String, String, String)}.
 	 * @param name the name of the lock
 	 * @param token the fencing token of the grant
 	 * @param key the key value, if the key has a single part
 	 * @param identity the full identity, as an alternative to the key
 	 * @return whether the grant was revoked, and which instance held it
-	 * @throws InvalidEndpointRequestException if revocation is disabled, if the store does not support it, or if the parameters do not identify a lock
-	 * @throws dev.distributedlock.LockStoreException if the store does not respond; the grant may still have been revoked
+	 * @throws InvalidEndpointRequestException if revocation is disabled, if the store
+	 * does not support it, or if the parameters do not identify a lock
+	 * @throws dev.distributedlock.LockStoreException if the store does not respond; the
+	 * grant may still have been revoked
 	 */
 	@DeleteOperation
 	public RevocationDescriptor revoke(@Selector String name, long token, @Nullable String key,
@@ -183,7 +188,9 @@ public final class LocksEndpoint {
 			throw invalid("'page' must be at least 1 but was " + page, null);
 		}
 		if (name != null && !showKeys && LockKeyDisplay.hasSecret() && !isDeclared(name)) {
-			throw invalid("'name' must be the name of a declared lock, so that fingerprints of guessed keys stay secret", null);
+			throw invalid(
+					"'name' must be the name of a declared lock, so that fingerprints of guessed keys stay secret",
+					null);
 		}
 		LockKeyDisplay display = display(showKeys);
 		long before = (page != null) ? (page - 1L) * most : 0;
@@ -253,7 +260,8 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Sorts locks by their digests, because sorting by key would leak information about the keys.
+	 * Sorts locks by their digests, because sorting by key would leak information about
+	 * the keys.
 	 */
 	private static Collection<StoredLock> inStableOrder(List<StoredLock> locks) {
 		Map<String, StoredLock> sorted = new TreeMap<>();

@@ -17,7 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 
 /**
- * Maps exceptions that guarantee that the locked method has not run to gRPC statuses. The status descriptions do not reveal the lock, its holder or the store. All other
+ * Maps exceptions that guarantee that the locked method has not run to gRPC statuses. The
+ * status descriptions do not reveal the lock, its holder or the store. All other
  * exceptions stay {@code UNKNOWN}, which clients do not retry.
  */
 final class LockGrpcExceptionHandler implements GrpcExceptionHandler {

@@ -10,7 +10,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Joins the application's leader elections once the application is ready, and resigns before it stops or is paused. Leadership changes are published as events.
+ * Joins the application's leader elections once the application is ready, and resigns
+ * before it stops or is paused. Leadership changes are published as events.
  */
 final class LeaderElectionLifecycle implements SmartLifecycle {
 

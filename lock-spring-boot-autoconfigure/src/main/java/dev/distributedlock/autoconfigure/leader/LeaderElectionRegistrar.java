@@ -48,7 +48,8 @@ final class LeaderElectionRegistrar implements ImportBeanDefinitionRegistrar {
 				throw new InvalidConfigurationPropertyValueException(PROPERTY, this.names,
 						"The election '" + name + "' is listed twice");
 			}
-			// A parent context may already participate, and a second candidate from the same
+			// A parent context may already participate, and a second candidate from the
+			// same
 			// instance would never lead.
 			if (!this.beans.containsBean(BEAN_NAME + checked(name))) {
 				registry.registerBeanDefinition(BEAN_NAME + name, election(name));

@@ -14,8 +14,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for lock tracing, if Micrometer
- * Tracing is present.
+ * {@link AutoConfiguration Auto-configuration} for lock tracing, if Micrometer Tracing is
+ * present.
  */
 @AutoConfiguration
 @ConditionalOnClass(Tracer.class)

@@ -12,7 +12,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
 /**
- * Auto-configuration for {@code distributed-lock.enabled=false}. An in-memory store replaces the store, even one that the application defines. Transaction-scoped locks need no store.
+ * Auto-configuration for {@code distributed-lock.enabled=false}. An in-memory store
+ * replaces the store, even one that the application defines. Transaction-scoped locks
+ * need no store.
  */
 @AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
 @ConditionalOnBooleanProperty(name = "distributed-lock.enabled", havingValue = false)

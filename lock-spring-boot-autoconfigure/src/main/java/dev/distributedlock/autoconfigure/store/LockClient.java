@@ -17,8 +17,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Holder for the client that is used for locks. The bean has this type instead of the client's, so that
- * the client is never injected into other beans of the application.
+ * Holder for the client that is used for locks. The bean has this type instead of the
+ * client's, so that the client is never injected into other beans of the application.
  *
  * @param <C> the type of the client
  * @param client the client
@@ -54,8 +54,9 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	}
 
 	/**
-	 * Logs a warning if a lock store address is configured even though the application's own
-	 * client is used. Another application with the same address would keep its locks in a different place.
+	 * Logs a warning if a lock store address is configured even though the application's
+	 * own client is used. Another application with the same address would keep its locks
+	 * in a different place.
 	 * @param property the property with the address
 	 * @param environment the configuration
 	 * @param target the target of the application's client
@@ -68,9 +69,10 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	}
 
 	/**
-	 * Closes a client, but waits for a limited time only. Redis clients wait for their threads to terminate, and one of those may be calling a listener that never returns. If
-	 * the calling thread holds locks, as in a locked method that closes the application,
-	 * the client is closed after they are released.
+	 * Closes a client, but waits for a limited time only. Redis clients wait for their
+	 * threads to terminate, and one of those may be calling a listener that never
+	 * returns. If the calling thread holds locks, as in a locked method that closes the
+	 * application, the client is closed after they are released.
 	 * @param end closes the client
 	 */
 	public static void closeInTime(Runnable end) {
@@ -97,7 +99,8 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 		boolean valid = !held.isEmpty();
 		while (valid) {
 			valid = held.stream().anyMatch(LockLease::isValid);
-			// Wait once more at the end: the release is sent just after a lease was closed.
+			// Wait once more at the end: the release is sent just after a lease was
+			// closed.
 			LockSupport.parkNanos(LOOK_AGAIN_NANOS);
 		}
 	}

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 public final class StoreProbe {
 
 	/**
-	 * The number of attempts for a store that reads a log before it first responds, so that the first response may take longer than later ones.
+	 * The number of attempts for a store that reads a log before it first responds, so
+	 * that the first response may take longer than later ones.
 	 */
 	public static final int REPLAY_ATTEMPTS = 3;
 
@@ -32,8 +33,8 @@ public final class StoreProbe {
 	}
 
 	/**
-	 * Checks whether a new store can grant locks. If it cannot, startup fails and
-	 * the store is closed.
+	 * Checks whether a new store can grant locks. If it cannot, startup fails and the
+	 * store is closed.
 	 * @param store the store
 	 * @param target the address of the store, without secrets
 	 * @param failFast whether the store must respond; if not, this method does not wait,
@@ -78,8 +79,7 @@ public final class StoreProbe {
 	 * @param store the store
 	 * @param creation creates what the store needs
 	 * @param target the address of the store, without secrets
-	 * @param failFast whether startup fails; if not, the check reports what is
-	 * missing
+	 * @param failFast whether startup fails; if not, the check reports what is missing
 	 * @param diagnosis converts the address and the failure to the exception to throw
 	 */
 	public static void prepare(LockStore store, Runnable creation, String target, boolean failFast,
@@ -145,7 +145,8 @@ public final class StoreProbe {
 	}
 
 	/**
-	 * Returns whether a failure or one of its causes has a message that contains the given string.
+	 * Returns whether a failure or one of its causes has a message that contains the
+	 * given string.
 	 * @param failure the failure
 	 * @param text the string to search for
 	 * @return {@code true} if the string was found

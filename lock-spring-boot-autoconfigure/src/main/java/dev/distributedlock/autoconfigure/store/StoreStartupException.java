@@ -25,7 +25,8 @@ public final class StoreStartupException extends RuntimeException {
 	}
 
 	/**
-	 * Creates an exception for several clients or stores when none is primary: locks held through different beans may not be mutually exclusive.
+	 * Creates an exception for several clients or stores when none is primary: locks held
+	 * through different beans may not be mutually exclusive.
 	 * @param cause the failed lookup
 	 * @return the exception
 	 */
@@ -50,7 +51,8 @@ public final class StoreStartupException extends RuntimeException {
 	 */
 	public static StoreStartupException credentials(String addresses, String username, String password) {
 		return new StoreStartupException(
-				"An address must not contain a user or password: one in '" + addresses + "' does (the value is not shown).",
+				"An address must not contain a user or password: one in '" + addresses
+						+ "' does (the value is not shown).",
 				"Use '" + username + "' and '" + password + "', and remove them from the address.", null);
 	}
 

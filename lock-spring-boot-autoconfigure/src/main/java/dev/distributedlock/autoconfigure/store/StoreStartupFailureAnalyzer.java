@@ -8,7 +8,8 @@ import org.springframework.core.annotation.Order;
 /**
  * Reports why a store could not be used and what to check.
  */
-// Runs before Spring Boot's analyzers, one of which would report only the cause (several beans of one type) and suggest @Qualifier.
+// Runs before Spring Boot's analyzers, one of which would report only the cause (several
+// beans of one type) and suggest @Qualifier.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class StoreStartupFailureAnalyzer extends AbstractFailureAnalyzer<StoreStartupException> {
 

@@ -1,5 +1,6 @@
 /**
- * Configuration support shared by all stores, and auto-configuration for the in-memory store.
+ * Configuration support shared by all stores, and auto-configuration for the in-memory
+ * store.
  */
 @Internal
 @NullMarked

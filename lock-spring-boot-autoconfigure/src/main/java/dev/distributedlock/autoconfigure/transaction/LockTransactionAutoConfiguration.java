@@ -28,7 +28,8 @@ import org.springframework.transaction.interceptor.BeanFactoryTransactionAttribu
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for locks in thread-bound transactions and, with Reactor, in reactive transactions.
+ * {@link AutoConfiguration Auto-configuration} for locks in thread-bound transactions
+ * and, with Reactor, in reactive transactions.
  */
 @AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
 @ConditionalOnClass({ TransactionSynchronizationManager.class, BeanFactoryTransactionAttributeSourceAdvisor.class })

@@ -9,8 +9,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * The application's error pages. Abstracts over its {@code ErrorViewResolver} beans, whose
- * type differs between Spring Boot 3 and 4.
+ * The application's error pages. Abstracts over its {@code ErrorViewResolver} beans,
+ * whose type differs between Spring Boot 3 and 4.
  */
 @FunctionalInterface
 public interface ErrorPages {

@@ -16,8 +16,9 @@ import org.springframework.web.method.ControllerAdviceBean;
 import org.springframework.web.method.annotation.ExceptionHandlerMethodResolver;
 
 /**
- * The exceptions of this library that the application's exception handlers explicitly declare. A catch-all handler is not meant for lock exceptions: it would respond with 500, and often with the
- * exception's message.
+ * The exceptions of this library that the application's exception handlers explicitly
+ * declare. A catch-all handler is not meant for lock exceptions: it would respond with
+ * 500, and often with the exception's message.
  */
 final class NamedExceptions {
 
@@ -41,7 +42,8 @@ final class NamedExceptions {
 	}
 
 	/**
-	 * Whether the handler that Spring would choose for this controller and exception declares the exception's type, or a supertype from this library.
+	 * Whether the handler that Spring would choose for this controller and exception
+	 * declares the exception's type, or a supertype from this library.
 	 */
 	boolean contain(DistributedLockException ex, @Nullable Class<?> controller) {
 		Stream<ExceptionHandlerMethodResolver> own = Stream.ofNullable(controller)

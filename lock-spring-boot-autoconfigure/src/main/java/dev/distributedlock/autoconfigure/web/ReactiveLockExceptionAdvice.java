@@ -19,7 +19,10 @@ import org.springframework.web.reactive.HandlerResultHandler;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
- * Lets the {@link LockExceptionHandler} respond before the application's catch-all handlers. Spring WebFlux has no other extension point for this. Exceptions that the application handles itself are passed to its handlers as if no controller had thrown them. This advice applies only to controllers, so it does not receive them again.
+ * Lets the {@link LockExceptionHandler} respond before the application's catch-all
+ * handlers. Spring WebFlux has no other extension point for this. Exceptions that the
+ * application handles itself are passed to its handlers as if no controller had thrown
+ * them. This advice applies only to controllers, so it does not receive them again.
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)

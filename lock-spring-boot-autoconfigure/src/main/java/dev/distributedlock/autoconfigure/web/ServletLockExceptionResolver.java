@@ -24,7 +24,8 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Lets the {@link LockExceptionHandler} respond before the application's catch-all handlers. Spring MVC consults a controller's own handlers first, so the exception is
+ * Lets the {@link LockExceptionHandler} respond before the application's catch-all
+ * handlers. Spring MVC consults a controller's own handlers first, so the exception is
  * passed on as if that handler were the controller. A browser gets the application's
  * error page.
  */

@@ -65,8 +65,8 @@ record FenceStatements(Family family, String table) {
 	/**
 	 * Inserts first. An update that finds no row would lock the gap where the row would
 	 * be, so that two first holders would block each other's insert. The reported number
-	 * of rows depends on connection options, so the latest state of the row is
-	 * read instead.
+	 * of rows depends on connection options, so the latest state of the row is read
+	 * instead.
 	 */
 	private long upsertLargest(JdbcTemplate jdbc, String key, long token) {
 		jdbc.update("insert into " + this.table + " (lock_key, fence, written_at) values (?, ?, current_timestamp)"
@@ -86,8 +86,8 @@ record FenceStatements(Family family, String table) {
 
 	/**
 	 * Inserts the first token of a key. If another transaction is doing the same, the
-	 * insert waits for that transaction to end. The savepoint is required by
-	 * databases that abort the transaction after a failed statement.
+	 * insert waits for that transaction to end. The savepoint is required by databases
+	 * that abort the transaction after a failed statement.
 	 */
 	private boolean insert(JdbcTemplate jdbc, String key, long token) {
 		Savepoint before = Objects

@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Rejects stale holders by tracking the largest token of each lock in a table. The table has one row for
- * each lock and is in the database that the holders write to.
+ * Rejects stale holders by tracking the largest token of each lock in a table. The table
+ * has one row for each lock and is in the database that the holders write to.
  *
  * <pre>
  * &#64;DistributedLock(name = "stock", key = "#id")
@@ -29,18 +29,19 @@ import org.springframework.jdbc.core.JdbcTemplate;
  * }
  * </pre>
  * <p>
- * <strong>Guarantee.</strong> The check runs in the caller's transaction, on the
- * same data source, and keeps the lock's row locked until the transaction ends. If
- * two transactions use the same lock, the check of the second one waits for the first
- * one. After a transaction has committed, no transaction with a smaller token can commit.
- * A transaction that rolls back leaves no trace. This applies to all isolation levels.
- * With levels that use a snapshot from before the wait (repeatable read and serializable
- * in PostgreSQL), the second transaction fails with a
+ * <strong>Guarantee.</strong> The check runs in the caller's transaction, on the same
+ * data source, and keeps the lock's row locked until the transaction ends. If two
+ * transactions use the same lock, the check of the second one waits for the first one.
+ * After a transaction has committed, no transaction with a smaller token can commit. A
+ * transaction that rolls back leaves no trace. This applies to all isolation levels. With
+ * levels that use a snapshot from before the wait (repeatable read and serializable in
+ * PostgreSQL), the second transaction fails with a
  * {@link org.springframework.dao.ConcurrencyFailureException} and can be retried.
  * <p>
  * Writes in transactions without a check and writes to other databases are not covered.
  * <p>
- * Rows are never deleted automatically. A row may be deleted if its last write is older than the longest possible process pause:
+ * Rows are never deleted automatically. A row may be deleted if its last write is older
+ * than the longest possible process pause:
  * {@code delete from lock_fence where written_at < …}.
  * <p>
  * This class is thread-safe. It does not create the table; see {@code schema-*.sql} in
@@ -102,10 +103,12 @@ public final class JdbcFencingGuard implements FencingGuard {
 			}
 		}
 		catch (BadSqlGrammarException ex) {
-			throw new IllegalStateException("The fencing guard cannot use the table '" + this.table
-					+ "'. Create it with your migration tool: schema-*.sql in the package "
-					+ getClass().getPackageName()
-					+ " contains the DDL, and 'distributed-lock.fencing.jdbc.initialize-schema=always' runs it", ex);
+			throw new IllegalStateException(
+					"The fencing guard cannot use the table '" + this.table
+							+ "'. Create it with your migration tool: schema-*.sql in the package "
+							+ getClass().getPackageName()
+							+ " contains the DDL, and 'distributed-lock.fencing.jdbc.initialize-schema=always' runs it",
+					ex);
 		}
 	}
 

@@ -17,7 +17,8 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.validation.beanvalidation.MethodValidationInterceptor;
 
 /**
- * Validates the arguments of calls to {@code @Validated} beans before the key is computed and the lock is acquired.
+ * Validates the arguments of calls to {@code @Validated} beans before the key is computed
+ * and the lock is acquired.
  */
 // Spring places the validation next to the method, inside all other advice. It must stay
 // there for the return value, which has to be checked before a transaction commits. The

@@ -32,12 +32,14 @@ final class BlockingCall {
 		try {
 			held = template.get().acquire(operation.location(), requests, invocation.getArguments());
 		}
-		// Exceptions thrown by the method are not caught here, because they may come from other locks that it uses.
+		// Exceptions thrown by the method are not caught here, because they may come from
+		// other locks that it uses.
 		catch (LockBusyException ex) {
 			return operation.whenBusy().answer(ex);
 		}
 		// The caller sees the method's exception; a release failure is added
-		// as a suppressed exception. If the method returns normally, the caller gets an exception if the lock was lost.
+		// as a suppressed exception. If the method returns normally, the caller gets an
+		// exception if the lock was lost.
 		try (held) {
 			return operation.requireFinished(invocation.proceed());
 		}

@@ -14,8 +14,10 @@ import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
 /**
  * A call that continues on another thread after its proxy has returned.
  */
-// Provides the context that a pool thread lacks. One part is the application class loader: common pool threads have the system class loader, which does not see the jars
-// inside an executable jar. The other part is the current invocation, which inner AspectJ advice looks up.
+// Provides the context that a pool thread lacks. One part is the application class
+// loader: common pool threads have the system class loader, which does not see the jars
+// inside an executable jar. The other part is the current invocation, which inner AspectJ
+// advice looks up.
 final class DetachedCall {
 
 	private static final LockContext.Scope NOTHING = () -> {

@@ -49,7 +49,8 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * requested once, by the first call that needs them
 	 * @param reactiveTransactions the same for the reactive transactions
 	 * @param jobs runs scheduled jobs; requested once, by the first run
-	 * @param locksInTransaction acquires transaction-scoped locks, further down the advice chain
+	 * @param locksInTransaction acquires transaction-scoped locks, further down the
+	 * advice chain
 	 * @param order the order among other advisors; lower values run first
 	 */
 	public DistributedLockAdvisor(LockedMethodSource operations, Supplier<LockRegistry> registry,

@@ -4,7 +4,8 @@ import dev.distributedlock.internal.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**
- * {@link LockTransactions} that depend on the called method, which may suspend the caller's transaction.
+ * {@link LockTransactions} that depend on the called method, which may suspend the
+ * caller's transaction.
  */
 public interface InterceptedTransactions extends LockTransactions {
 

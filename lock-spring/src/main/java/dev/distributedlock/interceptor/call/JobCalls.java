@@ -23,7 +23,8 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * Handles calls to scheduled jobs. As a post-processor, adds the advice that distinguishes scheduled runs from manual calls.
+ * Handles calls to scheduled jobs. As a post-processor, adds the advice that
+ * distinguishes scheduled runs from manual calls.
  */
 // That advice must be the outermost one: behind @Async, both kinds of calls look the
 // same.

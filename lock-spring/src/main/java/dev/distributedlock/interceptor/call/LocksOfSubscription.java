@@ -50,7 +50,9 @@ final class LocksOfSubscription {
 	 * Returns the locks, for a subscription by the current thread. Canceling the
 	 * publisher ends the wait for them.
 	 */
-	// If the locks are granted before this thread has registered its callback, the callback runs on this thread, which may have a transaction. The method's writes would then join that transaction, but the
+	// If the locks are granted before this thread has registered its callback, the
+	// callback runs on this thread, which may have a transaction. The method's writes
+	// would then join that transaction, but the
 	// locks would be released before the commit.
 	Mono<LeaseGroup> granted() {
 		Thread subscriber = Thread.currentThread();
@@ -134,8 +136,8 @@ final class LocksOfSubscription {
 	}
 
 	/**
-	 * Releases the unused locks, now or when they are granted, unless the work has taken them
-	 * over.
+	 * Releases the unused locks, now or when they are granted, unless the work has taken
+	 * them over.
 	 * @return whether the work will never begin
 	 */
 	boolean giveUp() {

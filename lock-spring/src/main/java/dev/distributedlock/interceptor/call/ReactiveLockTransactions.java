@@ -26,13 +26,14 @@ public interface ReactiveLockTransactions {
 	 * Called before a call acquires locks.
 	 * @param call the called method, for messages
 	 * @param requests the locks to acquire
-	 * @return the transaction that is active in the subscription's Reactor context,
-	 * or {@link Active#NONE}; an error if the transaction does not allow locks
+	 * @return the transaction that is active in the subscription's Reactor context, or
+	 * {@link Active#NONE}; an error if the transaction does not allow locks
 	 */
 	Mono<Active> beforeAcquire(String call, List<LockRequest> requests);
 
 	/**
-	 * Returns the transactions for one call, whose method may suspend the caller's transaction.
+	 * Returns the transactions for one call, whose method may suspend the caller's
+	 * transaction.
 	 * @param invocation the call
 	 * @return the instance to use for this call
 	 */

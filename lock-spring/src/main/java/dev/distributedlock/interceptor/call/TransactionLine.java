@@ -18,7 +18,8 @@ import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues the calls in this JVM that need a transaction-scoped lock, before their transaction begins, while another call has a transaction with the same key.
+ * Queues the calls in this JVM that need a transaction-scoped lock, before their
+ * transaction begins, while another call has a transaction with the same key.
  */
 final class TransactionLine {
 
@@ -139,7 +140,8 @@ final class TransactionLine {
 	}
 
 	/**
-	 * Records that the database has granted the locks to this call, and therefore to no other.
+	 * Records that the database has granted the locks to this call, and therefore to no
+	 * other.
 	 */
 	void locked(Call call) {
 		change(call, (key) -> this.begun.put(key, call));

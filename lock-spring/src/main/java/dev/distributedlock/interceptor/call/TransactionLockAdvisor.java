@@ -33,8 +33,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Acquires the transaction-scoped locks of a call. The transaction has already
- * started when this advice runs. Before that, the call has waited in this JVM's line, without holding a connection.
+ * Acquires the transaction-scoped locks of a call. The transaction has already started
+ * when this advice runs. Before that, the call has waited in this JVM's line, without
+ * holding a connection.
  */
 // Has the same order as the transaction advice. Among advisors with equal order, the one
 // defined first runs first, and this one is defined after the transaction advisor.

@@ -19,6 +19,7 @@ import org.springframework.core.ResolvableType;
 
 /**
  * How to handle a call that timed out waiting for its locks.
+ *
  * @param skips whether the call returns without running the method, instead of throwing
  * @param value the value that a skipped call returns; for a method that returns a stage,
  * the value that the stage completes with

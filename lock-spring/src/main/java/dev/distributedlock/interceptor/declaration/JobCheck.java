@@ -15,8 +15,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Determines which methods are scheduled jobs, and rejects locks that would let a job run on
- * several instances.
+ * Determines which methods are scheduled jobs, and rejects locks that would let a job run
+ * on several instances.
  */
 final class JobCheck {
 
@@ -29,8 +29,8 @@ final class JobCheck {
 		boolean job = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
 		if (!job) {
 			if (!schedules(method).isEmpty()) {
-				throw declaration.invalid("is scheduled, so every instance would run it in turn as soon as the "
-						+ "lock is released",
+				throw declaration.invalid(
+						"is scheduled, so every instance would run it in turn as soon as the " + "lock is released",
 						"Use @ScheduledLock. If it must also exclude other work, put that lock on a method of "
 								+ "another bean and call it from the job.");
 			}

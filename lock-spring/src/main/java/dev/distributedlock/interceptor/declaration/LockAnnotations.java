@@ -39,8 +39,8 @@ public final class LockAnnotations {
 
 	/**
 	 * Returns whether an annotation is present anywhere in a class or its supertypes.
-	 * Checks each class and interface only once, so that the many beans without locks
-	 * are cheap to check.
+	 * Checks each class and interface only once, so that the many beans without locks are
+	 * cheap to check.
 	 */
 	boolean areAnywhereIn(Class<?> type) {
 		return TypeHierarchy.of(type).stream().anyMatch(this::isDeclaredIn);
@@ -132,9 +132,9 @@ public final class LockAnnotations {
 
 	/**
 	 * Finds the annotations of an interface method that is implemented by a class which
-	 * does not declare the interface itself, because only a subclass does. Also finds those
-	 * of a generic method that Kotlin overrides with a primitive parameter, which Spring
-	 * treats as a different method.
+	 * does not declare the interface itself, because only a subclass does. Also finds
+	 * those of a generic method that Kotlin overrides with a primitive parameter, which
+	 * Spring treats as a different method.
 	 */
 	private static Optional<MergedAnnotations> ofLentMethod(Method method, Class<?> type) {
 		boolean primitive = CalledMethod.hasPrimitiveOfKotlin(method);

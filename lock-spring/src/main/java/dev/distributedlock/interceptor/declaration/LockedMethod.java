@@ -55,7 +55,8 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 				throw refusal;
 			}
 			catch (Exception ex) {
-				// Returns the rejection, with any failure to close the result added as a suppressed exception.
+				// Returns the rejection, with any failure to close the result added as a
+				// suppressed exception.
 			}
 		}
 		throw refusal;

@@ -37,8 +37,8 @@ import org.springframework.util.ReflectionUtils;
 final class UnfinishedWork {
 
 	/**
-	 * Types that compute, read or receive something when they are used. Listed by name, because
-	 * their libraries are optional.
+	 * Types that compute, read or receive something when they are used. Listed by name,
+	 * because their libraries are optional.
 	 */
 	private static final Set<String> LAZY = Set.of("java.util.stream.BaseStream", "java.util.Iterator",
 			"java.util.Enumeration", "java.util.Spliterator", "java.util.concurrent.Callable",
@@ -60,7 +60,8 @@ final class UnfinishedWork {
 			CharArrayWriter.class);
 
 	/**
-	 * Collection types that cannot be a view of a lazy collection, which would be loaded on access.
+	 * Collection types that cannot be a view of a lazy collection, which would be loaded
+	 * on access.
 	 */
 	private static final List<String> PLAIN_COLLECTIONS = List.of("java.util.ArrayList", "java.util.LinkedList",
 			"java.util.Arrays$", "java.util.ImmutableCollections$", "java.util.Collections$Singleton",
@@ -91,7 +92,8 @@ final class UnfinishedWork {
 				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
 	}
 
-	// Excludes their subtypes, because a class may implement one of them in addition to its main purpose.
+	// Excludes their subtypes, because a class may implement one of them in addition to
+	// its main purpose.
 	private static boolean isFunction(Class<?> type) {
 		return type == Runnable.class || type.getPackageName().equals("java.util.function");
 	}
@@ -104,7 +106,8 @@ final class UnfinishedWork {
 		try {
 			return find(result, MAX_DEPTH);
 		}
-		// Concurrent modification of a collection must not fail a call that has already taken effect.
+		// Concurrent modification of a collection must not fail a call that has already
+		// taken effect.
 		catch (ConcurrentModificationException ex) {
 			return null;
 		}

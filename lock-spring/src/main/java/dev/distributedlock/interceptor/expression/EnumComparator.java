@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.expression.spel.support.StandardTypeComparator;
 
 /**
- * Compares an enum with a string by its name. In plain SpEL, {@code #region == 'EU'} is false
- * for all regions, which would select the wrong key.
+ * Compares an enum with a string by its name. In plain SpEL, {@code #region == 'EU'} is
+ * false for all regions, which would select the wrong key.
  */
 final class EnumComparator extends StandardTypeComparator {
 
@@ -30,8 +30,8 @@ final class EnumComparator extends StandardTypeComparator {
 		return Arrays.stream(known.getDeclaringClass().getEnumConstants())
 			.filter((constant) -> constant.name().contentEquals(name))
 			.findFirst()
-			.orElseThrow(() -> new InvalidLockKeyException(known.getDeclaringClass().getTypeName()
-					+ " has no constant with the name used in the comparison"));
+			.orElseThrow(() -> new InvalidLockKeyException(
+					known.getDeclaringClass().getTypeName() + " has no constant with the name used in the comparison"));
 	}
 
 }

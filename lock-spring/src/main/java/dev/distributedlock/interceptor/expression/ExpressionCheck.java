@@ -136,7 +136,8 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 	}
 
 	/**
-	 * In one branch of a conditional, a random key is a deliberate way to leave some calls unlocked.
+	 * In one branch of a conditional, a random key is a deliberate way to leave some
+	 * calls unlocked.
 	 */
 	private void checkRepeatable(SpelNode node) {
 		Matcher call = UNREPEATABLE.matcher(node.toStringAST());
@@ -178,8 +179,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		}
 		catch (EvaluationException ex) {
 			throw this.declaration.invalid("key", this.source,
-					"refers to the class '" + name + "', which does not exist",
-					"Use the fully qualified class name.");
+					"refers to the class '" + name + "', which does not exist", "Use the fully qualified class name.");
 		}
 	}
 
@@ -230,7 +230,8 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		if (Modifier.isFinal(type.getModifiers())) {
 			throw missing;
 		}
-		logger.warn("{} Calls fail unless their argument is an instance of a subclass that has this property.", missing.getMessage());
+		logger.warn("{} Calls fail unless their argument is an instance of a subclass that has this property.",
+				missing.getMessage());
 	}
 
 }

@@ -15,9 +15,10 @@ import org.springframework.expression.spel.support.StandardTypeConverter;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Converts values to strings within an expression, as in {@code 'order-' + #id}. The string is
- * the same as for a key that consists of the value alone. Lists, sorted sets and arrays
- * are joined with commas, as SpEL does. Other values that cannot be a key are rejected.
+ * Converts values to strings within an expression, as in {@code 'order-' + #id}. The
+ * string is the same as for a key that consists of the value alone. Lists, sorted sets
+ * and arrays are joined with commas, as SpEL does. Other values that cannot be a key are
+ * rejected.
  */
 // SpEL would also join other sets and maps, whose order differs between instances.
 final class KeyStrings implements TypeConverter {
@@ -51,7 +52,10 @@ final class KeyStrings implements TypeConverter {
 				: LockKey.stringOf(value);
 	}
 
-	/** Returns whether collections of a type have a defined order in which they can be joined. */
+	/**
+	 * Returns whether collections of a type have a defined order in which they can be
+	 * joined.
+	 */
 	static boolean isJoined(Class<?> type) {
 		return List.class.isAssignableFrom(type) || SortedSet.class.isAssignableFrom(type);
 	}

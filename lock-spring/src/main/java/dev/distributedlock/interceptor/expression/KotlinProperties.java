@@ -21,8 +21,8 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Reads properties, including Kotlin properties whose getters the compiler has renamed, because
- * they are internal or have a value class as their type.
+ * Reads properties, including Kotlin properties whose getters the compiler has renamed,
+ * because they are internal or have a value class as their type.
  */
 final class KotlinProperties extends ReflectivePropertyAccessor {
 

@@ -36,7 +36,8 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 	}
 
 	/**
-	 * Returns whether a type is an array of values. Byte and char arrays are digests and strings, not lists of ids.
+	 * Returns whether a type is an array of values. Byte and char arrays are digests and
+	 * strings, not lists of ids.
 	 */
 	static boolean isSeveral(Class<?> type) {
 		return type.isArray() && type != byte[].class && type != char[].class;

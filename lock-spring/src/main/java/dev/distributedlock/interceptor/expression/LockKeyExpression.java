@@ -25,8 +25,9 @@ import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 
 /**
- * The key of a locked method: a single expression or the parts of a template, with the same variables as in cache expressions. Messages contain the method, the
- * expression and the kind of its value, never argument values.
+ * The key of a locked method: a single expression or the parts of a template, with the
+ * same variables as in cache expressions. Messages contain the method, the expression and
+ * the kind of its value, never argument values.
  */
 public final class LockKeyExpression implements LockKeys {
 
@@ -70,7 +71,8 @@ public final class LockKeyExpression implements LockKeys {
 
 	private static List<Expression> parts(String source, DeclarationSite declaration) {
 		// The compiler stays off, even if a system property enables it. Code that SpEL
-		// has compiled for the classes of earlier values can produce different keys than a
+		// has compiled for the classes of earlier values can produce different keys than
+		// a
 		// fresh instance, which interprets the expression.
 		// Spring Framework 7.0 lacks the builder that replaces this constructor.
 		@SuppressWarnings("deprecation")

@@ -27,8 +27,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Resolves the methods that a key expression calls, and rejects results that depend on
- * object identity, because equal calls would get different keys. Messages contain
- * types, never values.
+ * object identity, because equal calls would get different keys. Messages contain types,
+ * never values.
  */
 final class StableMethods extends ReflectiveMethodResolver {
 
@@ -125,7 +125,10 @@ final class StableMethods extends ReflectiveMethodResolver {
 		parts(value).forEach((part) -> requireNoIdentity(text, part, depth - 1));
 	}
 
-	/** Returns the values from which the string form and the hash code of a value are computed. */
+	/**
+	 * Returns the values from which the string form and the hash code of a value are
+	 * computed.
+	 */
 	private static Stream<?> parts(Object value) {
 		if (value instanceof Object[] array) {
 			return Arrays.stream(array);

@@ -19,7 +19,8 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
  * Warns about locks that do not suit the framework that calls their method. Frameworks
- * are recognized by type name, because most of them are not on an application's classpath.
+ * are recognized by type name, because most of them are not on an application's
+ * classpath.
  */
 record CallersReport(LockedMethodSource operations) implements StartupCheck {
 
@@ -76,7 +77,8 @@ record CallersReport(LockedMethodSource operations) implements StartupCheck {
 	}
 
 	/**
-	 * Spring's own events, such as startup events, occur on every instance, so it may be intended that only one instance handles them.
+	 * Spring's own events, such as startup events, occur on every instance, so it may be
+	 * intended that only one instance handles them.
 	 */
 	private static Optional<String> eventListener(Method method) {
 		MergedAnnotation<EventListener> listener = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)

@@ -32,14 +32,17 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Rejects methods that can be called on their bean without acquiring the lock. Examines the object that is injected into other beans, so it detects any cause, such as a method that a proxy cannot override or a bean without a proxy. Thread-safe.
+ * Rejects methods that can be called on their bean without acquiring the lock. Examines
+ * the object that is injected into other beans, so it detects any cause, such as a method
+ * that a proxy cannot override or a bean without a proxy. Thread-safe.
  */
 final class InterceptionCheck implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(InterceptionCheck.class);
 
 	/**
-	 * Exists if a test overrides beans. The replacements then have the original bean definitions.
+	 * Exists if a test overrides beans. The replacements then have the original bean
+	 * definitions.
 	 */
 	private static final String REPLACEMENTS = "org.springframework.test.context.bean.override."
 			+ "internalBeanOverrideRegistry";

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects locks whose durations contradict each other when annotation and configuration are
- * combined. Warns about leases that are too short to be reliable.
+ * Rejects locks whose durations contradict each other when annotation and configuration
+ * are combined. Warns about leases that are too short to be reliable.
  */
 record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> settings) implements StartupCheck {
 

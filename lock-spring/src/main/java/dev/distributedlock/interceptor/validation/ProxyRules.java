@@ -29,7 +29,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 /**
- * Rejects the errors that are visible in a bean's class and definition, before any of its methods has run. {@link InterceptionCheck} examines the fully initialized bean for the rest.
+ * Rejects the errors that are visible in a bean's class and definition, before any of its
+ * methods has run. {@link InterceptionCheck} examines the fully initialized bean for the
+ * rest.
  */
 record ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
 

@@ -17,9 +17,12 @@ import org.springframework.core.Ordered;
 
 /**
  * Rejects locks with {@code inTransaction} on methods whose transaction would begin after
- * the lock is needed. Without this check, each call would fail. Warns about names that are transaction-scoped on some methods only, because transaction-scoped and lease-based locks are stored in different places.
+ * the lock is needed. Without this check, each call would fail. Warns about names that
+ * are transaction-scoped on some methods only, because transaction-scoped and lease-based
+ * locks are stored in different places.
  */
-// The two advisors have the same order, and Spring lists a context's advisors before those
+// The two advisors have the same order, and Spring lists a context's advisors before
+// those
 // of its parent. Boot does not configure transactions again in a child context.
 record TransactionAdviceCheck(LockedMethodSource operations,
 		ConfigurableListableBeanFactory beans) implements StartupCheck {
@@ -50,10 +53,8 @@ record TransactionAdviceCheck(LockedMethodSource operations,
 			.sorted()
 			.toList();
 		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
-			logger.warn(
-					"The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
-							+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different "
-							+ "names.",
+			logger.warn("The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
+					+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different " + "names.",
 					name, inTransaction);
 		}
 	}
@@ -64,11 +65,10 @@ record TransactionAdviceCheck(LockedMethodSource operations,
 		DeclarationSite declaration = lock.declaration();
 		if (transactions.getOrder() == Ordered.LOWEST_PRECEDENCE
 				&& transactional.matches(declaration.method(), declaration.type())) {
-			throw declaration
-				.invalid(lock.kind(),
-						"would be taken before the transaction begins, because only the parent context configures "
-								+ "transactions",
-						"Add @EnableTransactionManagement to a configuration class in this context.");
+			throw declaration.invalid(lock.kind(),
+					"would be taken before the transaction begins, because only the parent context configures "
+							+ "transactions",
+					"Add @EnableTransactionManagement to a configuration class in this context.");
 		}
 	}
 

@@ -225,7 +225,8 @@ abstract class JdbcFencingGuardContract {
 		List<CompletableFuture<Void>> writers = IntStream.range(0, 16)
 			.mapToObj((writer) -> CompletableFuture.runAsync(() -> {
 				for (int round = 0; round < 8; round++) {
-					// Later rounds have larger tokens, so that no early winner causes the rejection of
+					// Later rounds have larger tokens, so that no early winner causes the
+					// rejection of
 					// all
 					// others.
 					if (append(1 + round * 20 + (writer * 7) % 60)) {

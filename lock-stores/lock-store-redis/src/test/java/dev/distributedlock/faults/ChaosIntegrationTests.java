@@ -21,9 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three processes use every kind of lock on one real Redis while stacks overflow, threads are
- * interrupted, processes and Redis are stopped, connections are delayed, held back and
- * cut. {@code -Dchaos.seconds} sets the duration, and {@code -Dchaos.seed} the order of the faults.
+ * Three processes use every kind of lock on one real Redis while stacks overflow, threads
+ * are interrupted, processes and Redis are stopped, connections are delayed, held back
+ * and cut. {@code -Dchaos.seconds} sets the duration, and {@code -Dchaos.seed} the order
+ * of the faults.
  */
 @Tag("proof")
 class ChaosIntegrationTests {

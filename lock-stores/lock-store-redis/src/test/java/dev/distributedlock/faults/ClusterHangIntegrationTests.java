@@ -31,7 +31,8 @@ import org.redisson.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * A cluster in which one master hangs: its locks are lost, but those of the other masters are not.
+ * A cluster in which one master hangs: its locks are lost, but those of the other masters
+ * are not.
  */
 @Tag("proof")
 class ClusterHangIntegrationTests {

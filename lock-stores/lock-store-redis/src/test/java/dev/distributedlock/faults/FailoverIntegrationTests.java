@@ -113,7 +113,8 @@ class FailoverIntegrationTests {
 	}
 
 	/**
-	 * It keeps acting as a master until it is demoted, and its successor lacks its latest writes.
+	 * It keeps acting as a master until it is demoted, and its successor lacks its latest
+	 * writes.
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 2 })
@@ -211,7 +212,8 @@ class FailoverIntegrationTests {
 				}
 			}
 			catch (LockLostException ex) {
-				// granted by the master that died and unknown to the new one, as documented
+				// granted by the master that died and unknown to the new one, as
+				// documented
 			}
 			catch (LockBusyException ex) {
 				// behind a holder that waits for the response to its release

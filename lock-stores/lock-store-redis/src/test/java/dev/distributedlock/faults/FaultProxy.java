@@ -17,7 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
 /**
- * A TCP proxy on the loopback interface that lets a test hold back requests or replies, or cut all connections.
+ * A TCP proxy on the loopback interface that lets a test hold back requests or replies,
+ * or cut all connections.
  */
 final class FaultProxy implements AutoCloseable {
 
@@ -75,7 +76,8 @@ final class FaultProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Hold back everything on existing connections and nothing on new ones, like a firewall that has dropped their state.
+	 * Hold back everything on existing connections and nothing on new ones, like a
+	 * firewall that has dropped their state.
 	 */
 	void silenceExisting() {
 		this.guard.lock();
@@ -87,7 +89,10 @@ final class FaultProxy implements AutoCloseable {
 		}
 	}
 
-	/** Route new connections to another server on the same host. Existing connections stay. */
+	/**
+	 * Route new connections to another server on the same host. Existing connections
+	 * stay.
+	 */
 	void leadTo(int other) {
 		this.port = other;
 	}

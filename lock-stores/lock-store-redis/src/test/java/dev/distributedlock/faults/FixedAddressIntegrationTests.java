@@ -37,8 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * A master behind a fixed address, such as a Kubernetes service, is demoted and keeps
- * its connections. Only new ones lead to its successor.
+ * A master behind a fixed address, such as a Kubernetes service, is demoted and keeps its
+ * connections. Only new ones lead to its successor.
  */
 @Tag("proof")
 class FixedAddressIntegrationTests {

@@ -24,7 +24,8 @@ class JvmErrorsIntegrationTests {
 		run("-Xmx128m", "nested");
 	}
 
-	// The first call that ever finishes is at the top of the full stack, where there is no room to load classes and link call sites.
+	// The first call that ever finishes is at the top of the full stack, where there is
+	// no room to load classes and link call sites.
 	@Test
 	void infiniteRecursionReleasesItsLockInAJvmThatHasNeverReleasedOne() throws Exception {
 		run("-Xmx128m", "cold");

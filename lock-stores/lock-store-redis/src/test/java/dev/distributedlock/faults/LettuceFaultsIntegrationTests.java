@@ -64,7 +64,8 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 	// A replica keeps the connections that it had as a master.
 	@Test
 	void connectionsToADemotedMasterAreReplaced() throws Exception {
-		// The first command of a client may take longer than the timeout for later commands.
+		// The first command of a client may take longer than the timeout for later
+		// commands.
 		LockStore store = closing(open(this.server.port(), PATIENCE));
 		LockKey key = LockKey.of("demoted");
 		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).succeedsWithin(PATIENCE).isEqualTo(false);
@@ -89,7 +90,8 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 		assertThat(held.isValid()).isTrue();
 	}
 
-	// Each new subscription would wake the waiter, whose rejected attempt would replace it again.
+	// Each new subscription would wake the waiter, whose rejected attempt would replace
+	// it again.
 	@Test
 	void waiterPausesWhileTheAddressLeadsToAReplica() {
 		LockRequest request = LockRequest.of("demoted").waitTime(Duration.ofSeconds(10));

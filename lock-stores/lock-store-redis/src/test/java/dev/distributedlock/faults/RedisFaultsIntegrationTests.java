@@ -249,7 +249,8 @@ class RedisFaultsIntegrationTests {
 				.isThrownBy(() -> node.locks().tryAcquire(ORDER.waitTime(Duration.ZERO)));
 			assertThat(PAUSES.timeWithout(start, System.nanoTime())).isLessThan(Duration.ofMillis(3500));
 			redis.resume();
-			// The commands that were in flight have now been executed, and their grants released.
+			// The commands that were in flight have now been executed, and their grants
+			// released.
 			this.keys.assertNoneLeft(redis);
 			node.locks().acquire(ORDER).close();
 		}

@@ -103,7 +103,8 @@ class ReplicasIntegrationTests {
 	}
 
 	/**
-	 * A master is paused until a replica has taken its place, and then continues with the other replica until that one is reconfigured to follow the new master.
+	 * A master is paused until a replica has taken its place, and then continues with the
+	 * other replica until that one is reconfigured to follow the new master.
 	 */
 	@ParameterizedTest
 	@CsvSource({ "1, true", "2, false" })

@@ -13,7 +13,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Pauses or kills another instance while it holds a product's lock, and returns that instance's eventual response.
+ * <strong>Demo only.</strong> Pauses or kills another instance while it holds a product's
+ * lock, and returns that instance's eventual response.
  */
 @RestController
 final class AccidentController {

@@ -21,7 +21,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
 /**
- * This instance and the reachable instances listed in {@code shop.instances}, called over HTTP.
+ * This instance and the reachable instances listed in {@code shop.instances}, called over
+ * HTTP.
  */
 @Component
 final class Instances {

@@ -19,7 +19,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Refills the stock and sends many concurrent purchase requests over HTTP, spread across all instances.
+ * <strong>Demo only.</strong> Refills the stock and sends many concurrent purchase
+ * requests over HTTP, spread across all instances.
  */
 @RestController
 final class RaceController {
@@ -65,7 +66,8 @@ final class RaceController {
 	}
 
 	/**
-	 * Returns the status, or 0 for a busy lock. A busy lock is a 409 just like "sold out", but the purchase was not processed and can be retried.
+	 * Returns the status, or 0 for a busy lock. A busy lock is a 409 just like "sold
+	 * out", but the purchase was not processed and can be retried.
 	 */
 	private static int status(HttpResponse<?> response) {
 		return response.headers().firstValue(HttpHeaders.RETRY_AFTER).isPresent() ? 0 : response.statusCode();

@@ -22,8 +22,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Simulated transfers between two accounts, with a deliberate bug:
- * each locks its source first and its target afterwards, so transfers in opposite
+ * <strong>Demo only.</strong> Simulated transfers between two accounts, with a deliberate
+ * bug: each locks its source first and its target afterwards, so transfers in opposite
  * directions deadlock. Production code acquires both locks together, with
  * {@code @DistributedLock(name = "account", key = "{#from, #to}")}.
  */
@@ -79,7 +79,10 @@ final class TransferController {
 		}
 	}
 
-	/** Forces the deadlock, which otherwise requires unlucky timing, provided that the opposite transfer starts within 10 s. */
+	/**
+	 * Forces the deadlock, which otherwise requires unlucky timing, provided that the
+	 * opposite transfer starts within 10 s.
+	 */
 	private void awaitTheOppositeTransfer(String to) {
 		for (int i = 0; i < 200 && this.monitor.findHolder(LockKey.of(ACCOUNT, to)).isEmpty(); i++) {
 			this.work.perform(Duration.ofMillis(50));

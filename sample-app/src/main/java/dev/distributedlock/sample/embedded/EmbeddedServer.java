@@ -22,14 +22,16 @@ import org.slf4j.LoggerFactory;
  * long as one of them does.
  * <p>
  * If the server were a child of the first instance, {@code kill -9} of that instance
- * would destroy the locks of all other instances, or leave a server running that nothing stops.
- * So it runs under a {@linkplain ServerGuard guard} that reads a named pipe. Every
+ * would destroy the locks of all other instances, or leave a server running that nothing
+ * stops. So it runs under a {@linkplain ServerGuard guard} that reads a named pipe. Every
  * instance holds the pipe open for writing and writes nothing. When the last instance has
  * ended, for whatever reason, the operating system signals end-of-file to the guard,
  * which stops the server.
  * <p>
  * The server itself can be killed, too. Each instance checks every second, and the first
- * one that finds no server starts another one on the same port. Without persistence, the locks are then lost. The fencing tokens keep increasing because they are based on the clock.
+ * one that finds no server starts another one on the same port. Without persistence, the
+ * locks are then lost. The fencing tokens keep increasing because they are based on the
+ * clock.
  */
 final class EmbeddedServer implements AutoCloseable {
 
@@ -57,7 +59,9 @@ final class EmbeddedServer implements AutoCloseable {
 		this.program = program;
 		this.guard = new ServerGuard(program, directory);
 		this.startLock = directory.resolve(program.port() + ".lock");
-		// Opened before the check for a running server, so that the server cannot be stopped after the check. Uses "rw", because opening for writing only would wait for the guard.
+		// Opened before the check for a running server, so that the server cannot be
+		// stopped after the check. Uses "rw", because opening for writing only would wait
+		// for the guard.
 		this.membership = new RandomAccessFile(this.guard.createPipe().toFile(), "rw");
 	}
 
@@ -125,7 +129,8 @@ final class EmbeddedServer implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the server for a while. No instance restarts it in the meantime, because that requires the lock that this method holds.
+	 * Stops the server for a while. No instance restarts it in the meantime, because that
+	 * requires the lock that this method holds.
 	 * @param time how long the server stays down
 	 * @throws IOException if it cannot be stopped
 	 * @throws InterruptedException if the current thread is interrupted

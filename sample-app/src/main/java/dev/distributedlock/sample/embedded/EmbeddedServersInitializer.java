@@ -50,7 +50,8 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 			String name = "embeddedServer-" + program.port();
 			beans.registerSingleton(name, server);
 			// Disposable beans are destroyed in reverse order of registration. This is
-			// the first one, so this instance disconnects from the server after the lock client has released its
+			// the first one, so this instance disconnects from the server after the lock
+			// client has released its
 			// locks.
 			beans.registerDisposableBean(name, server::close);
 		}

@@ -12,7 +12,8 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Stops the embedded lock server for five seconds. Responds when the outage is over.
+ * <strong>Demo only.</strong> Stops the embedded lock server for five seconds. Responds
+ * when the outage is over.
  */
 @RestController
 final class OutageController {

@@ -41,7 +41,8 @@ record RedisProgram(int port, boolean durable) implements ServerProgram {
 	}
 
 	/**
-	 * Looks for the program on the path. If it is not found but {@code micromamba} is, this repository's {@code .ci/servers} script downloads it.
+	 * Looks for the program on the path. If it is not found but {@code micromamba} is,
+	 * this repository's {@code .ci/servers} script downloads it.
 	 * @return the program, if there is one
 	 */
 	static Optional<Path> find() {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Starts a server under a small shell script, which stops it once no instance holds the pipe open. Needs a POSIX shell and {@code mkfifo}, and therefore Linux or
- * macOS.
+ * Starts a server under a small shell script, which stops it once no instance holds the
+ * pipe open. Needs a POSIX shell and {@code mkfifo}, and therefore Linux or macOS.
  */
 final class ServerGuard {
 
@@ -87,7 +87,8 @@ final class ServerGuard {
 	}
 
 	/**
-	 * Stops the server, regardless of which instance started it, and waits for it to exit.
+	 * Stops the server, regardless of which instance started it, and waits for it to
+	 * exit.
 	 * @throws IOException if it is not known
 	 */
 	void stop() throws IOException {

@@ -25,7 +25,8 @@ class ChargeBook {
 	}
 
 	/**
-	 * Returns the charge of an order, if there is one. Must be called while holding the order's lock.
+	 * Returns the charge of an order, if there is one. Must be called while holding the
+	 * order's lock.
 	 */
 	@Transactional
 	public Optional<Charge> look(long orderId) {

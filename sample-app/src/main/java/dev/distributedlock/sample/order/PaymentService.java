@@ -14,8 +14,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 /**
- * Charges orders. Checking whether an order is paid and charging it happen as one step under
- * the lock, so that a repeated request finds the first charge.
+ * Charges orders. Checking whether an order is paid and charging it happen as one step
+ * under the lock, so that a repeated request finds the first charge.
  */
 @Service
 public class PaymentService {

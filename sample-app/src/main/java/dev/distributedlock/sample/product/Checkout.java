@@ -39,7 +39,8 @@ public class Checkout {
 	}
 
 	/**
-	 * Sells one item for each order, no matter how often the order arrives. The sale and its response are committed together.
+	 * Sells one item for each order, no matter how often the order arrives. The sale and
+	 * its response are committed together.
 	 * @param order identifies the order
 	 * @param sku the product
 	 * @return the purchase, which is always the same for a given order

@@ -39,7 +39,8 @@ public class Inventory {
 
 	/**
 	 * Returns the SKU of a product as the database spells it, which is the key of its
-	 * lock. The database may accept other spellings, but they would be different lock keys.
+	 * lock. The database may accept other spellings, but they would be different lock
+	 * keys.
 	 * @param spelling the SKU as a request spells it
 	 * @return the SKU
 	 * @throws RefusedException if the product is unknown
@@ -74,7 +75,8 @@ public class Inventory {
 	 * @param left how many are left
 	 * @param token the fencing token of the seller, {@code null} if it has no lock
 	 * @return the sale
-	 * @throws StaleTokenException if a later holder of the lock has begun; in that case nothing is written
+	 * @throws StaleTokenException if a later holder of the lock has begun; in that case
+	 * nothing is written
 	 */
 	@Transactional
 	public Sale sell(String sku, int left, @Nullable FencingToken token) {

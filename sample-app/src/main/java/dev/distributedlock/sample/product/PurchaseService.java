@@ -35,7 +35,8 @@ public class PurchaseService {
 	}
 
 	/**
-	 * Sells one item for each order. A second click waits for the lock rather than for the first click's transaction.
+	 * Sells one item for each order. A second click waits for the lock rather than for
+	 * the first click's transaction.
 	 * @param sku the product
 	 * @param order identifies the order
 	 * @return the purchase, which is always the same for a given order

@@ -10,12 +10,13 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 /**
  * Configuration properties for the relational database fencing guard.
  *
- * @param table Name of the fencing token table. The bundled scripts
- * create only the default table.
- * @param initializeSchema Whether the fencing token table is created at startup:
- * never, in embedded databases only, or always.
+ * @param table Name of the fencing token table. The bundled scripts create only the
+ * default table.
+ * @param initializeSchema Whether the fencing token table is created at startup: never,
+ * in embedded databases only, or always.
  * @param schema Script that creates the fencing token table.
- * @param platform Database platform to use for the placeholder in the script location. Auto-detected by default.
+ * @param platform Database platform to use for the placeholder in the script location.
+ * Auto-detected by default.
  * @param continueOnError Whether startup continues when the script fails.
  */
 @ConfigurationProperties("distributed-lock.fencing.jdbc")

@@ -27,9 +27,9 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that an application starts without warnings when Spring Boot modules are
- * absent. Runs on a class path that really lacks them, because an application context
- * runner reads annotations that a real startup filters out by their metadata.
+ * Tests that an application starts without warnings when Spring Boot modules are absent.
+ * Runs on a class path that really lacks them, because an application context runner
+ * reads annotations that a real startup filters out by their metadata.
  */
 @Tag("proof")
 @ExtendWith(OutputCaptureExtension.class)
@@ -88,7 +88,8 @@ class AbsentModulesTests {
 			application.setDefaultProperties(Map.of("distributed-lock.enabled", "false", "spring.jmx.enabled", "true",
 					"management.endpoints.jmx.exposure.include", "locks", "spring.main.banner-mode", "off",
 					// Spring Boot's auto-configuration for Kafka does not start without
-					// Micrometer, and the one for Cassandra does not start without a server.
+					// Micrometer, and the one for Cassandra does not start without a
+					// server.
 					"spring.autoconfigure.exclude",
 					"org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration,"
 							+ "org.springframework.boot.cassandra.autoconfigure.CassandraAutoConfiguration"));

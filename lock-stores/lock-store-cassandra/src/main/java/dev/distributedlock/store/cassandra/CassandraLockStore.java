@@ -9,7 +9,8 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * A lock store backed by Cassandra. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by Cassandra. See the package documentation for the data it writes
+ * and for its guarantees and limitations.
  * <p>
  * Closing the store does not close the session. Thread-safe.
  */
@@ -55,7 +56,9 @@ public final class CassandraLockStore extends RecordLockStore {
 	}
 
 	/**
-	 * Creates the table if it does not exist. This is a blocking call. It must not run on two instances at the same time, because Cassandra does not support concurrent table creation.
+	 * Creates the table if it does not exist. This is a blocking call. It must not run on
+	 * two instances at the same time, because Cassandra does not support concurrent table
+	 * creation.
 	 * @throws LockStoreException if the table cannot be created
 	 */
 	public void createTable() {

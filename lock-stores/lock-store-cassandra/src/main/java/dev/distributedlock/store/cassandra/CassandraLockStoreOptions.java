@@ -6,10 +6,13 @@ import java.util.regex.Pattern;
 /**
  * Options for a {@link CassandraLockStore}.
  *
- * @param table the table name, qualified as {@code keyspace.table} if the table is not in the session's keyspace
- * @param localDatacenter whether to use a quorum in the session's data center instead of a quorum across all data centers. If enabled, there is no mutual exclusion with instances in other data centers. Must be
- * the same for all instances
- * @param commandTimeout how long to wait for a response; must be longer than the server-side timeouts
+ * @param table the table name, qualified as {@code keyspace.table} if the table is not in
+ * the session's keyspace
+ * @param localDatacenter whether to use a quorum in the session's data center instead of
+ * a quorum across all data centers. If enabled, there is no mutual exclusion with
+ * instances in other data centers. Must be the same for all instances
+ * @param commandTimeout how long to wait for a response; must be longer than the
+ * server-side timeouts
  */
 public record CassandraLockStoreOptions(String table, boolean localDatacenter, Duration commandTimeout) {
 
@@ -30,7 +33,8 @@ public record CassandraLockStoreOptions(String table, boolean localDatacenter, D
 	}
 
 	/**
-	 * Returns the default options: the table {@value #DEFAULT_TABLE} in the session's keyspace, a quorum across all data centers, and a command timeout of 5 seconds.
+	 * Returns the default options: the table {@value #DEFAULT_TABLE} in the session's
+	 * keyspace, a quorum across all data centers, and a command timeout of 5 seconds.
 	 * @return the options
 	 */
 	public static CassandraLockStoreOptions defaults() {

@@ -23,7 +23,8 @@ import dev.distributedlock.store.record.RecordStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row for each lock. A released lock keeps its last version, because Cassandra provides no increasing revision number.
+ * One row for each lock. A released lock keeps its last version, because Cassandra
+ * provides no increasing revision number.
  */
 final class CassandraRecords implements RecordStore {
 
@@ -40,7 +41,10 @@ final class CassandraRecords implements RecordStore {
 			  value text
 			) WITH gc_grace_seconds = 3600""";
 
-	/** Rows live for two days, twice the longest lease. A rejected write returns both columns. */
+	/**
+	 * Rows live for two days, twice the longest lease. A rejected write returns both
+	 * columns.
+	 */
 	private static final String WRITE = "UPDATE %s USING TTL 172800 SET version = ?, value = ? WHERE name = ? "
 			+ "IF version = ? AND value != ''";
 
@@ -60,7 +64,10 @@ final class CassandraRecords implements RecordStore {
 
 	private final ConsistencyLevel serial;
 
-	/** Reserved for updates of existing values, so that other requests do not delay renewals. */
+	/**
+	 * Reserved for updates of existing values, so that other requests do not delay
+	 * renewals.
+	 */
 	private final InFlight changes = new InFlight(IN_FLIGHT);
 
 	private final InFlight others = new InFlight(IN_FLIGHT);
@@ -86,9 +93,9 @@ final class CassandraRecords implements RecordStore {
 	}
 
 	/**
-	 * Follows the clock, so that tokens keep increasing after a row was restored from a backup. It
-	 * does so in steps: competing writes then mostly have the same version, which lets
-	 * {@link #settle} tell which of them was applied.
+	 * Follows the clock, so that tokens keep increasing after a row was restored from a
+	 * backup. It does so in steps: competing writes then mostly have the same version,
+	 * which lets {@link #settle} tell which of them was applied.
 	 */
 	private static long versionAfter(long seen) {
 		long clock = InstantSource.system().millis();
@@ -176,7 +183,10 @@ final class CassandraRecords implements RecordStore {
 			.exceptionallyCompose(this::failed);
 	}
 
-	/** Starts the timeout now, so that a queued request is not sent after it has timed out. */
+	/**
+	 * Starts the timeout now, so that a queued request is not sent after it has timed
+	 * out.
+	 */
 	private CompletionStage<AsyncResultSet> send(InFlight lane, String cql, ConsistencyLevel consistency,
 			@Nullable Object... values) {
 		Duration timeout = this.options.commandTimeout();

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Limits the number of requests in flight, and preserves their order. The driver rejects requests that exceed the capacity of its connections, which
- * the application needs, too.
+ * Limits the number of requests in flight, and preserves their order. The driver rejects
+ * requests that exceed the capacity of its connections, which the application needs, too.
  */
 final class InFlight {
 
@@ -79,7 +79,8 @@ final class InFlight {
 		}
 		finally {
 			if (!through) {
-				// Lets the next call resume draining after an Error. Otherwise, no call ever would.
+				// Lets the next call resume draining after an Error. Otherwise, no call
+				// ever would.
 				this.calls.set(0);
 			}
 		}

@@ -52,7 +52,9 @@ final class ConsulCalls {
 
 	private final HttpClient client;
 
-	/** A separate client, because canceling a watch can break the client's other requests. */
+	/**
+	 * A separate client, because canceling a watch can break the client's other requests.
+	 */
 	private final HttpClient watcher;
 
 	private final Semaphore watches = new Semaphore(WATCHES);
@@ -80,7 +82,8 @@ final class ConsulCalls {
 	}
 
 	/**
-	 * Sends a request once the concurrency limit allows it. The wait counts toward the timeout.
+	 * Sends a request once the concurrency limit allows it. The wait counts toward the
+	 * timeout.
 	 * @param path the path with its query
 	 * @param body the body of a PUT, {@code null} for a GET
 	 */

@@ -8,10 +8,11 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * A lock store backed by Consul. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by Consul. See the package documentation for the data it writes and
+ * for its guarantees and limitations.
  * <p>
- * {@linkplain #close() Closing} the store ends its session, and with it all locks of this instance.
- * Thread-safe.
+ * {@linkplain #close() Closing} the store ends its session, and with it all locks of this
+ * instance. Thread-safe.
  */
 public final class ConsulLockStore extends RecordLockStore {
 

@@ -10,8 +10,8 @@ import dev.distributedlock.store.record.StoredNames;
  *
  * @param prefix the prefix for all keys, without a leading or trailing {@code '/'}
  * @param commandTimeout how long to wait for a response
- * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
- * after a migration from another store or a restore from a snapshot
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep
+ * increasing after a migration from another store or a restore from a snapshot
  */
 public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
 
@@ -27,8 +27,8 @@ public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, lon
 	}
 
 	/**
-	 * Escapes a string for use in a key. Some versions of Consul read only keys without {@code :}
-	 * and {@code %}.
+	 * Escapes a string for use in a key. Some versions of Consul read only keys without
+	 * {@code :} and {@code %}.
 	 * @param text the string to escape
 	 * @return a key segment that is unique to the string
 	 */
@@ -37,7 +37,8 @@ public record ConsulLockStoreOptions(String prefix, Duration commandTimeout, lon
 	}
 
 	/**
-	 * Returns the default options: the prefix {@code distributed-lock} and a command timeout of 2 seconds.
+	 * Returns the default options: the prefix {@code distributed-lock} and a command
+	 * timeout of 2 seconds.
 	 * @return the options
 	 */
 	public static ConsulLockStoreOptions defaults() {

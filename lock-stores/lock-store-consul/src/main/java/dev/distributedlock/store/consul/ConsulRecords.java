@@ -38,7 +38,9 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		this.prefix = prefix + "/locks/";
 	}
 
-	/** {@inheritDoc} A rejected transaction does not return the value, so a read follows. */
+	/**
+	 * {@inheritDoc} A rejected transaction does not return the value, so a read follows.
+	 */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
 		return swap(swap, Change.NONE);

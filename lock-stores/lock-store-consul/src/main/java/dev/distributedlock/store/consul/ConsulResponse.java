@@ -74,7 +74,8 @@ record ConsulResponse(int status, String body, long index) {
 	}
 
 	/**
-	 * Returns the strings and numbers of each innermost object. Keys written by other clients may contain quotes and brackets.
+	 * Returns the strings and numbers of each innermost object. Keys written by other
+	 * clients may contain quotes and brackets.
 	 */
 	private List<Map<String, String>> objects() {
 		List<Map<String, String>> objects = new ArrayList<>();

@@ -33,7 +33,10 @@ final class Operations {
 				: operation("check-not-exists", name, "");
 	}
 
-	/** Uses random flags, because a write that changes nothing does not advance the modify index. */
+	/**
+	 * Uses random flags, because a write that changes nothing does not advance the modify
+	 * index.
+	 */
 	static String set(String name, String value) {
 		return operation("set", name,
 				",\"Flags\":" + ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE) + value(value));

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract tests on a cluster of three, with a store on each of two servers.
+ * Runs the store contract tests on a cluster of three, with a store on each of two
+ * servers.
  */
 @Tag("proof")
 class ConsulClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {

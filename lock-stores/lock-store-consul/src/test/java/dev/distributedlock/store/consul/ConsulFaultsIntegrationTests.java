@@ -11,7 +11,8 @@ import dev.distributedlock.testsupport.FaultsContract;
 import org.junit.jupiter.api.BeforeEach;
 
 /**
- * Fault tests for a three-node Consul cluster. Each instance uses a different node as its agent.
+ * Fault tests for a three-node Consul cluster. Each instance uses a different node as its
+ * agent.
  */
 class ConsulFaultsIntegrationTests extends FaultsContract {
 

@@ -67,7 +67,8 @@ final class EtcdFailure {
 	}
 
 	/**
-	 * Returns whether the client failed to authenticate because of a connection problem. The client reports every such failure as invalid credentials.
+	 * Returns whether the client failed to authenticate because of a connection problem.
+	 * The client reports every such failure as invalid credentials.
 	 */
 	private static boolean isInterrupted(EtcdException login) {
 		for (Throwable t = login; t != null; t = t.getCause()) {

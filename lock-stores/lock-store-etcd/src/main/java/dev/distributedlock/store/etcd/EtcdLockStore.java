@@ -6,10 +6,12 @@ import dev.distributedlock.store.record.RecordLockStore;
 import io.etcd.jetcd.Client;
 
 /**
- * A lock store backed by etcd. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by etcd. See the package documentation for the data it writes and
+ * for its guarantees and limitations.
  * <p>
  * Every command has a timeout, regardless of the client's retry configuration.
- * {@linkplain #close() Closing} the store ends its session, and with it all locks of this instance, but does not close the client. Thread-safe.
+ * {@linkplain #close() Closing} the store ends its session, and with it all locks of this
+ * instance, but does not close the client. Thread-safe.
  */
 public final class EtcdLockStore extends RecordLockStore {
 

@@ -8,8 +8,9 @@ import java.util.Objects;
  *
  * @param prefix the prefix for all keys, relative to the client's namespace
  * @param commandTimeout how long to wait for a response
- * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
- * after a migration from another store or a restore of the cluster from a snapshot
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep
+ * increasing after a migration from another store or a restore of the cluster from a
+ * snapshot
  */
 public record EtcdLockStoreOptions(String prefix, Duration commandTimeout, long tokenOffset) {
 

@@ -137,7 +137,8 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 	}
 
 	private Subscription watch(LockKey key, ByteSequence name, WatchOption.Builder options, Consumer<Stored> changed) {
-		// Starts at the current revision, because etcd serves watches on past revisions only every 100 ms.
+		// Starts at the current revision, because etcd serves watches on past revisions
+		// only every 100 ms.
 		WatchOption fromNow = options.withRequireLeader(true).withCreateNotify(true).build();
 		return this.client.getWatchClient().watch(name, fromNow, Watch.listener((response) -> {
 			response.getEvents().forEach((event) -> changed.accept(stored(event.getKeyValue())));

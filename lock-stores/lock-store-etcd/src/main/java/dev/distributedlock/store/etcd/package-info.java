@@ -1,13 +1,19 @@
 /**
- * Locks in etcd, using a jetcd {@code Client} that can be shared with the application. The key
- * {@code <prefix>/locks/<key>} contains the {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while the lock is held or has waiters. Its {@linkplain dev.distributedlock.store.record.WaitingRoom
- * waiting room} is stored under {@code <prefix>/waiters/<key>/}.
+ * Locks in etcd, using a jetcd {@code Client} that can be shared with the application.
+ * The key {@code <prefix>/locks/<key>} contains the
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
+ * the lock is held or has waiters. Its
+ * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room} is stored under
+ * {@code <prefix>/waiters/<key>/}.
  * <ul>
- * <li><b>Exclusion</b>: a transaction writes only if the key still has the expected modification revision.</li>
- * <li><b>Expiry</b>: enforced by the application instances, as in all record stores. Native etcd leases are not used.</li>
+ * <li><b>Exclusion</b>: a transaction writes only if the key still has the expected
+ * modification revision.</li>
+ * <li><b>Expiry</b>: enforced by the application instances, as in all record stores.
+ * Native etcd leases are not used.</li>
  * <li><b>Token</b>: 1024 times the cluster revision.</li>
  * </ul>
- * <b>Not guaranteed:</b> tokens decrease if the cluster is restored from a snapshot. Set a token offset in that case.
+ * <b>Not guaranteed:</b> tokens decrease if the cluster is restored from a snapshot. Set
+ * a token offset in that case.
  */
 @NullMarked
 package dev.distributedlock.store.etcd;

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract tests on a cluster of three, with a client on each of two servers.
+ * Runs the store contract tests on a cluster of three, with a client on each of two
+ * servers.
  */
 @Tag("proof")
 class EtcdClusterIntegrationTests extends RecordStoreContract implements WaitingRoomContract {

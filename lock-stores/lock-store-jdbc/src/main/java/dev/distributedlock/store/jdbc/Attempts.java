@@ -19,7 +19,11 @@ import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs attempts to acquire locks. Callers that share a lock each make their own attempts, repeatedly. Attempts for one lock are merged into a single call until a worker starts on it; otherwise hundreds of them would keep all workers from serving other locks. Each attempt keeps its own deadline: if it ran after that deadline, and after its release, it would leave the lock busy without a holder.
+ * Runs attempts to acquire locks. Callers that share a lock each make their own attempts,
+ * repeatedly. Attempts for one lock are merged into a single call until a worker starts
+ * on it; otherwise hundreds of them would keep all workers from serving other locks. Each
+ * attempt keeps its own deadline: if it ran after that deadline, and after its release,
+ * it would leave the lock busy without a holder.
  */
 final class Attempts {
 

@@ -31,7 +31,8 @@ final class GrantMessage {
 
 	/**
 	 * Returns the message of a grant as a format string for Java and PostgreSQL.
-	 * Arguments: owner, first token, last token, whether others are waiting, and lease in ns.
+	 * Arguments: owner, first token, last token, whether others are waiting, and lease in
+	 * ns.
 	 */
 	static String grantedFormat(LockKey key) {
 		return String.join("\n", GRANTED, encode(key), "%s", "%s", "%s", "%s", "%s");
@@ -42,7 +43,8 @@ final class GrantMessage {
 	}
 
 	/**
-	 * Parses a message. Anything that newer versions add is ignored, and so are strings that are not messages, because any database role can send them.
+	 * Parses a message. Anything that newer versions add is ignored, and so are strings
+	 * that are not messages, because any database role can send them.
 	 */
 	static Consumer<StoreListener> read(String text) {
 		try {

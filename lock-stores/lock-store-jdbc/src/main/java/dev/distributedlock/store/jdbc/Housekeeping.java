@@ -9,7 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the rows of unused locks. Each instance scans the whole table about once an hour, a few rows at a time.
+ * Deletes the rows of unused locks. Each instance scans the whole table about once an
+ * hour, a few rows at a time.
  */
 final class Housekeeping {
 
@@ -47,7 +48,9 @@ final class Housekeeping {
 		}
 	}
 
-	/** Starts after a random delay, which spreads out the scans of different instances. */
+	/**
+	 * Starts after a random delay, which spreads out the scans of different instances.
+	 */
 	private void startLater() {
 		this.timeline.after(ThreadLocalRandom.current().nextLong(2 * HOUR_NANOS), this::purge);
 	}
@@ -57,7 +60,8 @@ final class Housekeeping {
 			.call(Urgency.ATTEMPT, (connection) -> this.table.purge(connection, this.purgeAfter, this.place, ROWS))
 			.whenComplete((last, ex) -> {
 				if (ex != null && this.failed) {
-					logger.warn("Rows of unused locks were not deleted, so the table keeps growing. Retrying within 2 hours",
+					logger.warn(
+							"Rows of unused locks were not deleted, so the table keeps growing. Retrying within 2 hours",
 							ex);
 				}
 				this.failed = ex != null;

@@ -285,8 +285,8 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that grants a lock to one owner if it has no holder and no
-	 * waiter. Parameters: owner, instance, additional tokens, lease, id; then the name if it
-	 * creates the row.
+	 * waiter. Parameters: owner, instance, additional tokens, lease, id; then the name if
+	 * it creates the row.
 	 */
 	String grant(String table) {
 		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
@@ -364,7 +364,8 @@ enum JdbcDialect {
 	}
 
 	/**
-	 * Returns the clause that follows the column list when creating a table whose rows transactions can lock.
+	 * Returns the clause that follows the column list when creating a table whose rows
+	 * transactions can lock.
 	 */
 	String storage() {
 		return "";

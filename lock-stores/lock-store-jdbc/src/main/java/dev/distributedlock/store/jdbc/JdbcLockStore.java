@@ -35,10 +35,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link LockStore} in a relational database, with a row for each lock.
  * <p>
- * Statements run on the store's own threads and connections, and are never part of an application transaction. The data source must have enough
+ * Statements run on the store's own threads and connections, and are never part of an
+ * application transaction. The data source must have enough
  * {@linkplain JdbcLockStoreOptions#connections() connections} to spare. Threads that wait
- * for a lock may occupy an application's whole pool, and the release that they are waiting for
- * needs a connection, too.
+ * for a lock may occupy an application's whole pool, and the release that they are
+ * waiting for needs a connection, too.
  */
 public final class JdbcLockStore implements LockStore {
 
@@ -162,7 +163,8 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Must run before the attempt, because the grant message may arrive before the response.
+	 * Must run before the attempt, because the grant message may arrive before the
+	 * response.
 	 */
 	private boolean enlist(AcquireCommand command) {
 		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
@@ -210,7 +212,8 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public Subscription subscribe(StoreListener listener, Ticker ticker) {
 		if (this.channel != null) {
-			// Done first: if no thread can be started for it, the caller subscribes again.
+			// Done first: if no thread can be started for it, the caller subscribes
+			// again.
 			this.channel.open();
 		}
 		Subscription subscription = this.subscribers.add(listener, ticker);
@@ -241,7 +244,9 @@ public final class JdbcLockStore implements LockStore {
 		return this.workers.call(Urgency.ATTEMPT, (connection) -> {
 			this.table.probe(connection);
 			if (this.channel != null) {
-				// Nobody listens on this channel. Without this check, a database that lacks the function would fail only when a lock with waiters is released.
+				// Nobody listens on this channel. Without this check, a database that
+				// lacks the function would fail only when a lock with waiters is
+				// released.
 				this.table.tell(connection, new LockTable.Message("dl_probe", ""));
 			}
 			DatabaseMetaData metadata = connection.getMetaData();
@@ -255,7 +260,8 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Creates the table if it does not exist, using the schema script for the database. Blocks until the table exists.
+	 * Creates the table if it does not exist, using the schema script for the database.
+	 * Blocks until the table exists.
 	 * @throws LockStoreException if the table cannot be created
 	 */
 	public void createTable() {
@@ -269,7 +275,8 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	/**
-	 * Closes idle connections and keeps none until {@link #resume}, for example for a JVM checkpoint. Commands still work, and held locks are renewed.
+	 * Closes idle connections and keeps none until {@link #resume}, for example for a JVM
+	 * checkpoint. Commands still work, and held locks are renewed.
 	 */
 	public void suspend() {
 		setSuspended(true);

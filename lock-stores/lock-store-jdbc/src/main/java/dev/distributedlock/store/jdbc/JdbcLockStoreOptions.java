@@ -12,10 +12,13 @@ import org.jspecify.annotations.Nullable;
  * @param dialect the database: {@code postgresql}, {@code mysql}, {@code mariadb},
  * {@code h2}, {@code sqlserver} or {@code oracle}; {@code null} to detect it when the
  * store is created
- * @param workers the maximum number of commands that run at the same time, each on its own connection; all but two of them may be attempts to acquire a lock
- * @param pollInterval how often the store polls for grants, if the database does not support notifications
+ * @param workers the maximum number of commands that run at the same time, each on its
+ * own connection; all but two of them may be attempts to acquire a lock
+ * @param pollInterval how often the store polls for grants, if the database does not
+ * support notifications
  * @param commandTimeout the statement timeout
- * @param purgeAfter the time after which the row of an unused lock is deleted, zero for never; the database clock must not be set back by that much
+ * @param purgeAfter the time after which the row of an unused lock is deleted, zero for
+ * never; the database clock must not be set back by that much
  * @param notifications whether instances notify each other of grants through the
  * database, if it supports that; otherwise they poll
  */
@@ -52,7 +55,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 	}
 
 	/**
-	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, a 25 ms poll interval, a 2 s statement timeout, and unused rows deleted after a day.
+	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, a 25 ms
+	 * poll interval, a 2 s statement timeout, and unused rows deleted after a day.
 	 * @return the options
 	 */
 	public static JdbcLockStoreOptions defaults() {

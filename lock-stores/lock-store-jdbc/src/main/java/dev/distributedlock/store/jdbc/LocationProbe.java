@@ -13,7 +13,9 @@ import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether two data sources lead to the same lock table, by writing a row through one and reading it through the other.
+ * Checks whether two data sources lead to the same lock table, by writing a row through
+ * one and reading it through the other.
+ *
  * @param locks where the row was written
  * @param application where it was looked for
  * @param outcome what was found
@@ -57,7 +59,8 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 		JdbcDialect dialect = JdbcDialect.of(writer);
 		String id = "'probe-" + UUID.randomUUID() + "'";
 		try (Statement statement = writer.createStatement()) {
-			// With this token, a row that is left behind is purged eventually, but not right away.
+			// With this token, a row that is left behind is purged eventually, but not
+			// right away.
 			statement.executeUpdate("insert into " + table
 					+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(" + id
 					+ ",'probe',0,0," + dialect.now() + ",0,0)");

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 record LockRow(long version, @Nullable String owner, @Nullable String instance, long firstToken, long lastToken,
 		long since, long until, @Nullable String state) {
 
-	/** The column that follows the row's columns: the database clock when the row was read. */
+	/**
+	 * The column that follows the row's columns: the database clock when the row was
+	 * read.
+	 */
 	static final int NOW = 9;
 
 	/** The column after the clock, if several rows are read: their id or name. */

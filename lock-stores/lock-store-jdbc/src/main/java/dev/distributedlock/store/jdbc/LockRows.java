@@ -41,10 +41,10 @@ import dev.distributedlock.store.record.RecordTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the store's commands on a connection. A single statement handles exclusive locks
- * without waiters. Otherwise {@link LockRecord} decides, and its decision is written if
- * the row has not changed meanwhile. In PostgreSQL, {@link PostgresQueue} avoids most of
- * these conflicts.
+ * Executes the store's commands on a connection. A single statement handles exclusive
+ * locks without waiters. Otherwise {@link LockRecord} decides, and its decision is
+ * written if the row has not changed meanwhile. In PostgreSQL, {@link PostgresQueue}
+ * avoids most of these conflicts.
  */
 final class LockRows {
 
@@ -58,7 +58,9 @@ final class LockRows {
 
 	private final LockTable table;
 
-	/** Identifies this instance, and is the address at which it receives messages, if any. */
+	/**
+	 * Identifies this instance, and is the address at which it receives messages, if any.
+	 */
 	private final String address;
 
 	private final @Nullable PostgresQueue queue;
@@ -175,8 +177,8 @@ final class LockRows {
 
 	/**
 	 * A denial that wrote nothing can fall between the clock reading of a grant and its
-	 * commit, so the lease must not be counted from it. Without the last token, the engine
-	 * retries when it is notified of the grant.
+	 * commit, so the lease must not be counted from it. Without the last token, the
+	 * engine retries when it is notified of the grant.
 	 */
 	private static AcquireResult withoutToken(AcquireResult result) {
 		return (result instanceof Denied denied) ? new Denied(denied.holder(), Long.MAX_VALUE) : result;
@@ -281,7 +283,8 @@ final class LockRows {
 		if (this.queue != null && row.owner() != null) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(lock.holders())) {
-				// While the lock is handed over with single statements, its version may never stay the same for a whole round trip.
+				// While the lock is handed over with single statements, its version may
+				// never stay the same for a whole round trip.
 				return this.queue.merge(connection, id, before.waiters(), record(reading).waiters(), lock.waiters());
 			}
 		}
@@ -325,7 +328,8 @@ final class LockRows {
 			if (locks.size() >= limit || found.size() < most) {
 				return locks.stream().limit(limit).toList();
 			}
-			// Rows of shared locks with expired leases displaced other rows from the result.
+			// Rows of shared locks with expired leases displaced other rows from the
+			// result.
 			most *= 2;
 		}
 	}

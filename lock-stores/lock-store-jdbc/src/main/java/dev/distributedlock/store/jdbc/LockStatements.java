@@ -62,8 +62,9 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that reads locks that may have a holder or a waiter. Parameters:
-	 * a name and the pattern of the names that extend it, unless it reads all locks.
+	 * Returns the statement that reads locks that may have a holder or a waiter.
+	 * Parameters: a name and the pattern of the names that extend it, unless it reads all
+	 * locks.
 	 */
 	String list(boolean all, int locks) {
 		String now = this.dialect.now();
@@ -96,9 +97,9 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that deletes rows that have been unused for the given time in µs. Their
-	 * state may still contain holders and waiters that have crashed. Parameters: the id
-	 * before the first one, and the last id.
+	 * Returns the statement that deletes rows that have been unused for the given time in
+	 * µs. Their state may still contain holders and waiters that have crashed.
+	 * Parameters: the id before the first one, and the last id.
 	 */
 	String purge(long idle) {
 		String before = this.dialect.now() + "-" + idle;

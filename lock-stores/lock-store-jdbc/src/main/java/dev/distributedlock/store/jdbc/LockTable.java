@@ -224,7 +224,8 @@ final class LockTable {
 	}
 
 	/**
-	 * Reads locks that may have a holder or a waiter, by name: either all locks, or one lock and those whose names extend it.
+	 * Reads locks that may have a holder or a waiter, by name: either all locks, or one
+	 * lock and those whose names extend it.
 	 */
 	Map<String, Reading> list(Connection connection, @Nullable String within, int limit) throws SQLException {
 		Map<String, Reading> found = new HashMap<>();
@@ -297,7 +298,9 @@ final class LockTable {
 	}
 
 	/**
-	 * Deletes rows that have been unused for the given time. Examines only a range of the table, so that the command finishes within its timeout regardless of the table size.
+	 * Deletes rows that have been unused for the given time. Examines only a range of the
+	 * table, so that the command finishes within its timeout regardless of the table
+	 * size.
 	 * @param after the id before the range
 	 * @param rows the number of rows in the range
 	 * @return the last id of the range, {@link #BEGIN} if there were no rows

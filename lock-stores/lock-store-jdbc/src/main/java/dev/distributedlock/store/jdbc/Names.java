@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import dev.distributedlock.LockKey;
 
 /**
- * Encodes stored strings in printable ASCII, so that no database character set, collation or padding can treat different strings as equal, or reject a string.
+ * Encodes stored strings in printable ASCII, so that no database character set, collation
+ * or padding can treat different strings as equal, or reject a string.
  */
 final class Names {
 
@@ -44,8 +45,9 @@ final class Names {
 	}
 
 	/**
-	 * Returns the key for a readable form. Escapes that belong to the key are those
-	 * of control characters and ASCII, so they cannot be mistaken for the first byte of a non-ASCII character.
+	 * Returns the key for a readable form. Escapes that belong to the key are those of
+	 * control characters and ASCII, so they cannot be mistaken for the first byte of a
+	 * non-ASCII character.
 	 */
 	static LockKey key(String name) {
 		return LockKey.parse(BEYOND_ASCII.matcher(name).replaceAll((escapes) -> unescape(escapes.group())));

@@ -20,16 +20,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The channel of this instance in PostgreSQL: a thread that listens on a dedicated connection, and reconnects when the connection breaks. Does not listen behind a connection pooler, whose other
- * clients would receive the messages.
+ * The channel of this instance in PostgreSQL: a thread that listens on a dedicated
+ * connection, and reconnects when the connection breaks. Does not listen behind a
+ * connection pooler, whose other clients would receive the messages.
  */
 final class PostgresChannel implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(PostgresChannel.class);
 
 	/**
-	 * The channel on which all instances are notified of revoked grants. The row of a lock does
-	 * not contain the channel of every holder.
+	 * The channel on which all instances are notified of revoked grants. The row of a
+	 * lock does not contain the channel of every holder.
 	 */
 	static final String REVOCATIONS = "dl_revocations";
 
@@ -118,7 +119,8 @@ final class PostgresChannel implements AutoCloseable {
 					connect();
 				}
 			}
-			// Neither an OutOfMemoryError nor an undeclared checked exception from a Kotlin data source may end this thread.
+			// Neither an OutOfMemoryError nor an undeclared checked exception from a
+			// Kotlin data source may end this thread.
 			catch (Throwable ex) {
 				logger.debug("The message channel between instances was interrupted", ex);
 			}

@@ -8,8 +8,8 @@ import java.sql.Statement;
 import org.postgresql.PGConnection;
 
 /**
- * Detects a connection pooler such as PgBouncer between this instance and PostgreSQL, which may pass
- * a session on to another client after each transaction.
+ * Detects a connection pooler such as PgBouncer between this instance and PostgreSQL,
+ * which may pass a session on to another client after each transaction.
  */
 final class PostgresPooler {
 

@@ -86,7 +86,10 @@ final class PostgresQueue {
 			,case when address not like '{nowhere}%' then pg_notify(address
 			 ,format(?::text,owner,first_token,last_token,(state is not null)::text,lease*1000))::text end told""";
 
-	/** Follows a statement {@code w}. The last column is whether that statement wrote the row. */
+	/**
+	 * Follows a statement {@code w}. The last column is whether that statement wrote the
+	 * row.
+	 */
 	private static final String OR_READ = """
 			select {columns},{now},true from w
 			union all select {columns},{now},false from {table} where id=? and not exists (select 1 from w)""";
@@ -101,7 +104,9 @@ final class PostgresQueue {
 
 	private final String address;
 
-	/** Without notifications, the database may not even have the notification function. */
+	/**
+	 * Without notifications, the database may not even have the notification function.
+	 */
 	private final boolean notifies;
 
 	private final String edit;
@@ -165,7 +170,8 @@ final class PostgresQueue {
 	 * @param stored the waiters in the row
 	 * @param before the same waiters as they were decided on, with possibly later times
 	 * @param after the waiters after the decision
-	 * @return whether the change was written, which requires that an unaffected owner holds the lock exclusively
+	 * @return whether the change was written, which requires that an unaffected owner
+	 * holds the lock exclusively
 	 */
 	boolean merge(Connection connection, String id, List<RecordWaiter> stored, List<RecordWaiter> before,
 			List<RecordWaiter> after) throws SQLException {
@@ -180,7 +186,8 @@ final class PostgresQueue {
 			}
 		}
 		owners.addAll(gone.keySet());
-		// Includes the time, so that a silent waiter stays queued if it has retried in the meantime.
+		// Includes the time, so that a silent waiter stays queued if it has retried in
+		// the meantime.
 		List<String> removed = stored.stream()
 			.filter((waiter) -> gone.containsKey(waiter.owner()))
 			.map((waiter) -> waiter.owner() + ' ' + waiter.seen())

@@ -9,12 +9,16 @@ import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * Detects writes that PostgreSQL has not replicated although it is configured to. If the statement timeout ends the wait for a synchronous replica, the server keeps the
- * write, reports success and adds a warning.
+ * Detects writes that PostgreSQL has not replicated although it is configured to. If the
+ * statement timeout ends the wait for a synchronous replica, the server keeps the write,
+ * reports success and adds a warning.
  */
 final class PostgresReplica {
 
-	/** The server function that waits. The warning text is localized, so it cannot be matched. */
+	/**
+	 * The server function that waits. The warning text is localized, so it cannot be
+	 * matched.
+	 */
 	private static final String WAIT = "SyncRepWaitForLSN";
 
 	private PostgresReplica() {

@@ -11,8 +11,9 @@ import dev.distributedlock.store.record.RecordWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts between the record of a lock and its row. The state is text: a line with the format version, then one line for each owner. {@link PostgresQueue} reads and
- * writes the lines of waiters, too.
+ * Converts between the record of a lock and its row. The state is text: a line with the
+ * format version, then one line for each owner. {@link PostgresQueue} reads and writes
+ * the lines of waiters, too.
  */
 final class RowCodec {
 

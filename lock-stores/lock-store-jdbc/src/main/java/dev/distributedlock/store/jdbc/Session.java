@@ -7,7 +7,8 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /**
- * A connection while the store uses it. It is in auto-commit mode, because no store statement is part of a transaction, and has a network timeout.
+ * A connection while the store uses it. It is in auto-commit mode, because no store
+ * statement is part of a transaction, and has a network timeout.
  */
 final class Session {
 
@@ -115,7 +116,8 @@ final class Session {
 	}
 
 	/**
-	 * Returns the connection in its original state, unless it may be broken, in which case no pool must reuse it.
+	 * Returns the connection in its original state, unless it may be broken, in which
+	 * case no pool must reuse it.
 	 */
 	void close(boolean usable) {
 		try {

@@ -14,7 +14,9 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cause of a database failure, and what to do about it. Failures are classified by the standard SQLSTATE classes, and by vendor error codes for databases that do not use them.
+ * The cause of a database failure, and what to do about it. Failures are classified by
+ * the standard SQLSTATE classes, and by vendor error codes for databases that do not use
+ * them.
  */
 enum SqlProblem {
 
@@ -62,7 +64,8 @@ enum SqlProblem {
 			Map.entry(1142, NO_PERMISSION), Map.entry(1143, NO_PERMISSION), Map.entry(1045, NO_LOGIN),
 			Map.entry(1205, PASSING), Map.entry(1969, PASSING), Map.entry(3024, PASSING),
 			Map.entry(MARIADB_CHANGED, PASSING),
-			// Too many connections for a user, which the drivers report as a syntax error.
+			// Too many connections for a user, which the drivers report as a syntax
+			// error.
 			Map.entry(1203, PASSING), Map.entry(1226, PASSING),
 			// An unknown database, which the drivers report as a syntax error.
 			Map.entry(1049, OTHER));

@@ -21,14 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exclusive locks that are bound to the caller's transaction. The database releases
- * them when the transaction commits or rolls back, or when the connection is lost, and never earlier. Note that MySQL, MariaDB, H2 and Oracle commit implicitly before statements such as
- * {@code truncate} and {@code create}. There is no lease to lose, and no fencing token is
- * needed.
+ * Exclusive locks that are bound to the caller's transaction. The database releases them
+ * when the transaction commits or rolls back, or when the connection is lost, and never
+ * earlier. Note that MySQL, MariaDB, H2 and Oracle commit implicitly before statements
+ * such as {@code truncate} and {@code create}. There is no lease to lose, and no fencing
+ * token is needed.
  * <p>
- * PostgreSQL and SQL Server support such locks natively. In other databases a lock is a row of a
- * table with {@value #SLOTS} rows, which the transaction locks. Two keys may share a row,
- * and then exclude each other.
+ * PostgreSQL and SQL Server support such locks natively. In other databases a lock is a
+ * row of a table with {@value #SLOTS} rows, which the transaction locks. Two keys may
+ * share a row, and then exclude each other.
  * <p>
  * Thread-safe. Acquiring a lock again in the transaction that holds it has no effect.
  */
@@ -95,8 +96,8 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Creates the transaction locks for a database without running a statement. The caller must
-	 * {@linkplain #checkTable check the table}.
+	 * Creates the transaction locks for a database without running a statement. The
+	 * caller must {@linkplain #checkTable check the table}.
 	 * @param connection a connection to it, which may be in a transaction
 	 * @param table the table, for databases that need one
 	 * @return the locks
@@ -111,12 +112,11 @@ public final class TransactionLocks {
 		try (Statement statement = connection.createStatement();
 				ResultSet setting = statement.executeQuery("select current_setting('" + SILENCE + "', true)")) {
 			if (setting.next() && "0".equals(setting.getString(1))) {
-				logger.warn(
-						"If a machine is cut off during a transaction with a lock, PostgreSQL keeps the lock until it "
-								+ "notices, which can take hours. Run this once as the application's database user, with a value "
-								+ "above the longest time that such a transaction is idle: "
-								+ "alter role current_user set {} = '5min'",
-						SILENCE);
+				logger
+					.warn("If a machine is cut off during a transaction with a lock, PostgreSQL keeps the lock until it "
+							+ "notices, which can take hours. Run this once as the application's database user, with a value "
+							+ "above the longest time that such a transaction is idle: "
+							+ "alter role current_user set {} = '5min'", SILENCE);
 			}
 		}
 	}
@@ -163,7 +163,8 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Runs the statement once, with a number that no key has, because not every database version supports it.
+	 * Runs the statement once, with a number that no key has, because not every database
+	 * version supports it.
 	 */
 	private void checkStatement(Connection connection) throws SQLException {
 		boolean before = connection.getAutoCommit();
@@ -199,7 +200,8 @@ public final class TransactionLocks {
 		catch (SQLException ex) {
 			// The table exists, or the check of its rows reports the problem.
 		}
-		// Runs even if the table exists, because an instance may have stopped before filling it.
+		// Runs even if the table exists, because an instance may have stopped before
+		// filling it.
 		if (count(connection) == 0) {
 			fill(connection);
 		}
@@ -227,8 +229,9 @@ public final class TransactionLocks {
 	}
 
 	/**
-	 * Acquires locks until the end of the transaction. Blocks while other transactions hold
-	 * them. Not fair: the transaction that has waited longest is not necessarily next.
+	 * Acquires locks until the end of the transaction. Blocks while other transactions
+	 * hold them. Not fair: the transaction that has waited longest is not necessarily
+	 * next.
 	 * @param connection the connection of the transaction, which must not be in
 	 * auto-commit mode
 	 * @param keys the identities of the locks

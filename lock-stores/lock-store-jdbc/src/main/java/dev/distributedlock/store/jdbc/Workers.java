@@ -26,7 +26,8 @@ import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store's threads and connections: each worker keeps its own connection for as long as it lives. Thread-safe.
+ * The store's threads and connections: each worker keeps its own connection for as long
+ * as it lives. Thread-safe.
  */
 final class Workers implements AutoCloseable {
 
@@ -86,10 +87,16 @@ final class Workers implements AutoCloseable {
 
 	private volatile boolean suspended;
 
-	/** The time of the last failed call. Connections that have not been used since then must be validated. */
+	/**
+	 * The time of the last failed call. Connections that have not been used since then
+	 * must be validated.
+	 */
 	private volatile long failedAt;
 
-	/** The time of the last failed validation. After a failover, validation would fail for all other connections too. */
+	/**
+	 * The time of the last failed validation. After a failover, validation would fail for
+	 * all other connections too.
+	 */
 	private volatile long brokenAt;
 
 	/**
@@ -164,7 +171,8 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private void start() {
 		if (this.opening == null && !this.closed) {
-			// A data source may select its database by a tenant in an inheritable thread-local.
+			// A data source may select its database by a tenant in an inheritable
+			// thread-local.
 			Thread thread = new Thread(null, this::run, "distributed-lock-jdbc",
 					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
 			// Otherwise, newer JDKs set the system class loader.

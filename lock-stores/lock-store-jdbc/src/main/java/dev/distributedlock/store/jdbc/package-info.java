@@ -1,20 +1,21 @@
 /**
- * The lock store for relational databases, which uses JDBC: a table with a row for each lock.
+ * The lock store for relational databases, which uses JDBC: a table with a row for each
+ * lock.
  * <ul>
  * <li><b>Exclusion</b>: the row is written by compare-and-set. An exclusive lock takes
  * one statement, which applies only if the lock has no holder and no waiter. Everything
  * else (sharing, permits, the queue) is decided by
  * {@link dev.distributedlock.store.record.LockRecord} from the row that was read, and
- * written only if the row version has not changed. In PostgreSQL, two more
- * statements check their conditions themselves while a lock is held exclusively: one
- * changes the queue, and one passes the lock to an exclusive waiter.</li>
+ * written only if the row version has not changed. In PostgreSQL, two more statements
+ * check their conditions themselves while a lock is held exclusively: one changes the
+ * queue, and one passes the lock to an exclusive waiter.</li>
  * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
  * and every statement compares it with that clock. The clocks and time zones of the JVMs
  * do not matter.</li>
  * <li><b>Token</b>: {@code max(last + 1, database clock in µs)}, computed by the
- * statement that grants the lock. Rows stay after a release, so tokens rise even if the clock goes
- * back. A row that has not been used for a day is deleted; after that the clock makes the
- * next token larger.</li>
+ * statement that grants the lock. Rows stay after a release, so tokens rise even if the
+ * clock goes back. A row that has not been used for a day is deleted; after that the
+ * clock makes the next token larger.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first
  * token.</li>
  * <li><b>Queue</b>: waiters are kept in the row of the lock, and a release grants the
@@ -23,8 +24,8 @@
  * pooler drops notifications, each instance with waiters polls for grants, with one query
  * for all of them every 25 ms.</li>
  * </ul>
- * A statement is never part of an application transaction: it runs in auto-commit
- * mode on one of the store's own connections and threads.
+ * A statement is never part of an application transaction: it runs in auto-commit mode on
+ * one of the store's own connections and threads.
  * <p>
  * <b>Not guaranteed:</b> a database that replicates asynchronously can lose the newest
  * grants in a failover. So can a database that does not flush its log at each commit, if
@@ -32,9 +33,9 @@
  * {@code innodb_flush_log_at_trx_commit} other than 1). Then two holders exist until the
  * first one's next renewal, and only the token tells them apart. The tokens of the lost
  * grants may be repeated, unless the clock has advanced by at least a microsecond. Leases
- * end early if the database clock jumps ahead, as it may in a failover. The data
- * source must lead to the primary, not to a replica that lags behind. A lock with
- * thousands of waiters has a large row, which their instances read many times a second.
+ * end early if the database clock jumps ahead, as it may in a failover. The data source
+ * must lead to the primary, not to a replica that lags behind. A lock with thousands of
+ * waiters has a large row, which their instances read many times a second.
  * <p>
  * <b>Requires</b> PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016 or Oracle
  * 12.2. The contract is tested on PostgreSQL, MariaDB and H2. The statements for MySQL

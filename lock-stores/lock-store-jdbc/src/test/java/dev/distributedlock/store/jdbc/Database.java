@@ -55,7 +55,9 @@ enum Database {
 		return (this != SQLSERVER && this != ORACLE) || server().isExpected();
 	}
 
-	/** A connection pool for the database; skips the test if the database is unavailable. */
+	/**
+	 * A connection pool for the database; skips the test if the database is unavailable.
+	 */
 	HikariDataSource pool(int connections) {
 		return pool(connections, (config) -> {
 		});

@@ -28,12 +28,15 @@ final class ClientSettings {
 	private static final int RECONNECT_MILLIS = 500;
 
 	/**
-	 * The maximum backoff between two lookups of a partition leader. By default, a client retries only once a second after it has received the same response several times.
+	 * The maximum backoff between two lookups of a partition leader. By default, a client
+	 * retries only once a second after it has received the same response several times.
 	 */
 	private static final long RETRY_MILLIS = 200;
 
 	/**
-	 * How long a broker waits for new records before it responds to a fetch. A broker processes the requests of a connection in order, so a leader lookup is delayed as well.
+	 * How long a broker waits for new records before it responds to a fetch. A broker
+	 * processes the requests of a connection in order, so a leader lookup is delayed as
+	 * well.
 	 */
 	private static final int FETCH_MILLIS = 200;
 
@@ -43,7 +46,8 @@ final class ClientSettings {
 
 	/**
 	 * Creates the settings.
-	 * @param clients the application's settings for all clients; only the connection settings are used
+	 * @param clients the application's settings for all clients; only the connection
+	 * settings are used
 	 * @param timeout how long to wait for a response
 	 */
 	ClientSettings(Map<String, Object> clients, Duration timeout) {
@@ -52,14 +56,17 @@ final class ClientSettings {
 		this.common.put(CommonClientConfigs.METADATA_MAX_AGE_CONFIG, METADATA_MILLIS);
 		this.common.put(CommonClientConfigs.RECONNECT_BACKOFF_MAX_MS_CONFIG, RECONNECT_MILLIS);
 		this.common.put(CommonClientConfigs.RETRY_BACKOFF_MAX_MS_CONFIG, RETRY_MILLIS);
-		// By default, a client spends 10 to 30 seconds on a broker that does not respond, and tries no other broker in the meantime.
+		// By default, a client spends 10 to 30 seconds on a broker that does not respond,
+		// and tries no other broker in the meantime.
 		this.common.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, (long) REQUEST_MILLIS);
 		this.common.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, (long) REQUEST_MILLIS);
 		this.timeout = timeout;
 	}
 
 	/**
-	 * Returns whether a setting is specific to the application's consumers or producers. Their groups, transactions, interceptors and limits must not apply to locks. A setting that the admin client also supports is treated as a connection setting.
+	 * Returns whether a setting is specific to the application's consumers or producers.
+	 * Their groups, transactions, interceptors and limits must not apply to locks. A
+	 * setting that the admin client also supports is treated as a connection setting.
 	 */
 	private static boolean isForRecords(String setting) {
 		return !AdminClientConfig.configNames().contains(setting)
@@ -78,12 +85,15 @@ final class ClientSettings {
 		Map<String, Object> settings = new HashMap<>(this.common);
 		settings.put(ProducerConfig.ACKS_CONFIG, "all");
 		settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
-		// The application's admin client may have a value with which the producer cannot be created. Only the timeout limits the retries.
+		// The application's admin client may have a value with which the producer cannot
+		// be created. Only the timeout limits the retries.
 		settings.put(ProducerConfig.RETRIES_CONFIG, Integer.MAX_VALUE);
 		settings.put(ProducerConfig.LINGER_MS_CONFIG, 0);
 		settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, delivery);
 		settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, Math.min(REQUEST_MILLIS, delivery));
-		// The first record blocks until a broker returns the partition leaders, and the first broker that is tried may not respond. The records queued behind it must still have time left.
+		// The first record blocks until a broker returns the partition leaders, and the
+		// first broker that is tried may not respond. The records queued behind it must
+		// still have time left.
 		settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, delivery / 2);
 		return settings;
 	}

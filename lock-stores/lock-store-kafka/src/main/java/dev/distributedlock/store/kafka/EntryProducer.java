@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The producer, created lazily when the first record is sent. Sending may block the caller while the
- * producer loads the metadata of a topic.
+ * The producer, created lazily when the first record is sent. Sending may block the
+ * caller while the producer loads the metadata of a topic.
  */
 final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], byte[]>> {
 
@@ -38,7 +38,11 @@ final class EntryProducer implements EntrySender.Client<ProducerRecord<byte[], b
 	private volatile @Nullable Producer<byte[], byte[]> proven;
 
 	/**
-	 * A producer that must be replaced, for one of three reasons. It failed before it delivered anything: if a broker rejects its first login, it never gets a producer id. It no longer reports results: an Error, such as an OutOfMemoryError, terminates its thread. Or it throws exceptions: after some responses, such as an authorization failure, it accepts no more records.
+	 * A producer that must be replaced, for one of three reasons. It failed before it
+	 * delivered anything: if a broker rejects its first login, it never gets a producer
+	 * id. It no longer reports results: an Error, such as an OutOfMemoryError, terminates
+	 * its thread. Or it throws exceptions: after some responses, such as an authorization
+	 * failure, it accepts no more records.
 	 */
 	private volatile @Nullable Producer<byte[], byte[]> useless;
 

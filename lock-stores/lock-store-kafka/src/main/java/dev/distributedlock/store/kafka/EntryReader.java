@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the entries of all partitions to their followers, on one thread. It checks the
- * topics, restores the latest snapshots, and continues reading from there. After any failure, it starts over.
+ * topics, restores the latest snapshots, and continues reading from there. After any
+ * failure, it starts over.
  */
 final class EntryReader implements AutoCloseable {
 
@@ -66,7 +67,8 @@ final class EntryReader implements AutoCloseable {
 	}
 
 	private void read() throws InterruptedException {
-		// Creates new clients each time, because an Error, such as an OutOfMemoryError, terminates a client's thread.
+		// Creates new clients each time, because an Error, such as an OutOfMemoryError,
+		// terminates a client's thread.
 		try (Consumer<byte[], byte[]> reading = this.clients.consumer();
 				KafkaTopics topics = new KafkaTopics(this.clients.admin(), this.options)) {
 			this.consumer = reading;
@@ -111,8 +113,7 @@ final class EntryReader implements AutoCloseable {
 			if (end < next) {
 				throw new LockStoreException("The lock log ends at offset " + end + " of " + partition
 						+ ", but its newest snapshot is later: Kafka has lost records. Stop all instances, and delete "
-						+ "the log topic and the snapshot topic", null,
-						/* retryable= */ false);
+						+ "the log topic and the snapshot topic", null, /* retryable= */ false);
 			}
 			follower(partition.partition()).restore((snapshot != null) ? snapshot.state() : null);
 			reading.seek(partition, next);

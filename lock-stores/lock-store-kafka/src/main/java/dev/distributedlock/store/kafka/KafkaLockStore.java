@@ -14,8 +14,8 @@ public final class KafkaLockStore extends LogLockStore {
 	public static final String NAME = "kafka";
 
 	/**
-	 * Creates a store with its own Kafka clients. Returns immediately; the brokers need not
-	 * be available yet.
+	 * Creates a store with its own Kafka clients. Returns immediately; the brokers need
+	 * not be available yet.
 	 * @param clients the common settings of all clients, such as
 	 * {@code bootstrap.servers} and security; settings that locks depend on are
 	 * overridden

@@ -6,7 +6,8 @@ import java.util.Objects;
 /**
  * Options for a {@link KafkaLockStore}.
  *
- * @param topic the log topic, which all instances share; snapshots are stored under the same name with the suffix {@code -snapshots}
+ * @param topic the log topic, which all instances share; snapshots are stored under the
+ * same name with the suffix {@code -snapshots}
  * @param partitions the number of partitions, which must be the same in all instances
  * @param createTopics whether to create topics that do not exist
  * @param replicationFactor the replication factor for created topics
@@ -32,7 +33,8 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	}
 
 	/**
-	 * Returns the default options: the topic {@code distributed-locks} with three partitions. The topics must already exist.
+	 * Returns the default options: the topic {@code distributed-locks} with three
+	 * partitions. The topics must already exist.
 	 * @return the options
 	 */
 	public static KafkaLockStoreOptions defaults() {

@@ -125,7 +125,8 @@ final class KafkaSnapshots {
 			keys.add(key);
 			sent.add(send(key, value).toCompletableFuture());
 		}
-		// Excludes parts that are found while this snapshot is being written, because they may be newer.
+		// Excludes parts that are found while this snapshot is being written, because
+		// they may be newer.
 		List<PartKey> before = known(partition).stream().filter((key) -> key.position() != position).toList();
 		return CompletableFuture.allOf(sent.toArray(CompletableFuture<?>[]::new))
 			.thenRun(() -> replace(before, known(partition), keys));

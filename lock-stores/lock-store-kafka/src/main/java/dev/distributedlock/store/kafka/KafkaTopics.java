@@ -174,8 +174,10 @@ final class KafkaTopics implements AutoCloseable {
 	private void warnOnce(TopicDescription topic) {
 		if (!this.warned && replicas(topic) < 2) {
 			this.warned = true;
-			logger.warn("The lock topic '{}' has only one replica: no lock can be acquired while its broker is down, "
-					+ "and all locks are lost if its disk fails. Next step: give the topic three replicas", topic.name());
+			logger.warn(
+					"The lock topic '{}' has only one replica: no lock can be acquired while its broker is down, "
+							+ "and all locks are lost if its disk fails. Next step: give the topic three replicas",
+					topic.name());
 		}
 	}
 

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three brokers and a dedicated controller: the leader is stopped while locks pass between holders, and then another broker, so that a minority is left.
+ * Three brokers and a dedicated controller: the leader is stopped while locks pass
+ * between holders, and then another broker, so that a minority is left.
  */
 @Tag("proof")
 class KafkaFailoverTests {
@@ -231,7 +232,10 @@ class KafkaFailoverTests {
 		return new AcquireCommand(key, owner, "instance", lease, false);
 	}
 
-	/** Returns the first response. Without its leader, a topic does not respond for a while. */
+	/**
+	 * Returns the first response. Without its leader, a topic does not respond for a
+	 * while.
+	 */
 	private static <T> T answer(Supplier<CompletionStage<T>> command) {
 		return Awaitility.await("an answer")
 			.atMost(PATIENCE)

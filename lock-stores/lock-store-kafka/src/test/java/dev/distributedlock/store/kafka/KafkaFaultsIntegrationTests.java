@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests locks under Kafka node and holder faults. Each
- * node is a process, so it can be killed like a real one.
+ * Tests locks under Kafka node and holder faults. Each node is a process, so it can be
+ * killed like a real one.
  */
 @Tag("proof")
 class KafkaFaultsIntegrationTests {

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the store contract tests on a real broker. All tests share one topic, and locks that a test leaves behind are revoked afterward.
+ * Runs the store contract tests on a real broker. All tests share one topic, and locks
+ * that a test leaves behind are revoked afterward.
  */
 class KafkaLockStoreIntegrationTests extends LogLockStoreContract {
 

@@ -51,7 +51,8 @@ record ApiResponse(int status, Json json, boolean authorizedBefore) {
 			// The error page of a proxy may quote the request with its token.
 			return " and a body that is not a Kubernetes object";
 		}
-		// Removes the digest in the Lease name, which could be used to confirm a guessed key.
+		// Removes the digest in the Lease name, which could be used to confirm a guessed
+		// key.
 		String message = this.json.text("message").replaceAll("[0-9a-f]{32}", "...").replaceAll("\\s+", " ");
 		return " (" + message.substring(0, Math.min(message.length(), MAX_MESSAGE)) + ')';
 	}

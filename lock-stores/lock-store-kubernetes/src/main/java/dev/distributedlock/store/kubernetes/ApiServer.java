@@ -67,7 +67,9 @@ final class ApiServer {
 
 	private final HttpClient client;
 
-	/** A separate client, because canceling a watch can break the client's other requests. */
+	/**
+	 * A separate client, because canceling a watch can break the client's other requests.
+	 */
 	private final HttpClient watcher;
 
 	private volatile boolean authorized;
@@ -152,7 +154,8 @@ final class ApiServer {
 		}
 
 		/**
-		 * Sends a request and waits for its response. It is retried only after a 429, which is the only failure that proves that nothing was written.
+		 * Sends a request and waits for its response. It is retried only after a 429,
+		 * which is the only failure that proves that nothing was written.
 		 */
 		ApiResponse send(String method, String path, @Nullable String body) {
 			try {

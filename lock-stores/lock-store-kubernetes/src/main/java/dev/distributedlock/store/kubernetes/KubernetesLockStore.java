@@ -9,7 +9,8 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * A lock store backed by Kubernetes Leases. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by Kubernetes Leases. See the package documentation for the data it
+ * writes and for its guarantees and limitations.
  * <p>
  * The default lease is 30 seconds rather than the 10 seconds of other record stores,
  * because each renewal is a separate request, and because an API server takes longer to
@@ -22,9 +23,11 @@ public final class KubernetesLockStore extends RecordLockStore {
 	 * @param server the address of the API server, such as {@code https://10.96.0.1:443}
 	 * @param token returns the current bearer token, or an empty string for none. It is
 	 * called before each request, on several store threads, and may block briefly
-	 * @param http the builder for the HTTP clients, with an SSL context that trusts the API server
+	 * @param http the builder for the HTTP clients, with an SSL context that trusts the
+	 * API server
 	 * @param options the options
-	 * @throws IllegalArgumentException if the address is not an HTTP address, or contains user info or a query
+	 * @throws IllegalArgumentException if the address is not an HTTP address, or contains
+	 * user info or a query
 	 */
 	public KubernetesLockStore(URI server, Supplier<String> token, HttpClient.Builder http,
 			KubernetesLockStoreOptions options) {

@@ -6,10 +6,12 @@ import java.time.Duration;
  * Options for a {@link KubernetesLockStore}.
  *
  * @param namespace the namespace of the Leases
- * @param prefix an arbitrary string that separates the locks of applications that share the namespace
+ * @param prefix an arbitrary string that separates the locks of applications that share
+ * the namespace
  * @param commandTimeout how long to wait for a response
- * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
- * after a migration from another store or cluster, or a restore from a snapshot
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep
+ * increasing after a migration from another store or cluster, or a restore from a
+ * snapshot
  */
 public record KubernetesLockStoreOptions(String namespace, String prefix, Duration commandTimeout, long tokenOffset) {
 
@@ -25,7 +27,8 @@ public record KubernetesLockStoreOptions(String namespace, String prefix, Durati
 	}
 
 	/**
-	 * Returns the default options: the prefix {@code lock} and a command timeout of 2 seconds.
+	 * Returns the default options: the prefix {@code lock} and a command timeout of 2
+	 * seconds.
 	 * @param namespace the namespace of the Leases
 	 * @return the options
 	 */

@@ -17,8 +17,8 @@ import dev.distributedlock.store.record.RecordStore;
 
 /**
  * Keeps each record in a Lease. The version of a record is the {@code resourceVersion},
- * and its tag contains the {@code uid}. There is no waiting room, because the API server has
- * no multi-object transactions.
+ * and its tag contains the {@code uid}. There is no waiting room, because the API server
+ * has no multi-object transactions.
  */
 final class KubernetesRecords implements RecordStore {
 

@@ -109,7 +109,8 @@ record Leases(String namespace, String prefix) {
 	}
 
 	/**
-	 * Returns the key of a Lease, or {@code null} if the Lease has the label but does not belong to a lock with this prefix, such as a copy under another name.
+	 * Returns the key of a Lease, or {@code null} if the Lease has the label but does not
+	 * belong to a lock with this prefix, such as a copy under another name.
 	 */
 	@Nullable LockKey key(Json lease) {
 		try {
@@ -123,7 +124,10 @@ record Leases(String namespace, String prefix) {
 	}
 
 	/**
-	 * Returns the record in a Lease. A Lease created by another program yields an empty record, which is in no known format and is therefore never replaced or removed. The tag contains the uid and the lock name, so that a writer that does not know the name can preserve it.
+	 * Returns the record in a Lease. A Lease created by another program yields an empty
+	 * record, which is in no known format and is therefore never replaced or removed. The
+	 * tag contains the uid and the lock name, so that a writer that does not know the
+	 * name can preserve it.
 	 */
 	static Stored stored(Json lease) {
 		String version = lease.text("metadata", "resourceVersion");

@@ -25,7 +25,8 @@ final class MongoFailure {
 	}
 
 	/**
-	 * All other failures are transient: elections, timeouts, broken connections, a full server.
+	 * All other failures are transient: elections, timeouts, broken connections, a full
+	 * server.
 	 */
 	private static boolean isMistake(Exception failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {

@@ -8,9 +8,12 @@ import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.record.RecordLockStore;
 
 /**
- * A lock store backed by MongoDB. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by MongoDB. See the package documentation for the data it writes
+ * and for its guarantees and limitations.
  * <p>
- * Commands run on up to {@value #MAX_CONNECTIONS} store threads, which terminate when idle. Use a dedicated client: locks can be lost if renewals have to wait for a connection from a busy pool. Closing the store does not close the client. Thread-safe.
+ * Commands run on up to {@value #MAX_CONNECTIONS} store threads, which terminate when
+ * idle. Use a dedicated client: locks can be lost if renewals have to wait for a
+ * connection from a busy pool. Closing the store does not close the client. Thread-safe.
  */
 public final class MongoLockStore extends RecordLockStore {
 
@@ -24,15 +27,17 @@ public final class MongoLockStore extends RecordLockStore {
 	public static final Duration DEFAULT_COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
 	/**
-	 * The maximum number of commands that a store has in flight, each on its own thread and connection. Half of them are reserved for locks that are held. With a
-	 * smaller connection pool, renewals have to wait for connections that acquisitions are using.
+	 * The maximum number of commands that a store has in flight, each on its own thread
+	 * and connection. Half of them are reserved for locks that are held. With a smaller
+	 * connection pool, renewals have to wait for connections that acquisitions are using.
 	 */
 	public static final int MAX_CONNECTIONS = 64;
 
 	private final MongoRecords records;
 
 	/**
-	 * Creates a store that uses the collection {@value #DEFAULT_COLLECTION}. Does not send any commands.
+	 * Creates a store that uses the collection {@value #DEFAULT_COLLECTION}. Does not
+	 * send any commands.
 	 * @param database the database
 	 */
 	public MongoLockStore(MongoDatabase database) {
@@ -50,14 +55,16 @@ public final class MongoLockStore extends RecordLockStore {
 	}
 
 	private MongoLockStore(MongoRecords records, Duration commandTimeout) {
-		// The default lease cannot be short: it must outlast an election, which takes 12 s.
+		// The default lease cannot be short: it must outlast an election, which takes 12
+		// s.
 		super(NAME, records, StoreTraits.builder().commandTimeout(commandTimeout),
 				/* tokenOffset= */ 0);
 		this.records = records;
 	}
 
 	/**
-	 * Creates the collection and the TTL index that removes locks that have been unused for a day, unless they already exist. This is a blocking call.
+	 * Creates the collection and the TTL index that removes locks that have been unused
+	 * for a day, unless they already exist. This is a blocking call.
 	 * @throws LockStoreException if they cannot be created
 	 */
 	public void createIndex() {

@@ -50,12 +50,14 @@ import org.bson.types.ObjectId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One document for each lock. A released lock keeps its last version for a day, because MongoDB provides no increasing revision number.
+ * One document for each lock. A released lock keeps its last version for a day, because
+ * MongoDB provides no increasing revision number.
  */
 final class MongoRecords implements RecordStore, WaitingRoom {
 
 	/**
-	 * The number of threads for each of the two kinds of calls. A call occupies a thread for a round trip and a commit, so this number limits the throughput.
+	 * The number of threads for each of the two kinds of calls. A call occupies a thread
+	 * for a round trip and a commit, so this number limits the throughput.
 	 */
 	private static final int THREADS = MongoLockStore.MAX_CONNECTIONS / 2;
 
@@ -78,7 +80,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	private static final BsonDocument HAS_NO_VALUE = RawBsonDocument.parse("{$eq: [{$type: '$value'}, 'missing']}");
 
-	/** The clock keeps versions increasing if a document was removed or restored from a backup. */
+	/**
+	 * The clock keeps versions increasing if a document was removed or restored from a
+	 * backup.
+	 */
 	private static final BsonDocument NEXT_VERSION = RawBsonDocument
 		.parse("{$max: [{$toLong: '$$NOW'}, {$add: ['$version', {$numberLong: '1'}]}]}");
 
@@ -88,7 +93,9 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 
 	private final Duration timeout;
 
-	/** Reserved for updates of existing values, so that other calls do not delay renewals. */
+	/**
+	 * Reserved for updates of existing values, so that other calls do not delay renewals.
+	 */
 	private final BlockingCalls changes = new BlockingCalls("distributed-lock-mongodb-changes", THREADS, WAITING_CALLS,
 			MongoFailure::of);
 
@@ -191,7 +198,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** {@inheritDoc} A stale primary, which has not yet detected that it was replaced, does not return a result. */
+	/**
+	 * {@inheritDoc} A stale primary, which has not yet detected that it was replaced,
+	 * does not return a result.
+	 */
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
 		return call(this.others, (locks) -> stored(readLatest(locks, Filters.eq(key.value()), WITHOUT_ROOM)));
@@ -205,7 +215,8 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 			if (ex.getCode() != NOT_A_REPLICA_SET) {
 				throw ex;
 			}
-			// No other server can replace a standalone one. The server type is not cached,
+			// No other server can replace a standalone one. The server type is not
+			// cached,
 			// because the server may join a replica set while the application runs.
 			return locks.find(filter).projection(fields).first();
 		}
@@ -270,7 +281,9 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** Starts the timeout now, so that a queued call does not run after it has timed out. */
+	/**
+	 * Starts the timeout now, so that a queued call does not run after it has timed out.
+	 */
 	private <T> CompletionStage<T> call(BlockingCalls threads, Function<MongoCollection<Document>, T> call) {
 		long deadline = Ticker.system().nanos() + this.timeout.toNanos();
 		return threads.call(() -> {
@@ -282,7 +295,10 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		});
 	}
 
-	/** Creates the TTL index that removes documents a day after their locks became free. Blocks. */
+	/**
+	 * Creates the TTL index that removes documents a day after their locks became free.
+	 * Blocks.
+	 */
 	void createIndex() {
 		try {
 			this.locks.withTimeout(this.timeout.toMillis(), TimeUnit.MILLISECONDS)

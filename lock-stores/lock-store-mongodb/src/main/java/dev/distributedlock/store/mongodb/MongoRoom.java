@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The expressions for the waiting room of a lock, which is an array in its document. A
- * visit does not change the version of the document, so it never conflicts with a write of the value.
+ * visit does not change the version of the document, so it never conflicts with a write
+ * of the value.
  */
 final class MongoRoom {
 
@@ -51,7 +52,10 @@ final class MongoRoom {
 	private MongoRoom() {
 	}
 
-	/** Returns the conditions for a room change, in addition to the condition on the value. */
+	/**
+	 * Returns the conditions for a room change, in addition to the condition on the
+	 * value.
+	 */
 	static BsonDocument condition(BsonDocument unchanged, Change change) {
 		if (change.admitted().isEmpty() && change.transition() != Transition.CLOSE) {
 			return unchanged;

@@ -4,9 +4,12 @@
  * {@code room} is its {@linkplain dev.distributedlock.store.record.WaitingRoom waiting
  * room}.
  * <ul>
- * <li><b>Exclusion</b>: a write takes effect only if the document still has the expected version. Writes and reads use majority write and read concern.</li>
+ * <li><b>Exclusion</b>: a write takes effect only if the document still has the expected
+ * version. Writes and reads use majority write and read concern.</li>
  * <li><b>Expiry</b>: enforced by the application instances, as in all record stores.</li>
- * <li><b>Token</b>: 1024 times the version, which increases with each write and, when a lock is granted, is at least the primary's clock time in milliseconds. A released lock keeps its version for a day.</li>
+ * <li><b>Token</b>: 1024 times the version, which increases with each write and, when a
+ * lock is granted, is at least the primary's clock time in milliseconds. A released lock
+ * keeps its version for a day.</li>
  * </ul>
  * <b>Not guaranteed:</b> tokens decrease if the primary's clock is set back by more than
  * a day.

@@ -8,8 +8,7 @@ import com.mongodb.client.MongoClients;
 import dev.distributedlock.store.DelegatingLockStore;
 
 /**
- * A store with its own client, whose probe counts the locks that are held or waited
- * for.
+ * A store with its own client, whose probe counts the locks that are held or waited for.
  */
 final class CountedLocks extends DelegatingLockStore {
 

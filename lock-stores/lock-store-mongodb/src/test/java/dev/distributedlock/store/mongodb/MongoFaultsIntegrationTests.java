@@ -60,8 +60,8 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 	}
 
 	/**
-	 * A client connects to the addresses that the servers advertise, and not to those that it
-	 * was given. Proxies therefore have the same ports, on another address.
+	 * A client connects to the addresses that the servers advertise, and not to those
+	 * that it was given. Proxies therefore have the same ports, on another address.
 	 */
 	@Override
 	protected LockStore open(List<Integer> ports) throws IOException {

@@ -7,7 +7,8 @@ import com.rabbitmq.stream.ChunkChecksumValidationException;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Verifies the checksums of chunks, as the client does by default, and reads the epoch of the leader that stamped them from their headers.
+ * Verifies the checksums of chunks, as the client does by default, and reads the epoch of
+ * the leader that stamped them from their headers.
  */
 final class LeaderEpochs implements ChunkChecksum {
 

@@ -10,7 +10,8 @@ package dev.distributedlock.store.rabbitmq;
 record Mark(long position, long millis) {
 
 	/**
-	 * Returns whether the two entries cannot belong to the same log: this one is at the same or a later position, but is older.
+	 * Returns whether the two entries cannot belong to the same log: this one is at the
+	 * same or a later position, but is older.
 	 */
 	boolean contradicts(Mark other) {
 		return this.position >= other.position && this.millis < other.millis;

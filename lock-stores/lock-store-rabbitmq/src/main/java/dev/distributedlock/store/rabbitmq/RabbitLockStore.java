@@ -12,8 +12,8 @@ public final class RabbitLockStore extends LogLockStore {
 	public static final String NAME = "rabbitmq";
 
 	/**
-	 * Creates a store with its own connections. Returns immediately; the nodes need
-	 * not be available yet.
+	 * Creates a store with its own connections. Returns immediately; the nodes need not
+	 * be available yet.
 	 * @param client the addresses and credentials of RabbitMQ; settings that locks depend
 	 * on are overridden
 	 * @param options the options

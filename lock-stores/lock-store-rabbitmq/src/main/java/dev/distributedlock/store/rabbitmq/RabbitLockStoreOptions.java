@@ -6,7 +6,8 @@ import java.util.Objects;
 /**
  * Options for a {@link RabbitLockStore}.
  *
- * @param stream the log stream, which all instances share; snapshots are stored under the same name with the suffix {@code -snapshots}
+ * @param stream the log stream, which all instances share; snapshots are stored under the
+ * same name with the suffix {@code -snapshots}
  * @param createStreams whether to create streams that do not exist
  * @param answerTimeout how long to wait for a response
  */

@@ -135,7 +135,8 @@ final class StreamLog implements ReplicatedLog {
 		catch (InterruptedException ex) {
 			throw ex;
 		}
-		// Also catches undeclared checked exceptions, for example from an AddressResolver written in Kotlin.
+		// Also catches undeclared checked exceptions, for example from an AddressResolver
+		// written in Kotlin.
 		catch (Exception ex) {
 			throw StreamFailure.of("RabbitMQ streams cannot be used", ex);
 		}
@@ -260,7 +261,8 @@ final class StreamLog implements ReplicatedLog {
 	}
 
 	/**
-	 * {@inheritDoc} Waits for a limited time only, because the client closes its connections one node at a time and waits for each response.
+	 * {@inheritDoc} Waits for a limited time only, because the client closes its
+	 * connections one node at a time and waits for each response.
 	 */
 	@Override
 	public void close() {

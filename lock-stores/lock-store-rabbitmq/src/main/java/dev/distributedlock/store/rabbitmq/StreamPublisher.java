@@ -80,7 +80,8 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 			sent.completeExceptionally(
 					new LockStoreException("The store was closed", ex, /* retryable= */ true));
 		}
-		// Also catches undeclared checked exceptions, for example from an AddressResolver written in Kotlin.
+		// Also catches undeclared checked exceptions, for example from an AddressResolver
+		// written in Kotlin.
 		catch (Exception ex) {
 			sent.completeExceptionally(StreamFailure.of("An entry could not be sent to RabbitMQ", ex));
 		}
@@ -108,11 +109,17 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 
 		private volatile boolean closed;
 
-		/** How many entries have timed out waiting for a leader since the connection was lost. */
+		/**
+		 * How many entries have timed out waiting for a leader since the connection was
+		 * lost.
+		 */
 		private final AtomicInteger waits = new AtomicInteger();
 
 		/**
-		 * Whether the producer must be replaced, for one of two reasons. It is connected but no longer reports results: an Error, such as an OutOfMemoryError, terminates its thread. Or it finds no leader: the client silently abandons its search after an unexpected response.
+		 * Whether the producer must be replaced, for one of two reasons. It is connected
+		 * but no longer reports results: an Error, such as an OutOfMemoryError,
+		 * terminates its thread. Or it finds no leader: the client silently abandons its
+		 * search after an unexpected response.
 		 */
 		private volatile boolean useless;
 

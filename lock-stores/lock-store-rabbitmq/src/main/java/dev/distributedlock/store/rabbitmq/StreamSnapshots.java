@@ -100,7 +100,8 @@ final class StreamSnapshots {
 			whenOpen.run();
 			// The stream may be long, so the read times out only if it makes no progress.
 			for (long before = -1; !done.await(READ_SECONDS, TimeUnit.SECONDS); before = read.get()) {
-				// When reading from the end, only this instance's marker counts, and it may not have been written.
+				// When reading from the end, only this instance's marker counts, and it
+				// may not have been written.
 				if (read.get() == before || start.equals(OffsetSpecification.next())) {
 					throw new LockStoreException("The end of the stream '" + this.stream + "' was not reached", null,
 							/* retryable= */ true);

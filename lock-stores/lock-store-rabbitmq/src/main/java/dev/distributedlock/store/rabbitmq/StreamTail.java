@@ -14,7 +14,8 @@ import dev.distributedlock.store.log.ReplicatedLog.Follower;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the entries after a mark to the follower, as long as none is missing. It stops at the first problem; the next tail must find the mark again.
+ * Passes the entries after a mark to the follower, as long as none is missing. It stops
+ * at the first problem; the next tail must find the mark again.
  */
 final class StreamTail implements AutoCloseable {
 
@@ -93,7 +94,8 @@ final class StreamTail implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the body of a message, or an empty array if it has another format and was therefore written by another client. Without this, no instance could read past it.
+	 * Returns the body of a message, or an empty array if it has another format and was
+	 * therefore written by another client. Without this, no instance could read past it.
 	 */
 	static byte[] body(Message message) {
 		try {
@@ -117,7 +119,8 @@ final class StreamTail implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the last entry that was delivered, {@code null} before the first one of a log.
+	 * Returns the last entry that was delivered, {@code null} before the first one of a
+	 * log.
 	 */
 	@Nullable Mark last() {
 		synchronized (this.guard) {

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the store contract tests on a real server. All tests share one stream, and locks that a test leaves behind are revoked afterward.
+ * Runs the store contract tests on a real server. All tests share one stream, and locks
+ * that a test leaves behind are revoked afterward.
  */
 class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
 

@@ -76,7 +76,10 @@ final class EmbeddedPeer implements AutoCloseable {
 			.build();
 	}
 
-	/** Warns about connections without TLS, which by default are accepted only from this machine. */
+	/**
+	 * Warns about connections without TLS, which by default are accepted only from this
+	 * machine.
+	 */
 	private static void checkAccess(RaftLockStoreOptions options) {
 		if (options.tls() != null) {
 			return;
@@ -95,7 +98,8 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Prevents Ratis from exiting the JVM. It would do so if its port is in use, and on an uncaught exception in any application thread.
+	 * Prevents Ratis from exiting the JVM. It would do so if its port is in use, and on
+	 * an uncaught exception in any application thread.
 	 */
 	private static void leaveTheJvmAlone() {
 		Thread.UncaughtExceptionHandler ofTheApplication = Thread.getDefaultUncaughtExceptionHandler();
@@ -120,8 +124,9 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Opens new connections to the other peers if there is no leader; may block for seconds.
-	 * After a long outage, gRPC would retry an old connection only every two minutes, and a peer cannot be elected without connections.
+	 * Opens new connections to the other peers if there is no leader; may block for
+	 * seconds. After a long outage, gRPC would retry an old connection only every two
+	 * minutes, and a peer cannot be elected without connections.
 	 */
 	void reconnect() throws IOException {
 		Division division = division();
@@ -183,7 +188,9 @@ final class EmbeddedPeer implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the most up-to-date voter among those that have responded recently. An unavailable voter may be equally up to date, but the group would have no leader while the transfer waits for it.
+	 * Returns the most up-to-date voter among those that have responded recently. An
+	 * unavailable voter may be equally up to date, but the group would have no leader
+	 * while the transfer waits for it.
 	 */
 	static Optional<RaftPeerId> successor(Division leader, Duration recently) {
 		Set<RaftPeerId> answering = leader.getInfo()

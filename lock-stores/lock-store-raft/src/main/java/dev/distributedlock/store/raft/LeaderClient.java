@@ -32,7 +32,9 @@ final class LeaderClient implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderClient.class);
 
-	/** The maximum number of entries in flight; beyond that, a client blocks its caller. */
+	/**
+	 * The maximum number of entries in flight; beyond that, a client blocks its caller.
+	 */
 	private static final int MOST = 4_000;
 
 	private final RaftLockStoreOptions options;
@@ -95,7 +97,8 @@ final class LeaderClient implements AutoCloseable {
 	}
 
 	/**
-	 * Sends an entry even if the caller was interrupted, because a client rejects entries from interrupted threads.
+	 * Sends an entry even if the caller was interrupted, because a client rejects entries
+	 * from interrupted threads.
 	 */
 	private CompletionStage<RaftClientReply> send(RaftClient client, byte[] record) {
 		boolean interrupted = Thread.interrupted();

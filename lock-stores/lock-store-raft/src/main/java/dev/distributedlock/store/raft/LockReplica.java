@@ -32,7 +32,8 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stamps entries while this instance is the leader, and passes committed entries to the follower.
+ * Stamps entries while this instance is the leader, and passes committed entries to the
+ * follower.
  */
 final class LockReplica extends BaseStateMachine {
 
@@ -147,7 +148,8 @@ final class LockReplica extends BaseStateMachine {
 			return RaftLog.INVALID_LOG_INDEX;
 		}
 		catch (OutOfMemoryError ex) {
-			// Ratis stops the peer after an Error, and after an IOException it retries on every entry, which would leave no memory for anything else.
+			// Ratis stops the peer after an Error, and after an IOException it retries on
+			// every entry, which would leave no memory for anything else.
 			this.nextSnapshot = last.getIndex() + RatisSettings.SNAPSHOT_RECORDS;
 			throw new IOException("Not enough memory to take a snapshot", ex);
 		}
@@ -180,9 +182,9 @@ final class LockReplica extends BaseStateMachine {
 	 * closed.
 	 */
 	void stop(String reason) {
-		this.follower
-			.stop(new LockStoreException("The Raft peer of this instance has stopped: " + reason + ". Restart the instance",
-					null, /* retryable= */ false));
+		this.follower.stop(new LockStoreException(
+				"The Raft peer of this instance has stopped: " + reason + ". Restart the instance", null,
+				/* retryable= */ false));
 	}
 
 	@Override

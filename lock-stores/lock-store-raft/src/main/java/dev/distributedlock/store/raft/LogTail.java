@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the last entry of a log if the process or the machine crashed while it was being
- * written. Ratis would refuse to start with it.
+ * Removes the last entry of a log if the process or the machine crashed while it was
+ * being written. Ratis would refuse to start with it.
  */
 final class LogTail {
 

@@ -17,12 +17,16 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * Rejects requests that no peer would send: group administration requests, which would reveal the group's id and members to other clients, and, with TLS, requests whose certificate does not name the host of a peer. A certificate authority usually issues certificates to other applications, too.
+ * Rejects requests that no peer would send: group administration requests, which would
+ * reveal the group's id and members to other clients, and, with TLS, requests whose
+ * certificate does not name the host of a peer. A certificate authority usually issues
+ * certificates to other applications, too.
  */
 final class PeerRequestFilter implements ServerInterceptor {
 
 	/**
-	 * The subject alternative name types for DNS names and IP addresses. See RFC 5280, section 4.2.1.6.
+	 * The subject alternative name types for DNS names and IP addresses. See RFC 5280,
+	 * section 4.2.1.6.
 	 */
 	private static final List<Integer> HOSTS = List.of(2, 7);
 

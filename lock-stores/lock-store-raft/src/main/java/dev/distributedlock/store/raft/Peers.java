@@ -88,15 +88,17 @@ record Peers(List<Peer> all, int voters) {
 	 */
 	void requireLoopback() {
 		this.all.stream().filter((peer) -> !peer.isLoopback()).findFirst().ifPresent((other) -> {
-			throw new LockStoreException("The peer " + other + " is not on the loopback interface, on which this "
-					+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If only the "
-					+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses", null,
-					/* retryable= */ false);
+			throw new LockStoreException(
+					"The peer " + other + " is not on the loopback interface, on which this "
+							+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If only the "
+							+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses",
+					null, /* retryable= */ false);
 		});
 	}
 
 	/**
-	 * Returns the id of the group. It differs between lists, so that other clients and instances with a different list cannot take part.
+	 * Returns the id of the group. It differs between lists, so that other clients and
+	 * instances with a different list cannot take part.
 	 */
 	RaftGroupId groupId() {
 		return RaftGroupId
@@ -144,7 +146,10 @@ record Peers(List<Peer> all, int voters) {
 			return addresses().anyMatch(Peer::isLocal);
 		}
 
-		/** Returns whether the host resolves, and none of its addresses belongs to this machine. */
+		/**
+		 * Returns whether the host resolves, and none of its addresses belongs to this
+		 * machine.
+		 */
 		private boolean isElsewhere() {
 			return addresses().findAny().isPresent() && !isHere();
 		}

@@ -5,8 +5,8 @@ import java.time.Duration;
 import dev.distributedlock.store.log.LogLockStore;
 
 /**
- * A lock store backed by Raft. This instance is one of the peers that store the locks, from the
- * creation of the store until it is closed.
+ * A lock store backed by Raft. This instance is one of the peers that store the locks,
+ * from the creation of the store until it is closed.
  */
 public final class RaftLockStore extends LogLockStore {
 

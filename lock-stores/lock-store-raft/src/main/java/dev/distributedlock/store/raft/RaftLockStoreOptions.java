@@ -18,12 +18,17 @@ import org.jspecify.annotations.Nullable;
  * all of them, and must not change while their storage exists
  * @param storage the directory for the log of this instance; must survive restarts and
  * must not be shared
- * @param voters how many instances vote, taken from the start of the list; the others only replicate the log
+ * @param voters how many instances vote, taken from the start of the list; the others
+ * only replicate the log
  * @param volatileStorage whether the storage may be lost with the machine; for tests only
- * @param bindAddress the address to listen on; defaults to all addresses with TLS, and to the loopback interface without TLS, in which case all peers must be on the loopback interface
- * @param electionTimeout how long the leader may be unresponsive before a new one is elected
+ * @param bindAddress the address to listen on; defaults to all addresses with TLS, and to
+ * the loopback interface without TLS, in which case all peers must be on the loopback
+ * interface
+ * @param electionTimeout how long the leader may be unresponsive before a new one is
+ * elected
  * @param answerTimeout how long to wait for a response
- * @param tls secures the connections between the instances; {@code null} for none, in which case anyone who can reach the port can take part
+ * @param tls secures the connections between the instances; {@code null} for none, in
+ * which case anyone who can reach the port can take part
  */
 public record RaftLockStoreOptions(String id, List<String> peers, Path storage, int voters, boolean volatileStorage,
 		@Nullable String bindAddress, Duration electionTimeout, Duration answerTimeout, @Nullable Tls tls) {
@@ -44,7 +49,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 	}
 
 	/**
-	 * Returns a builder with the default options: three voters, an election timeout of one second, a response timeout of five seconds, and no TLS.
+	 * Returns a builder with the default options: three voters, an election timeout of
+	 * one second, a response timeout of five seconds, and no TLS.
 	 * @param id the id of this instance among the peers
 	 * @param peers all instances, each as {@code id=host:port}
 	 * @param storage the directory for the log
@@ -122,7 +128,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		/**
 		 * Sets the address to listen on.
-		 * @param bindAddress the address, or {@code null} to listen on all addresses with TLS and on the loopback interface without TLS
+		 * @param bindAddress the address, or {@code null} to listen on all addresses with
+		 * TLS and on the loopback interface without TLS
 		 * @return this builder
 		 */
 		public Builder bindAddress(@Nullable String bindAddress) {

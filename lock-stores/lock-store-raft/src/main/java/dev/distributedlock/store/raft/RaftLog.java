@@ -64,7 +64,8 @@ final class RaftLog implements ReplicatedLog {
 	}
 
 	/**
-	 * Returns a clock that starts with the current time and ignores adjustments of the system clock, which could end leases early.
+	 * Returns a clock that starts with the current time and ignores adjustments of the
+	 * system clock, which could end leases early.
 	 */
 	static InstantSource steadyClock(InstantSource time, Ticker ticker) {
 		Instant start = time.instant();
@@ -139,7 +140,8 @@ final class RaftLog implements ReplicatedLog {
 	}
 
 	/**
-	 * {@inheritDoc} Waits for a limited time only, because a peer may wait for others that are unavailable.
+	 * {@inheritDoc} Waits for a limited time only, because a peer may wait for others
+	 * that are unavailable.
 	 */
 	@Override
 	public void close() {

@@ -64,7 +64,9 @@ final class PeerProcess implements AutoCloseable {
 		}
 	}
 
-	/** What it has reported, in order: a word, and numbers of which the last is a time. */
+	/**
+	 * What it has reported, in order: a word, and numbers of which the last is a time.
+	 */
 	List<String> said() {
 		return this.said;
 	}
@@ -167,7 +169,8 @@ final class PeerProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Reports a moment at which the lease was certainly valid, however slow this process is.
+	 * Reports a moment at which the lease was certainly valid, however slow this process
+	 * is.
 	 */
 	private static void note(String word, LockLease lease) {
 		long now = System.nanoTime();
@@ -182,7 +185,8 @@ final class PeerProcess implements AutoCloseable {
 			say("held " + held.token());
 			held.onLost((event) -> say("lost " + held.token()));
 			while (true) {
-				// Taken before the check, because the process may be paused right after it.
+				// Taken before the check, because the process may be paused right after
+				// it.
 				long now = System.nanoTime();
 				System.out.println("valid=" + held.isValid() + ' ' + now);
 				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three instances in separate processes, which are killed, stopped, paused and
- * started again.
+ * Three instances in separate processes, which are killed, stopped, paused and started
+ * again.
  */
 @Tag("proof")
 class RaftFaultsIntegrationTests {

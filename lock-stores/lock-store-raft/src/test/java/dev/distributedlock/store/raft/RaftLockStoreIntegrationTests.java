@@ -13,7 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the store contract tests on three peers with their logs on disk. All tests share them, and locks that a test leaves behind are revoked afterward.
+ * Runs the store contract tests on three peers with their logs on disk. All tests share
+ * them, and locks that a test leaves behind are revoked afterward.
  */
 class RaftLockStoreIntegrationTests extends LogLockStoreContract {
 

@@ -162,7 +162,10 @@ class RaftLogIntegrationTests {
 		assertThat(await(second.renew(KEY, "one", token, PATIENCE))).isTrue();
 	}
 
-	/** With an election timeout longer than any response timeout, the peers never start an election on their own. */
+	/**
+	 * With an election timeout longer than any response timeout, the peers never start an
+	 * election on their own.
+	 */
 	private void awaitLeader(RaftLockStore first, String leader, RaftPeers peers, InstantSource clock) {
 		for (int i = 1; i < 3; i++) {
 			RaftLockStoreOptions patient = peers.options(i).electionTimeout(Duration.ofSeconds(120)).build();

@@ -19,8 +19,8 @@ import org.springframework.boot.ssl.pem.PemSslStoreBundle;
 import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /**
- * The location of a test's peers: on the loopback interface, each with a directory below that
- * of the build. Disks of the machine, not memory.
+ * The location of a test's peers: on the loopback interface, each with a directory below
+ * that of the build. Disks of the machine, not memory.
  *
  * @param addresses the peers, as in the options
  * @param folder has a directory for each

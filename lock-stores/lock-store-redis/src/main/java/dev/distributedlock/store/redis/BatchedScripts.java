@@ -17,7 +17,9 @@ import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.Colocation.Scope;
 
 /**
- * Acquires and releases locks with few round trips. A call is sent immediately if few scripts are in flight. Otherwise it waits for a response, and is then sent in one script with all calls that arrived in the meantime.
+ * Acquires and releases locks with few round trips. A call is sent immediately if few
+ * scripts are in flight. Otherwise it waits for a response, and is then sent in one
+ * script with all calls that arrived in the meantime.
  */
 final class BatchedScripts {
 
@@ -36,7 +38,10 @@ final class BatchedScripts {
 	/** The number of places at the end of a group, which is enough for 128 locks. */
 	private static final int MAX_WITH_GROUPS = MAX_IN_FLIGHT + 2;
 
-	/** The maximum number of locks in one script. Such a script blocks Redis for a millisecond. */
+	/**
+	 * The maximum number of locks in one script. Such a script blocks Redis for a
+	 * millisecond.
+	 */
 	private static final int LARGEST = 64;
 
 	private static final long MAX_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -50,7 +55,10 @@ final class BatchedScripts {
 	/** The times at which the in-flight scripts were sent; zero for a free place. */
 	private final AtomicLongArray places = new AtomicLongArray(MAX_WITH_GROUPS);
 
-	/** Whether a check is scheduled. A timer per command would cost more than the rest of this class. */
+	/**
+	 * Whether a check is scheduled. A timer per command would cost more than the rest of
+	 * this class.
+	 */
 	private final AtomicBoolean lookPlanned = new AtomicBoolean();
 
 	private final Colocation colocation;
@@ -118,8 +126,8 @@ final class BatchedScripts {
 	}
 
 	/**
-	 * Takes a place that is free, or whose response is overdue. Returns zero if there
-	 * is none.
+	 * Takes a place that is free, or whose response is overdue. Returns zero if there is
+	 * none.
 	 */
 	private long takePlace(int places) {
 		long now = this.ticker.nanos() | 1;
@@ -159,7 +167,8 @@ final class BatchedScripts {
 
 	private void send(ScriptCall call, long place) {
 		this.transport.send(call.answering((reply, failure) -> {
-			// Done first, so that the next calls are in flight while these callers continue.
+			// Done first, so that the next calls are in flight while these callers
+			// continue.
 			freePlace(place);
 			sendWaiting(MAX_IN_FLIGHT);
 			call.answer().accept(reply, failure);

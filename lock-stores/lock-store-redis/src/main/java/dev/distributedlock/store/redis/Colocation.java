@@ -58,7 +58,8 @@ final class Colocation {
 	}
 
 	/**
-	 * Returns the scope, and verifies it if a check is due. The stage waits for a check only briefly, and only while the scope is unknown. It never fails.
+	 * Returns the scope, and verifies it if a check is due. The stage waits for a check
+	 * only briefly, and only while the scope is unknown. It never fails.
 	 */
 	CompletableFuture<Scope> scope() {
 		if (this.transport.isCluster()) {
@@ -70,7 +71,8 @@ final class Colocation {
 			current = this.check;
 			due = current == null || (current.isDone() && this.ticker.nanos() - this.dueAt >= 0);
 			if (current == null || due) {
-				// Sending commands one by one is better than making them wait for a slow check.
+				// Sending commands one by one is better than making them wait for a slow
+				// check.
 				current = new CompletableFuture<Scope>().completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
 				this.check = current;
 				this.dueAt = this.ticker.nanos() + REPEAT_NANOS;

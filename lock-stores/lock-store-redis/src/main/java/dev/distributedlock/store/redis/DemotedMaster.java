@@ -13,7 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Disconnects a Redisson client from a demoted master. Redisson keeps its connections, and behind a fixed address only new connections reach the new master. This is the only class that uses Redisson internals.
+ * Disconnects a Redisson client from a demoted master. Redisson keeps its connections,
+ * and behind a fixed address only new connections reach the new master. This is the only
+ * class that uses Redisson internals.
  */
 final class DemotedMaster {
 
@@ -23,7 +25,8 @@ final class DemotedMaster {
 	}
 
 	/**
-	 * Replaces the idle connections to the master of a key. Connections in use are replaced when their commands are rejected.
+	 * Replaces the idle connections to the master of a key. Connections in use are
+	 * replaced when their commands are rejected.
 	 */
 	static void leave(RedissonClient client, String key) {
 		try {
@@ -65,7 +68,8 @@ final class DemotedMaster {
 		for (RedisConnection connection : pool.getFreeConnections()) {
 			// false if a command has just taken it
 			if (pool.remove(connection)) {
-				// In a small pool, a connection counts as idle before its response has arrived.
+				// In a small pool, a connection counts as idle before its response has
+				// arrived.
 				CompletionStage<String> last = connection.async(RedisCommands.PING);
 				CompletionStage<?> ignored = last.handle((answer, failure) -> connection.closeIdleAsync());
 			}

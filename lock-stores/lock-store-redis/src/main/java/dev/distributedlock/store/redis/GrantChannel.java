@@ -13,8 +13,8 @@ import org.redisson.client.codec.StringCodec;
 
 /**
  * The plain channel on which this instance receives its grants. There is one
- * subscription, regardless of the number of locks and listeners, and it lasts as long as there
- * is a listener.
+ * subscription, regardless of the number of locks and listeners, and it lasts as long as
+ * there is a listener.
  * <p>
  * {@link #reconcile()} brings the actual state (subscribed) in line with the wanted state
  * (a listener exists), one step at a time in the order of {@link #steps}: a close during
@@ -94,7 +94,8 @@ final class GrantChannel {
 				this.listeners.failed(name(), RedisFailure.of("subscribe to grants", ex));
 			}
 			else if (this.subscribed == this.listeners.isEmpty()) {
-				// a listener was added or removed in the meantime, while a step was pending
+				// a listener was added or removed in the meantime, while a step was
+				// pending
 				ensure();
 			}
 			return null;

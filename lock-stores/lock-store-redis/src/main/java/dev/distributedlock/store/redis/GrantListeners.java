@@ -34,8 +34,10 @@ final class GrantListeners {
 
 	/**
 	 * Creates an empty list of listeners.
-	 * @param replicated whether grants count only when replicas have them. A grant may not have been replicated yet when its message arrives, so the message is only a hint. The owner
-	 * then requests the lock, and gets a response once the replicas have the grant
+	 * @param replicated whether grants count only when replicas have them. A grant may
+	 * not have been replicated yet when its message arrives, so the message is only a
+	 * hint. The owner then requests the lock, and gets a response once the replicas have
+	 * the grant
 	 */
 	GrantListeners(boolean replicated) {
 		this.replicated = replicated;
@@ -75,7 +77,8 @@ final class GrantListeners {
 	}
 
 	/**
-	 * Reports that subscribing to a channel failed. Logged only once until all channels are subscribed again.
+	 * Reports that subscribing to a channel failed. Logged only once until all channels
+	 * are subscribed again.
 	 */
 	void failed(String channel, LockStoreException failure) {
 		String message = failure.getMessage();

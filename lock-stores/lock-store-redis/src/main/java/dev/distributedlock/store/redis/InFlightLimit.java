@@ -37,7 +37,9 @@ final class InFlightLimit {
 
 	private int inFlight;
 
-	/** Prevents a call that completes immediately from sending the next one recursively. */
+	/**
+	 * Prevents a call that completes immediately from sending the next one recursively.
+	 */
 	private boolean draining;
 
 	InFlightLimit(Consumer<ScriptCall> sender, Ticker ticker) {

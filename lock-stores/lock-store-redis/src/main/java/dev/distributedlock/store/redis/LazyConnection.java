@@ -95,7 +95,8 @@ final class LazyConnection<C extends StatefulConnection<String, String>> {
 	}
 
 	/**
-	 * A cluster connection reports that it is not open while one of its channels is lost. It restores that channel automatically and uses the others in the meantime.
+	 * A cluster connection reports that it is not open while one of its channels is lost.
+	 * It restores that channel automatically and uses the others in the meantime.
 	 */
 	private boolean isLost(C connection) {
 		return !connection.isOpen() && !connection.getOptions().isAutoReconnect();

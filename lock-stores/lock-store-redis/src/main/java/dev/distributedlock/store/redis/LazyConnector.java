@@ -69,7 +69,8 @@ final class LazyConnector {
 			failure = ex;
 		}
 		finally {
-			// Reset first, regardless of the failure; otherwise there would never be a retry.
+			// Reset first, regardless of the failure; otherwise there would never be a
+			// retry.
 			this.attempt.set(null);
 			if (failure == null) {
 				outcome.complete(null);

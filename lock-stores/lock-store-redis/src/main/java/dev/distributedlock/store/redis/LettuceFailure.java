@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Lettuce exceptions to {@link LockStoreException}. The server's
- * {@linkplain RedisErrors error codes} determine the result; everything else is a connection failure.
+ * {@linkplain RedisErrors error codes} determine the result; everything else is a
+ * connection failure.
  */
 final class LettuceFailure {
 
@@ -56,7 +57,9 @@ final class LettuceFailure {
 		return cause instanceof RedisCommandTimeoutException || cause instanceof TimeoutException;
 	}
 
-	/** Returns the server's error response, which may have been received while connecting. */
+	/**
+	 * Returns the server's error response, which may have been received while connecting.
+	 */
 	private static @Nullable RedisCommandExecutionException answer(Throwable failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
 			if (t instanceof RedisCommandExecutionException answer) {

@@ -27,12 +27,13 @@ import io.lettuce.core.codec.StringCodec;
 /**
  * A lock store on Redis or Valkey that uses a Lettuce client: single server, Sentinel, or
  * cluster. It has three connections of its own, which are opened on first use. With
- * Sentinel, it also polls each sentinel, and disconnects from a master that has been replaced.
+ * Sentinel, it also polls each sentinel, and disconnects from a master that has been
+ * replaced.
  * <p>
- * By default Lettuce resends commands after a reconnect, so an attempt could acquire a lock long
- * after its caller has given up. The client must therefore have the options that
- * {@link #options} and {@link #clusterOptions} return; the constructors check this. The
- * store does not close the client.
+ * By default Lettuce resends commands after a reconnect, so an attempt could acquire a
+ * lock long after its caller has given up. The client must therefore have the options
+ * that {@link #options} and {@link #clusterOptions} return; the constructors check this.
+ * The store does not close the client.
  */
 public final class LettuceLockStore extends RedisLockStore {
 
@@ -43,8 +44,8 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * connect.
 	 * @param client the client, with {@linkplain #options options for locks}
 	 * @param uri the server address; its {@link RedisURI#getTimeout() timeout}, which is
-	 * a minute by default, must be as short as the command timeout: no command is sent while
-	 * a new connection waits for its first response
+	 * a minute by default, must be as short as the command timeout: no command is sent
+	 * while a new connection waits for its first response
 	 * @param keyPrefix the prefix of all keys and channels; applications with the same
 	 * prefix share their locks
 	 */
@@ -59,8 +60,8 @@ public final class LettuceLockStore extends RedisLockStore {
 	/**
 	 * Creates a store on a cluster. Does not connect.
 	 * @param client the client, with {@linkplain #clusterOptions options for locks}; it
-	 * restores lost connections automatically, after up to 30 seconds unless its resources
-	 * have a shorter reconnect delay
+	 * restores lost connections automatically, after up to 30 seconds unless its
+	 * resources have a shorter reconnect delay
 	 * @param keyPrefix the prefix of all keys and channels; applications with the same
 	 * prefix share their locks
 	 */
@@ -121,9 +122,11 @@ public final class LettuceLockStore extends RedisLockStore {
 	}
 
 	/**
-	 * Returns the options that a lock client needs: commands are neither resent nor buffered, and they time out.
+	 * Returns the options that a lock client needs: commands are neither resent nor
+	 * buffered, and they time out.
 	 * @param commandTimeout how long to wait for a connection and for a response
-	 * @return the options, to be {@linkplain ClientOptions#mutate() extended} with TLS, socket and other options
+	 * @return the options, to be {@linkplain ClientOptions#mutate() extended} with TLS,
+	 * socket and other options
 	 */
 	public static ClientOptions options(Duration commandTimeout) {
 		SocketOptions sockets = SocketOptions.builder().connectTimeout(commandTimeout).build();

@@ -26,9 +26,9 @@ import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scripts and receives messages through Lettuce, over dedicated connections: one
- * for commands, one for renewals only, so that they never queue behind other commands,
- * and one for messages.
+ * Runs scripts and receives messages through Lettuce, over dedicated connections: one for
+ * commands, one for renewals only, so that they never queue behind other commands, and
+ * one for messages.
  *
  * @param <C> the type of the command connection
  */
@@ -237,7 +237,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		if (!this.countsAllListeners) {
 			return "0";
 		}
-		// The successor of a demoted master does not count the subscribers of the old master.
+		// The successor of a demoted master does not count the subscribers of the old
+		// master.
 		return this.metReplica ? "2" : "1";
 	}
 
@@ -265,7 +266,9 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	/**
-	 * Moves the subscription along with the command connection, which may now lead to another master. The old subscription may still appear open, and might never be checked again.
+	 * Moves the subscription along with the command connection, which may now lead to
+	 * another master. The old subscription may still appear open, and might never be
+	 * checked again.
 	 */
 	private void resubscribe() {
 		if (this.messages.isOpen()) {

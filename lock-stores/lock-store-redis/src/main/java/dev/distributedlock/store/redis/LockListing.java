@@ -13,7 +13,9 @@ import dev.distributedlock.StoredLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists locks for operators. Redis has no index of locks, so the whole database is scanned for their names, in small steps. Each lock is then read by a script on its master, and all these scripts are sent together.
+ * Lists locks for operators. Redis has no index of locks, so the whole database is
+ * scanned for their names, in small steps. Each lock is then read by a script on its
+ * master, and all these scripts are sent together.
  */
 final class LockListing {
 

@@ -12,18 +12,19 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The Redis operations: one atomic script for each SPI command. The scripts are
- * resources next to this class; each begins with its keys, its arguments and its result.
- * Shared functions are in separate files. A line
- * {@code -- include name} includes them where they are first needed, because each
- * definition costs time in every call, and not again where they are already defined. The scripts are constant, so the SHA-1 is computed once.
+ * The Redis operations: one atomic script for each SPI command. The scripts are resources
+ * next to this class; each begins with its keys, its arguments and its result. Shared
+ * functions are in separate files. A line {@code -- include name} includes them where
+ * they are first needed, because each definition costs time in every call, and not again
+ * where they are already defined. The scripts are constant, so the SHA-1 is computed
+ * once.
  * <p>
  * Every script may be repeated with the same owner. A grant is an argument of two lines,
- * owner and first token, each with a line terminator; the record of an exclusive lock begins
- * in the same way. An argument with the owner's line only means any grant of that owner.
- * RENEW and RELEASE use no command that Redis rejects when its memory is full, unless
- * they have freed some memory first, so that holders can keep and release their locks in that
- * state.
+ * owner and first token, each with a line terminator; the record of an exclusive lock
+ * begins in the same way. An argument with the owner's line only means any grant of that
+ * owner. RENEW and RELEASE use no command that Redis rejects when its memory is full,
+ * unless they have freed some memory first, so that holders can keep and release their
+ * locks in that state.
  * <p>
  * <strong>Records.</strong> An exclusive lock is a string of lines: owner, first token,
  * last token, since (µs), the channel for revocation requests or nothing, instance,

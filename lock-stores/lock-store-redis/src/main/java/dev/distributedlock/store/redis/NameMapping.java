@@ -17,8 +17,8 @@ import org.redisson.api.RedissonClient;
 
 /**
  * Keeps keys independent of the sending thread if the store uses an application's client,
- * whose mapper cannot be {@linkplain FrozenNameMapper replaced}. If the mapper returns
- * a different name on the current thread than on a thread without thread-local values, the
+ * whose mapper cannot be {@linkplain FrozenNameMapper replaced}. If the mapper returns a
+ * different name on the current thread than on a thread without thread-local values, the
  * command is sent from such a thread.
  */
 final class NameMapping {

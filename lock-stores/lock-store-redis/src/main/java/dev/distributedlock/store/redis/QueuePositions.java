@@ -7,9 +7,12 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.store.Ticker;
 
 /**
- * The queue positions of this instance's recent attempts. An owner that gives up can specify its position; otherwise the server has to scan the whole queue, which blocks it for seconds when thousands of waiters give up at once.
+ * The queue positions of this instance's recent attempts. An owner that gives up can
+ * specify its position; otherwise the server has to scan the whole queue, which blocks it
+ * for seconds when thousands of waiters give up at once.
  */
-// A waiter retries within a second. A position is discarded after ten to twenty seconds without an attempt; the server then has to search for it.
+// A waiter retries within a second. A position is discarded after ten to twenty seconds
+// without an attempt; the server then has to search for it.
 final class QueuePositions {
 
 	private static final long ROTATE_AFTER = TimeUnit.SECONDS.toNanos(10);
@@ -24,7 +27,8 @@ final class QueuePositions {
 	}
 
 	/**
-	 * Records the position that an owner may have after its attempt was denied or the response was lost.
+	 * Records the position that an owner may have after its attempt was denied or the
+	 * response was lost.
 	 */
 	void seen(String owner, String place) {
 		Generation generation = this.current;

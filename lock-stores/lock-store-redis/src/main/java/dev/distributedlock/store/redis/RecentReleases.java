@@ -19,7 +19,10 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 
 /**
- * Resends the latest releases after a failover. The new master may have a grant but not its release, and would then deny the lock to everyone until the lease expires. No later acquisition has the same owner, so resending a release affects no other acquisition. Thread-safe.
+ * Resends the latest releases after a failover. The new master may have a grant but not
+ * its release, and would then deny the lock to everyone until the lease expires. No later
+ * acquisition has the same owner, so resending a release affects no other acquisition.
+ * Thread-safe.
  */
 final class RecentReleases implements StoreListener {
 
@@ -41,7 +44,10 @@ final class RecentReleases implements StoreListener {
 	 */
 	private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-	/** The maximum that a period without releases, such as an outage, adds to the age of a release. */
+	/**
+	 * The maximum that a period without releases, such as an outage, adds to the age of a
+	 * release.
+	 */
 	private static final long MAX_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -105,7 +111,8 @@ final class RecentReleases implements StoreListener {
 			Release release = new Release(key, token, repetition, now, this.activeNanos);
 			this.latest.addFirst(release);
 			if (sentIn != this.epoch) {
-				// The old master may have acknowledged it after the other releases were resent.
+				// The old master may have acknowledged it after the other releases were
+				// resent.
 				this.due.add(release);
 			}
 			if (!this.allDue && this.due.isEmpty()) {
@@ -115,7 +122,10 @@ final class RecentReleases implements StoreListener {
 		sendDue();
 	}
 
-	/** Resends the release of one of this instance's grants that caused an attempt to be denied. */
+	/**
+	 * Resends the release of one of this instance's grants that caused an attempt to be
+	 * denied.
+	 */
 	void deniedBy(LockKey key, LockHolder holder) {
 		Duration heldFor = holder.heldFor();
 		if (heldFor == null || heldFor.compareTo(SUSPICIOUS_AGE) < 0) {
@@ -153,7 +163,8 @@ final class RecentReleases implements StoreListener {
 	}
 
 	private void sendDue() {
-		// A loop, because recursing on already completed responses would overflow the stack.
+		// A loop, because recursing on already completed responses would overflow the
+		// stack.
 		for (List<Release> next = takeDue(); !next.isEmpty(); next = takeDue()) {
 			CompletableFuture<?> done = CompletableFuture
 				.allOf(next.stream().map(this::repeat).toArray(CompletableFuture<?>[]::new))

@@ -10,7 +10,9 @@ import dev.distributedlock.LockStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Interprets server errors, regardless of which client reports them. The error code determines the meaning. Before Redis 7, errors within a script are worded differently, so the whole message is searched for the code.
+ * Interprets server errors, regardless of which client reports them. The error code
+ * determines the meaning. Before Redis 7, errors within a script are worded differently,
+ * so the whole message is searched for the code.
  */
 final class RedisErrors {
 
@@ -72,7 +74,8 @@ final class RedisErrors {
 	}
 
 	/**
-	 * Returns the code of an error, or {@code null} if its message contains no known code.
+	 * Returns the code of an error, or {@code null} if its message contains no known
+	 * code.
 	 */
 	static @Nullable String code(String text) {
 		if (NO_PERMISSION.matcher(text).find()) {

@@ -21,9 +21,9 @@ import org.redisson.client.RedisWrongPasswordException;
 /**
  * Converts Redisson exceptions to {@link LockStoreException}.
  * <p>
- * The server's {@linkplain RedisErrors error codes} determine the result. Redisson has exception types
- * for most of them, but looks at the first word only. The command and its arguments,
- * which Redisson appends to the message, are removed.
+ * The server's {@linkplain RedisErrors error codes} determine the result. Redisson has
+ * exception types for most of them, but looks at the first word only. The command and its
+ * arguments, which Redisson appends to the message, are removed.
  */
 final class RedisFailure {
 
@@ -123,8 +123,8 @@ final class RedisFailure {
 	}
 
 	/**
-	 * Returns a failure that can be logged. Redisson's message contains the command with its
-	 * arguments, which include the lock key. The other failures of a batch are
+	 * Returns a failure that can be logged. Redisson's message contains the command with
+	 * its arguments, which include the lock key. The other failures of a batch are
 	 * suppressed exceptions of the first.
 	 */
 	private static Throwable withoutCommand(Throwable failure) {

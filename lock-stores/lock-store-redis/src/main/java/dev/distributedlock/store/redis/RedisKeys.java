@@ -30,7 +30,8 @@ final class RedisKeys {
 	RedisKeys(String prefix) {
 		Objects.requireNonNull(prefix, "'keyPrefix' must not be null");
 		if (prefix.isBlank() || prefix.chars().anyMatch((c) -> c == '{' || c == '}' || Character.isISOControl(c))) {
-			// a brace would move the hash tag, and the lock could end up on a different node than its counter
+			// a brace would move the hash tag, and the lock could end up on a different
+			// node than its counter
 			throw new IllegalArgumentException(
 					"'keyPrefix' must not be blank or contain braces or control characters but was '" + prefix + "'");
 		}

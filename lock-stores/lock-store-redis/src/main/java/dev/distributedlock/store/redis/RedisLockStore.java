@@ -30,7 +30,9 @@ import dev.distributedlock.store.redis.ScriptCall.Answer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Redis or Valkey lock store, independent of the client library. The package documentation describes what it writes, and what it does and does not guarantee. Instances that use different clients still exclude each other. Thread-safe.
+ * The Redis or Valkey lock store, independent of the client library. The package
+ * documentation describes what it writes, and what it does and does not guarantee.
+ * Instances that use different clients still exclude each other. Thread-safe.
  */
 public abstract sealed class RedisLockStore implements LockStore permits RedissonLockStore, LettuceLockStore {
 
@@ -81,7 +83,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		StoreTraits.Builder traits = StoreTraits.builder()
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.TOKEN_FLOOR,
 					StoreFeature.KEY_PREFIX, StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE);
-		// A node publishes a revocation to the channels that it knows, and the holder may be subscribed on another node.
+		// A node publishes a revocation to the channels that it knows, and the holder may
+		// be subscribed on another node.
 		boolean mayMissHolder = transport.isCluster() && transport.countsListeners().equals("0");
 		return (mayMissHolder ? traits : traits.with(StoreFeature.REVOCATION)).build();
 	}
@@ -152,7 +155,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	/**
-	 * Returns a receiver that first records the queue position that an attempt may have been given, and any signs of a failover.
+	 * Returns a receiver that first records the queue position that an attempt may have
+	 * been given, and any signs of a failover.
 	 */
 	private Answer notingDenial(AcquireCommand command, String channel, Answer next) {
 		return (reply, failure) -> {
@@ -226,10 +230,12 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	}
 
 	/**
-	 * Records an acknowledged release, even if the grant was not held: it may have been ended by an earlier release whose response was lost.
+	 * Records an acknowledged release, even if the grant was not held: it may have been
+	 * ended by an earlier release whose response was lost.
 	 */
 	private void noteRelease(LockKey key, String owner, long token, int epoch) {
-		// The owner is no longer queued. Without a position, the server would scan the whole queue.
+		// The owner is no longer queued. Without a position, the server would scan the
+		// whole queue.
 		this.releases.add(key, token, epoch, () -> {
 			CompletableFuture<List<Object>> repeated = new CompletableFuture<>();
 			release(key, owner, token, owner, Answer.completing(repeated, (reply) -> reply));
@@ -256,7 +262,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			watchMaster();
 			return this.transport.subscribe(listener);
 		}
-		// Done first, so that the locks are free when the other listener wakes its waiters.
+		// Done first, so that the locks are free when the other listener wakes its
+		// waiters.
 		Subscription own = this.transport.subscribe(this.releases);
 		Subscription its = this.transport.subscribe(listener);
 		return () -> {

@@ -13,8 +13,7 @@ import dev.distributedlock.store.redis.ScriptCall.Answer;
 /**
  * What the store needs from a Redis client: running scripts on the master of their keys,
  * finding keys, and receiving messages. A command is sent once; the engine decides when
- * to retry it. Stages fail with {@link LockStoreException}, without keys in the
- * messages.
+ * to retry it. Stages fail with {@link LockStoreException}, without keys in the messages.
  */
 interface RedisTransport {
 
@@ -22,7 +21,8 @@ interface RedisTransport {
 	int SEARCH_STEP = 1_000;
 
 	/**
-	 * The maximum number of concurrent scans. A scan continues after its caller has given up.
+	 * The maximum number of concurrent scans. A scan continues after its caller has given
+	 * up.
 	 */
 	int MAX_SEARCHES = 10;
 
@@ -30,7 +30,8 @@ interface RedisTransport {
 	void send(ScriptCall call);
 
 	/**
-	 * Runs a script that returns a list of strings and integers. A single value is returned as a list with one element.
+	 * Runs a script that returns a list of strings and integers. A single value is
+	 * returned as a list with one element.
 	 */
 	default CompletionStage<List<Object>> list(LockScript script, List<String> keys, String... arguments) {
 		CompletableFuture<List<Object>> result = new CompletableFuture<>();
@@ -44,15 +45,16 @@ interface RedisTransport {
 	}
 
 	/**
-	 * Finds key names on all masters. Scans the whole database, in small steps,
-	 * unless enough names are found earlier.
+	 * Finds key names on all masters. Scans the whole database, in small steps, unless
+	 * enough names are found earlier.
 	 * @param pattern the glob pattern of the names
 	 * @param limit the maximum number of names
 	 */
 	CompletionStage<Set<String>> keys(String pattern, int limit);
 
 	/**
-	 * Returns whether one script may acquire and release several locks. It may not if its keys must belong to one slot.
+	 * Returns whether one script may acquire and release several locks. It may not if its
+	 * keys must belong to one slot.
 	 */
 	boolean batches();
 

@@ -19,7 +19,8 @@ import org.redisson.config.CredentialsResolver;
  * The parts of the API that differ between Redisson 3 and 4. They are looked up by name
  * while a client is set up, so that the same classes link against both versions.
  * <p>
- * An instance writes the settings that Redisson 4 has moved from the server configuration to {@link Config}. Redisson 4 still has the old setters, but they log a warning.
+ * An instance writes the settings that Redisson 4 has moved from the server configuration
+ * to {@link Config}. Redisson 4 still has the old setters, but they log a warning.
  */
 @Internal
 public final class RedissonApi {
@@ -78,8 +79,7 @@ public final class RedissonApi {
 	}
 
 	/**
-	 * Replaces the name mapper, also in the server configuration, which takes
-	 * precedence.
+	 * Replaces the name mapper, also in the server configuration, which takes precedence.
 	 * @param mapper the new mapper
 	 */
 	public void setNameMapper(FrozenNameMapper mapper) {

@@ -9,17 +9,20 @@ import org.redisson.api.RedissonClient;
 
 /**
  * A lock store on Redis or Valkey that uses a Redisson client: single server, Sentinel,
- * master with replicas, or cluster, depending on the client's configuration. The package documentation describes what it writes, and what it does and does not guarantee.
+ * master with replicas, or cluster, depending on the client's configuration. The package
+ * documentation describes what it writes, and what it does and does not guarantee.
  * <p>
- * The client should only be used for locks, and should replace an unresponsive connection before a lease expires: the default of {@code pingConnectionInterval} is too long.
+ * The client should only be used for locks, and should replace an unresponsive connection
+ * before a lease expires: the default of {@code pingConnectionInterval} is too long.
  * <p>
  * Keys get the names that the client's {@code NameMapper} returns on a thread without
  * thread-local values, whichever thread acquires the lock. The constructors throw an
  * {@link IllegalStateException} if the mapper fails there, or if Redisson is older than
  * 3.44.0.
  * <p>
- * Every command is sent once, regardless of the client's retry settings; retrying is up to the caller. {@linkplain #close() Closing} ends the subscription to grants;
- * the client stays open. Thread-safe.
+ * Every command is sent once, regardless of the client's retry settings; retrying is up
+ * to the caller. {@linkplain #close() Closing} ends the subscription to grants; the
+ * client stays open. Thread-safe.
  */
 public final class RedissonLockStore extends RedisLockStore {
 
@@ -35,8 +38,9 @@ public final class RedissonLockStore extends RedisLockStore {
 
 	/**
 	 * Creates a store whose grants count only when replicas have them, so that a failover
-	 * to one of those replicas does not lose them. Two simultaneous holders are ruled out only if all replicas must confirm. This costs a round trip to the replicas for each grant and
-	 * renewal.
+	 * to one of those replicas does not lose them. Two simultaneous holders are ruled out
+	 * only if all replicas must confirm. This costs a round trip to the replicas for each
+	 * grant and renewal.
 	 * @param client the client to use, with any codec; its
 	 * {@link org.redisson.config.Config#setSlavesSyncTimeout slavesSyncTimeout} is how
 	 * long to wait for the replicas
@@ -79,7 +83,9 @@ public final class RedissonLockStore extends RedisLockStore {
 	}
 
 	/**
-	 * Disconnects a client from a demoted master. Redisson keeps its connections, and behind a fixed address only new connections reach the new master. This store does so automatically.
+	 * Disconnects a client from a demoted master. Redisson keeps its connections, and
+	 * behind a fixed address only new connections reach the new master. This store does
+	 * so automatically.
 	 * @param client the client, whose command was rejected with {@code READONLY}
 	 * @param key a key of that command
 	 */

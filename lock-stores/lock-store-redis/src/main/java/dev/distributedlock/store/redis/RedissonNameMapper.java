@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.redisson.config.BaseConfig;
 
 /**
- * A Redisson {@code NameMapper}. That interface is in {@code org.redisson.api} in
- * version 3 and in {@code org.redisson.config} in version 4, so no class can refer to it directly.
+ * A Redisson {@code NameMapper}. That interface is in {@code org.redisson.api} in version
+ * 3 and in {@code org.redisson.config} in version 4, so no class can refer to it
+ * directly.
  *
  * @param target the implementation of the interface
  */

@@ -25,11 +25,12 @@ import org.redisson.api.options.OptionalOptions;
 import org.redisson.client.codec.StringCodec;
 
 /**
- * Runs scripts and receives messages through Redisson. Scripts run by their SHA-1, and by their source if the server has not cached them. All of them run on the master, because
+ * Runs scripts and receives messages through Redisson. Scripts run by their SHA-1, and by
+ * their source if the server has not cached them. All of them run on the master, because
  * a replica does not know who holds a lock.
  * <p>
- * A command is sent once. Redisson would retry it for many seconds, long after the
- * engine has given up and cleaned up; the engine decides when to retry.
+ * A command is sent once. Redisson would retry it for many seconds, long after the engine
+ * has given up and cleaned up; the engine decides when to retry.
  */
 final class RedissonTransport implements RedisTransport {
 
@@ -64,7 +65,10 @@ final class RedissonTransport implements RedisTransport {
 	/** The limit of a client with only one master. */
 	private final InFlightLimit limit = newLimit();
 
-	/** The limit for each master of a cluster. Redisson discards masters that have left the cluster. */
+	/**
+	 * The limit for each master of a cluster. Redisson discards masters that have left
+	 * the cluster.
+	 */
 	private final Map<Object, InFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private volatile boolean metReplica;
@@ -191,7 +195,8 @@ final class RedissonTransport implements RedisTransport {
 
 	@Override
 	public String countsListeners() {
-		// Otherwise subscribers may be connected to a different node than the one that counts
+		// Otherwise subscribers may be connected to a different node than the one that
+		// counts
 		// them.
 		if (!this.single) {
 			return "0";

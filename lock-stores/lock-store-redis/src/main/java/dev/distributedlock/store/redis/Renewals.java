@@ -14,13 +14,14 @@ import dev.distributedlock.store.redis.Colocation.Scope;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews many locks with few scripts. The {@link Colocation} determines which locks a script
- * may contain. Scripts to the same node are sent together.
+ * Renews many locks with few scripts. The {@link Colocation} determines which locks a
+ * script may contain. Scripts to the same node are sent together.
  */
 final class Renewals {
 
 	/**
-	 * The maximum number of locks in one script. Such a script blocks Redis for a few milliseconds.
+	 * The maximum number of locks in one script. Such a script blocks Redis for a few
+	 * milliseconds.
 	 */
 	static final int LARGEST = 1000;
 

@@ -14,8 +14,9 @@ import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
 
 /**
- * Runs the scripts whose effect callers rely on, and completes when enough replicas have acknowledged the writes (the {@code WAIT} command). If the replicas do not confirm in time, the
- * outcome is unknown and the engine releases the grant.
+ * Runs the scripts whose effect callers rely on, and completes when enough replicas have
+ * acknowledged the writes (the {@code WAIT} command). If the replicas do not confirm in
+ * time, the outcome is unknown and the engine releases the grant.
  */
 final class ReplicatedScripts {
 
@@ -54,7 +55,8 @@ final class ReplicatedScripts {
 	}
 
 	/**
-	 * Runs a script. Loads it first if the server did not know it: Redisson itself loads a script only once into each server, even if the server has since lost it.
+	 * Runs a script. Loads it first if the server did not know it: Redisson itself loads
+	 * a script only once into each server, even if the server has since lost it.
 	 */
 	CompletionStage<Object> run(ScriptCall call) {
 		return run(call, this.client.createBatch(this.options)).exceptionallyCompose((ex) -> RedisFailure.isNoScript(ex)

@@ -23,7 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the master that the sentinels report. Lettuce queries them only when it connects, and a replaced master keeps its connections and grants locks until Sentinel demotes it: for ten seconds, or for as long as Sentinel cannot reach it.
+ * Tracks the master that the sentinels report. Lettuce queries them only when it
+ * connects, and a replaced master keeps its connections and grants locks until Sentinel
+ * demotes it: for ten seconds, or for as long as Sentinel cannot reach it.
  */
 final class SentinelWatch {
 
@@ -76,7 +78,10 @@ final class SentinelWatch {
 		this.sentinels = uri.getSentinels().stream().map(Sentinel::new).toList();
 	}
 
-	/** Sets the callback that runs when {@link #master()} starts returning a different address. */
+	/**
+	 * Sets the callback that runs when {@link #master()} starts returning a different
+	 * address.
+	 */
 	void onChange(Runnable listener) {
 		this.listener = listener;
 	}
@@ -179,7 +184,8 @@ final class SentinelWatch {
 		}
 
 		private CompletionStage<Response> ask(StatefulRedisConnection<String, String> open) {
-			// Read the epoch first: a new epoch must never be paired with the old address. The
+			// Read the epoch first: a new epoch must never be paired with the old
+			// address. The
 			// user may lack the permission for this command, which Lettuce does not need.
 			CompletionStage<Map<String, String>> state = open.async()
 				.dispatch(CommandType.SENTINEL, new MapOutput<>(StringCodec.UTF8), arguments("MASTER"));

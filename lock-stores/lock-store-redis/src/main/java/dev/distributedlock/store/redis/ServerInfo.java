@@ -9,7 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extracts the server details shown to operators from the INFO output. If the user lacks the permission, INFO is requested only once, because each rejection adds an entry to the server's ACL log.
+ * Extracts the server details shown to operators from the INFO output. If the user lacks
+ * the permission, INFO is requested only once, because each rejection adds an entry to
+ * the server's ACL log.
  */
 final class ServerInfo {
 

@@ -13,7 +13,9 @@ import dev.distributedlock.store.CommandDeadline;
  */
 record WaitingCall(ScriptCall call, long since, CommandDeadline deadline) {
 
-	/** Limits the queueing time of calls without a deadline, such as those of a quorum. */
+	/**
+	 * Limits the queueing time of calls without a deadline, such as those of a quorum.
+	 */
 	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	/** Returns whether the call is to be dropped instead of being sent. */

@@ -1,7 +1,7 @@
 /**
- * The lock store for Redis (or Valkey), which uses a Redisson or Lettuce client. The client
- * provides connections, topology, TLS and pub/sub. The locking itself is done by a few
- * constant scripts, each of which runs atomically on the server.
+ * The lock store for Redis (or Valkey), which uses a Redisson or Lettuce client. The
+ * client provides connections, topology, TLS and pub/sub. The locking itself is done by a
+ * few constant scripts, each of which runs atomically on the server.
  * <ul>
  * <li><b>Exclusion</b>: an exclusive lock is a string, written only if the key does not
  * exist. A lock that several owners may hold (readers, permits) is a hash with a field
@@ -10,8 +10,9 @@
  * field of the hash records when its lease ends and is ignored after that time.</li>
  * <li><b>Token</b>: {@code max(last + 1, server time in µs)}, kept in one counter for
  * each of 64 buckets. It therefore keeps rising when the counters are lost (restart
- * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more than the duration of the outage. The counters are all that remains in Redis when no lock is
- * held.</li>
+ * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more
+ * than the duration of the outage. The counters are all that remains in Redis when no
+ * lock is held.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first token, so
  * a lost grant cannot be mistaken for a later one to the same owner.</li>
  * <li><b>Queue</b>: waiters are kept in a sorted set, ordered by the server's time of

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.condition.JRE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Keeps the work for an uncontended lock within its budget. A debugger counts the bytecode instructions from the request to the end of the release, including those of the JDK. Unlike
- * a time, that number does not depend on the machine or its load.
+ * Keeps the work for an uncontended lock within its budget. A debugger counts the
+ * bytecode instructions from the request to the end of the release, including those of
+ * the JDK. Unlike a time, that number does not depend on the machine or its load.
  */
 @Tag("merge")
 @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "each JDK has its own numbers")

@@ -18,10 +18,10 @@ import org.redisson.config.Config;
 import org.redisson.misc.CompletableFutureWrapper;
 
 /**
- * A program that acquires and releases uncontended locks with a client that responds immediately,
- * so that only the work of this library is left. Run with {@code -XX:TieredStopAtLevel=3}
- * and the argument {@code cpu}, it prints the CPU time of code that was compiled
- * once.
+ * A program that acquires and releases uncontended locks with a client that responds
+ * immediately, so that only the work of this library is left. Run with
+ * {@code -XX:TieredStopAtLevel=3} and the argument {@code cpu}, it prints the CPU time of
+ * code that was compiled once.
  */
 public final class FreeLocks {
 

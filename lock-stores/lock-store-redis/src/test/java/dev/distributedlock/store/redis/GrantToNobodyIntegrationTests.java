@@ -14,7 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests what a subscriber receives for a grant that its server withdrew because nobody was listening.
+ * Tests what a subscriber receives for a grant that its server withdrew because nobody
+ * was listening.
  */
 @Tag("merge")
 class GrantToNobodyIntegrationTests {

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /**
- * The contract on a real Redis cluster through Lettuce. Grants arrive through a plain channel.
+ * The contract on a real Redis cluster through Lettuce. Grants arrive through a plain
+ * channel.
  */
 @Tag("proof")
 class LettuceClusterIntegrationTests extends RedissonLockStoreContract {

@@ -17,7 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * The scripts compile, and use no name that they do not define: Redis would detect that only when the line runs.
+ * The scripts compile, and use no name that they do not define: Redis would detect that
+ * only when the line runs.
  */
 class LockScriptTests {
 

@@ -17,7 +17,8 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * The contract between an instance whose scripts are those of the first release and a current one, as in a rolling upgrade. Never change the scripts below {@code format-1},
+ * The contract between an instance whose scripts are those of the first release and a
+ * current one, as in a rolling upgrade. Never change the scripts below {@code format-1},
  * which run in production, but only the two that adapt their arguments.
  */
 @Tag("proof")

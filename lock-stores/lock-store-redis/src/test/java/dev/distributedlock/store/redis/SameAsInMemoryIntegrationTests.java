@@ -31,7 +31,9 @@ import org.redisson.api.RedissonClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The scripts and the in-memory store, two implementations of one contract, return the same results for the same random commands: exclusive owners, readers and permit holders that wait, retry, renew, release, exchange and leave the queue.
+ * The scripts and the in-memory store, two implementations of one contract, return the
+ * same results for the same random commands: exclusive owners, readers and permit holders
+ * that wait, retry, renew, release, exchange and leave the queue.
  */
 @ParameterizedClass
 @EnumSource

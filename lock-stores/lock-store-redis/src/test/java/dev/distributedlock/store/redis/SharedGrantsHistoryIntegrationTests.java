@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Random script histories, checked against the lock invariants: conflicting owners never hold a lock together, tokens rise, and nobody waits for an available lock.
+ * Random script histories, checked against the lock invariants: conflicting owners never
+ * hold a lock together, tokens rise, and nobody waits for an available lock.
  */
 // Times are those of this JVM: a lease certainly lasts until it has passed since the
 // command was sent, and is certainly over when it has passed since the response arrived.
@@ -232,7 +233,8 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	/**
-	 * The messages that were sent with the last response. The requester may be notified as well, if others came first and the lock has room for all of them.
+	 * The messages that were sent with the last response. The requester may be notified
+	 * as well, if others came first and the lock has room for all of them.
 	 */
 	private List<Told> hear(@Nullable Owner asking) throws IOException {
 		List<Told> told = new ArrayList<>();
@@ -295,8 +297,8 @@ class SharedGrantsHistoryIntegrationTests {
 	}
 
 	/**
-	 * Where listeners are not counted, a waiter that does not retry for three seconds loses
-	 * its place. A history takes much less, unless this process is paused.
+	 * Where listeners are not counted, a waiter that does not retry for three seconds
+	 * loses its place. A history takes much less, unless this process is paused.
 	 */
 	private boolean maybeSilent(String trusted, long received) {
 		return trusted.equals("0") && received - this.begun > TimeUnit.MILLISECONDS.toNanos(2500);

@@ -22,7 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests waiters in topologies where listeners cannot be counted, such as Sentinel and clusters: a waiter that retries keeps its place, and a dead instance with many waiters does not delay others for long. The tests run in real time, so they use only one Redis version; the scripts themselves are tested on all versions.
+ * Tests waiters in topologies where listeners cannot be counted, such as Sentinel and
+ * clusters: a waiter that retries keeps its place, and a dead instance with many waiters
+ * does not delay others for long. The tests run in real time, so they use only one Redis
+ * version; the scripts themselves are tested on all versions.
  */
 @Tag("proof")
 @ParameterizedClass

@@ -69,7 +69,8 @@ final class Ballots {
 	}
 
 	/**
-	 * Releases a finished attempt on one store, and retries later if the store does not respond.
+	 * Releases a finished attempt on one store, and retries later if the store does not
+	 * respond.
 	 */
 	CompletionStage<Boolean> release(int store, Ballot ballot) {
 		return this.releases.get(store).release(ballot);

@@ -102,7 +102,9 @@ final class Election {
 	}
 
 	/**
-	 * Requests a vote from a store that has none for a grant that a majority has just renewed. Its vote may have expired while the store was unavailable. Without this, a long-lived grant would be lost when another store becomes unavailable later.
+	 * Requests a vote from a store that has none for a grant that a majority has just
+	 * renewed. Its vote may have expired while the store was unavailable. Without this, a
+	 * long-lived grant would be lost when another store becomes unavailable later.
 	 */
 	void regain(int store, Ballot ballot, Duration lease) {
 		if (!ballot.isOver()) {
@@ -150,8 +152,9 @@ final class Election {
 	}
 
 	private static CompletionStage<AcquireResult> tooYoung(Member member) {
-		return Quorum.failed("The store '" + member.store().name()
-				+ "' started too recently to vote: it may have lost its grants", null);
+		return Quorum.failed(
+				"The store '" + member.store().name() + "' started too recently to vote: it may have lost its grants",
+				null);
 	}
 
 	/**

@@ -16,7 +16,9 @@ import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the same request to several stores and waits until their responses are decisive or the timeout elapses.
+ * Sends the same request to several stores and waits until their responses are decisive
+ * or the timeout elapses.
+ *
  * @param <T> the type of the responses
  */
 final class Poll<T> {
@@ -140,8 +142,8 @@ final class Poll<T> {
 		}
 
 		/**
-		 * Returns a failure of a store, if there was one. A timeout is the least informative, so it
-		 * is only returned if no store gave a reason.
+		 * Returns a failure of a store, if there was one. A timeout is the least
+		 * informative, so it is only returned if no store gave a reason.
 		 */
 		@Nullable Throwable failure() {
 			return this.failures.stream()

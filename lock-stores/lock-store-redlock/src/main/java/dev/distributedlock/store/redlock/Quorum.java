@@ -45,7 +45,10 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		return size() / 2 + 1;
 	}
 
-	/** Returns whether the given number of stores is enough to keep the others from forming a majority. */
+	/**
+	 * Returns whether the given number of stores is enough to keep the others from
+	 * forming a majority.
+	 */
 	boolean isBlocking(int stores) {
 		return stores > size() - majority();
 	}

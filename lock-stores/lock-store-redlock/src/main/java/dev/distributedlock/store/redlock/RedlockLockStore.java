@@ -65,8 +65,8 @@ public final class RedlockLockStore implements LockStore {
 	/**
 	 * Creates a store over independent stores.
 	 * @param members the stores, an odd number of at least three
-	 * @param storeTimeout how long a store may take to respond; should be a small fraction of
-	 * the shortest lease, because this time counts against the lease
+	 * @param storeTimeout how long a store may take to respond; should be a small
+	 * fraction of the shortest lease, because this time counts against the lease
 	 */
 	public RedlockLockStore(List<Member> members, Duration storeTimeout) {
 		this(members, storeTimeout, InstantSource.system(), new TimerThread("distributed-lock-redlock-timer"));
@@ -172,7 +172,8 @@ public final class RedlockLockStore implements LockStore {
 			}
 			else if (renewal.command.token() != ANY_GRANT) {
 				// A minority may still hold it, and nobody else would release it there.
-				// The grant that ANY_GRANT refers to may have been made only in the meantime.
+				// The grant that ANY_GRANT refers to may have been made only in the
+				// meantime.
 				this.ballots.giveBack(renewal.grant);
 			}
 			return renewed;
@@ -245,7 +246,10 @@ public final class RedlockLockStore implements LockStore {
 		this.end.run();
 	}
 
-	/** The renewal of a grant, with the time until which the grant lasts if the renewal succeeds. */
+	/**
+	 * The renewal of a grant, with the time until which the grant lasts if the renewal
+	 * succeeds.
+	 */
 	private record Renewal(RenewCommand command, Ballot grant, long until) {
 
 		private RenewCommand at(int store) {

@@ -1,10 +1,11 @@
 /**
- * Locks that are granted by a quorum of independent stores: the algorithm known as Redlock.
+ * Locks that are granted by a quorum of independent stores: the algorithm known as
+ * Redlock.
  * <ul>
  * <li>Exclusion: two majorities of the same stores have a store in common, which grants
  * the lock to only one of them.</li>
- * <li>Expiry: each store frees its part when the lease expires. A grant is valid for
- * the duration of the lease, counted from before the first store was asked.</li>
+ * <li>Expiry: each store frees its part when the lease expires. A grant is valid for the
+ * duration of the lease, counted from before the first store was asked.</li>
  * <li>Token: the largest token that a store of the majority returned, written back to a
  * majority unless all of them returned the same one. The next majority contains a store
  * that knows it, so tokens rise.</li>

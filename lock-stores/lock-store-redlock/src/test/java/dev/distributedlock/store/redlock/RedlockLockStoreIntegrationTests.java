@@ -177,7 +177,8 @@ class RedlockLockStoreIntegrationTests extends LockStoreContract
 		return new StoreView() {
 
 			/**
-			 * A lock is held if the three running servers have it, and for as long as all do.
+			 * A lock is held if the three running servers have it, and for as long as all
+			 * do.
 			 */
 			@Override
 			public Optional<Duration> remaining(LockKey key) {

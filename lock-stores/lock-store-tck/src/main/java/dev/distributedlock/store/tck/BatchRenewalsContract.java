@@ -89,7 +89,10 @@ public interface BatchRenewalsContract extends StoreSubject {
 		assertThat(renewed(List.of())).isEmpty();
 	}
 
-	/** Asserts the result of each stage. Reports only the first mismatch, instead of printing thousands. */
+	/**
+	 * Asserts the result of each stage. Reports only the first mismatch, instead of
+	 * printing thousands.
+	 */
 	private <T> void eachCompletesWith(String command, List<CompletionStage<T>> stages, Predicate<T> expected) {
 		for (int i = 0; i < stages.size(); i++) {
 			try {

@@ -23,12 +23,16 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that deadlocks between instances are resolved. The engine keeps its notes in the holder names, so a lock store passes if {@link LockStore#holder} returns the first 250
+ * Tests that deadlocks between instances are resolved. The engine keeps its notes in the
+ * holder names, so a lock store passes if {@link LockStore#holder} returns the first 250
  * characters of such a name unchanged.
  */
 public interface DeadlockContract extends StoreSubject {
 
-	/** Takes about two seconds, because a caller waits for one second before it looks for a deadlock. */
+	/**
+	 * Takes about two seconds, because a caller waits for one second before it looks for
+	 * a deadlock.
+	 */
 	@Test
 	@Tag("merge")
 	default void eachOfTwentyDeadlocksAtATimeHasOneVictim() {
@@ -91,7 +95,8 @@ public interface DeadlockContract extends StoreSubject {
 	}
 
 	/**
-	 * Waits for the lock of the next call, releases both, and returns whether it was a victim.
+	 * Waits for the lock of the next call, releases both, and returns whether it was a
+	 * victim.
 	 */
 	private CompletableFuture<Boolean> cross(DefaultLockRegistry instance, LockLease held, LockLease next) {
 		// On a loaded machine, the last cycle may have to wait for all others.

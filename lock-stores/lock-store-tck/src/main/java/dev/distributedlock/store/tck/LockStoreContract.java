@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that apply to every lock store. They run in real time, because the server's clock is
- * part of the test.
+ * Tests that apply to every lock store. They run in real time, because the server's clock
+ * is part of the test.
  */
 public abstract class LockStoreContract implements BatchRenewalsContract, OverloadContract {
 
@@ -347,7 +347,9 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 	}
 
 	/**
-	 * Returns whether one of several simultaneous attempts always acquires an available lock. In a lock store that decides by voting, it is possible that none of them gets enough votes.
+	 * Returns whether one of several simultaneous attempts always acquires an available
+	 * lock. In a lock store that decides by voting, it is possible that none of them gets
+	 * enough votes.
 	 * @return {@code true} if one attempt always succeeds
 	 */
 	protected boolean grantsAlwaysToOne() {

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The contract for lock stores on a replicated log. The log cannot be inspected without an
- * instance, so the state is read through another instance, which reads the whole log
+ * The contract for lock stores on a replicated log. The log cannot be inspected without
+ * an instance, so the state is read through another instance, which reads the whole log
  * itself.
  */
 @Internal

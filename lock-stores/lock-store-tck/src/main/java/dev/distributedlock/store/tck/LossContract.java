@@ -18,7 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public interface LossContract extends StoreSubject {
 
 	/**
-	 * Takes a lock away from its holder without using the lock store, as an operator would.
+	 * Takes a lock away from its holder without using the lock store, as an operator
+	 * would.
 	 * @param key the lock
 	 */
 	void evict(LockKey key);

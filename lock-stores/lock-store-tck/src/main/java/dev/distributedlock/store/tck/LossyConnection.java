@@ -3,8 +3,8 @@ package dev.distributedlock.store.tck;
 import java.util.function.Consumer;
 
 /**
- * A lock store whose replies can be lost, typically because its client connects through a TCP
- * proxy. The client should have the retry settings that it has in production.
+ * A lock store whose replies can be lost, typically because its client connects through a
+ * TCP proxy. The client should have the retry settings that it has in production.
  *
  * @param <S> the type of the lock store
  * @param store the lock store, which the test closes

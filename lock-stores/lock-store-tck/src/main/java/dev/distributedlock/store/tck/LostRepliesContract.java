@@ -18,7 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public interface LostRepliesContract extends StoreSubject {
 
 	/**
-	 * Opens another lock store on the same server, over a connection whose replies can be lost.
+	 * Opens another lock store on the same server, over a connection whose replies can be
+	 * lost.
 	 * @return the connection
 	 */
 	LossyConnection<LockStore> openLossyStore();

@@ -14,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that overload ends when the load ends. The engine limits the commands in flight,
- * so a lock store passes unless it hides its backlog, for example by failing commands early
- * and executing them anyway, or serves renewals last.
+ * so a lock store passes unless it hides its backlog, for example by failing commands
+ * early and executing them anyway, or serves renewals last.
  */
 public interface OverloadContract extends StoreSubject {
 

@@ -6,7 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Detects pauses of this process, which occur when it is suspended or the machine is busy. Tests exclude that time when they check an upper bound on a duration.
+ * Detects pauses of this process, which occur when it is suspended or the machine is
+ * busy. Tests exclude that time when they check an upper bound on a duration.
  */
 public final class Pauses {
 
@@ -51,7 +52,8 @@ public final class Pauses {
 	public Duration timeWithout(long start, long end) {
 		long time = end - start;
 		if (time > GAP) {
-			// A process that resumes after a pause may get here before the pause has been detected.
+			// A process that resumes after a pause may get here before the pause has been
+			// detected.
 			while (this.lastBeat - end < 0) {
 				Thread.onSpinWait();
 			}

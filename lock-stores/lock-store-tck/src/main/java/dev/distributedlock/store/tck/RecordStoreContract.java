@@ -41,7 +41,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * All tests for a {@link RecordStore}: its five operations, and the whole contract for locks built on it. Each test needs an empty namespace, such as a new prefix.
+ * All tests for a {@link RecordStore}: its five operations, and the whole contract for
+ * locks built on it. Each test needs an empty namespace, such as a new prefix.
  */
 @SuppressWarnings("NullAway.Init")
 public abstract class RecordStoreContract extends LockStoreContract implements SharedQueueContract,
@@ -70,7 +71,8 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 
 	/**
 	 * Creates a record store on the current test's data whose replies can be lost.
-	 * Override it for every client that connects over a network: the default skips the lost-reply test.
+	 * Override it for every client that connects over a network: the default skips the
+	 * lost-reply test.
 	 * @return the connection
 	 */
 	protected LossyConnection<RecordStore> openLossy() {
@@ -168,7 +170,10 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		isRefused(key, replaced, Stored.NONE);
 	}
 
-	/** Otherwise, tokens would decrease, and a late write would replace another owner's lock. */
+	/**
+	 * Otherwise, tokens would decrease, and a late write would replace another owner's
+	 * lock.
+	 */
 	@Test
 	void valueThatIsCreatedAgainIsAnotherOneWithALargerVersion() {
 		LockKey key = newKey();

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a lock store that grants a lock to several owners at a time: readers and permit holders. Where the limit does not matter, readers stand in for permit holders if the lock store does not support permits.
+ * Tests for a lock store that grants a lock to several owners at a time: readers and
+ * permit holders. Where the limit does not matter, readers stand in for permit holders if
+ * the lock store does not support permits.
  */
 public interface SharedGrantsContract extends StoreSubject {
 
@@ -263,7 +265,8 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns the limit to use for each owner so that the given number of owners can hold a lock together.
+	 * Returns the limit to use for each owner so that the given number of owners can hold
+	 * a lock together.
 	 * @param holders the number of holders
 	 * @return the limit
 	 */
@@ -272,7 +275,8 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns the limit of an owner that is denied while the given number of owners hold the lock.
+	 * Returns the limit of an owner that is denied while the given number of owners hold
+	 * the lock.
 	 * @param holders the number of holders
 	 * @return the limit
 	 */
@@ -295,7 +299,8 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	/**
-	 * Returns an attempt. Skips the test if it needs permits and the lock store does not support them.
+	 * Returns an attempt. Skips the test if it needs permits and the lock store does not
+	 * support them.
 	 * @param key the lock
 	 * @param maxHolders the limit of its owner
 	 * @param lease the lease

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the order of readers, writers and permit holders in a lock store's wait queue.
+ * Tests for the order of readers, writers and permit holders in a lock store's wait
+ * queue.
  */
 public interface SharedQueueContract extends SharedGrantsContract, WaitQueueContract {
 

@@ -41,7 +41,8 @@ public interface StoreProbeContract extends StoreSubject {
 	@Test
 	default void commandsFailWithoutBlockingTheCallerWhenTheStoreIsGone() {
 		try (LockStore store = unreachable()) {
-			// Loads the classes first, because class loading would distort the timing on a slow machine.
+			// Loads the classes first, because class loading would distort the timing on
+			// a slow machine.
 			await(store().release(newKey(), newOwner()));
 			await(store().renew(newKey(), newOwner(), LockStore.ANY_GRANT, LONG));
 			long start = System.nanoTime();

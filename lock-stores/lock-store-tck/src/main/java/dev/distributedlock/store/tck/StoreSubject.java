@@ -27,7 +27,8 @@ public interface StoreSubject {
 	Duration LONG = Duration.ofSeconds(60);
 
 	/**
-	 * Returns the lock store under test, which must be the same instance throughout a test.
+	 * Returns the lock store under test, which must be the same instance throughout a
+	 * test.
 	 * @return the lock store
 	 */
 	LockStore store();
@@ -54,7 +55,9 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Checks that enough time has passed for a short lease to have expired. This can happen between two commands on a loaded machine, and is then not a fault of the lock store.
+	 * Checks that enough time has passed for a short lease to have expired. This can
+	 * happen between two commands on a loaded machine, and is then not a fault of the
+	 * lock store.
 	 * @param askedAt the {@link System#nanoTime()} before the lease was requested
 	 */
 	default void shortLeaseMayHaveEnded(long askedAt) {
@@ -91,7 +94,8 @@ public interface StoreSubject {
 	}
 
 	/**
-	 * Waits up to {@link #patience()} for something that must happen soon. Polls frequently, because a contract waits about a hundred times.
+	 * Waits up to {@link #patience()} for something that must happen soon. Polls
+	 * frequently, because a contract waits about a hundred times.
 	 * @param condition what to wait for
 	 * @return the wait, to be given the condition
 	 */

@@ -28,7 +28,8 @@ public interface StoreView {
 	Optional<Duration> remaining(LockKey key);
 
 	/**
-	 * Returns everything that the lock store has written to the server, except what it is documented to keep.
+	 * Returns everything that the lock store has written to the server, except what it is
+	 * documented to keep.
 	 * @return the entry names, empty if nothing is held
 	 */
 	Set<String> entries();

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 public interface WaitQueueContract extends StoreSubject {
 
 	/**
-	 * Counts the messages that the server has sent since a fixed time, such as its startup.
+	 * Counts the messages that the server has sent since a fixed time, such as its
+	 * startup.
 	 * @return the number of messages, negative if they cannot be counted, for example
 	 * where waiters poll for their grants
 	 */
@@ -128,7 +129,8 @@ public interface WaitQueueContract extends StoreSubject {
 			// The server of this instance may see the release a moment later.
 			Acquired acquired = (Acquired) eventually("the grant").until(() -> await(otherInstance().acquire(waiter)),
 					Acquired.class::isInstance);
-			// An instance that polls for its grants may stop polling once it has the result.
+			// An instance that polls for its grants may stop polling once it has the
+			// result.
 			recorder.grants.stream()
 				.filter((grant) -> grant.owner().equals(waiter.owner()))
 				.forEach((grant) -> assertThat(grant.acquired()).isEqualTo(acquired));
@@ -386,7 +388,8 @@ public interface WaitQueueContract extends StoreSubject {
 		}
 
 		Grant awaitGrant(String owner, Duration patience) {
-			// Polls frequently, because the grant expires within seconds unless the test continues.
+			// Polls frequently, because the grant expires within seconds unless the test
+			// continues.
 			Awaitility.await("the grant")
 				.atMost(patience)
 				.pollInterval(Duration.ofMillis(20))

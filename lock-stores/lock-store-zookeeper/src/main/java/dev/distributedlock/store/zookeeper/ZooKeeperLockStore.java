@@ -6,9 +6,12 @@ import dev.distributedlock.store.record.RecordLockStore;
 import org.apache.curator.framework.CuratorFramework;
 
 /**
- * A lock store backed by ZooKeeper. See the package documentation for the data it writes and for its guarantees and limitations.
+ * A lock store backed by ZooKeeper. See the package documentation for the data it writes
+ * and for its guarantees and limitations.
  * <p>
- * Every command is sent once, regardless of the client's retry policy; retrying is up to the caller. {@linkplain #close() Closing} the store removes the entries of this instance, but does not close the client. Thread-safe.
+ * Every command is sent once, regardless of the client's retry policy; retrying is up to
+ * the caller. {@linkplain #close() Closing} the store removes the entries of this
+ * instance, but does not close the client. Thread-safe.
  */
 public final class ZooKeeperLockStore extends RecordLockStore {
 

@@ -7,8 +7,9 @@ import java.util.Objects;
  * Options for a {@link ZooKeeperLockStore}.
  *
  * @param root the parent of all nodes, relative to the client's namespace
- * @param tokenOffset an offset added to each fencing token, so that tokens keep increasing
- * after a migration from another store or a restore of the ensemble from a snapshot
+ * @param tokenOffset an offset added to each fencing token, so that tokens keep
+ * increasing after a migration from another store or a restore of the ensemble from a
+ * snapshot
  * @param commandTimeout how long to wait for a response
  */
 public record ZooKeeperLockStoreOptions(String root, long tokenOffset, Duration commandTimeout) {

@@ -27,7 +27,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs client commands as completion stages, without Curator's retries. A command for a node that does not exist completes with {@code null}.
+ * Runs client commands as completion stages, without Curator's retries. A command for a
+ * node that does not exist completes with {@code null}.
  */
 final class ZooKeeperNodes {
 

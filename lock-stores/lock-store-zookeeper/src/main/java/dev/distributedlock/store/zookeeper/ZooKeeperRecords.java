@@ -55,7 +55,9 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 		this.home = new ZooKeeperRoot(client, this.nodes, root);
 	}
 
-	/** {@inheritDoc} A rejected transaction does not return the value, so a read follows. */
+	/**
+	 * {@inheritDoc} A rejected transaction does not return the value, so a read follows.
+	 */
 	@Override
 	public CompletionStage<Outcome> swap(Swap swap) {
 		return swap(swap, Change.NONE);
@@ -204,7 +206,8 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 			if (this.swap.next() == null) {
 				return List.of(Op.delete(child, -1), Op.delete(this.node, writes));
 			}
-			// Also needed for a new node, because only this result contains the transaction id.
+			// Also needed for a new node, because only this result contains the
+			// transaction id.
 			Op set = Op.setData(this.node, (this.tag.get(0) + '\n' + this.swap.next()).getBytes(StandardCharsets.UTF_8),
 					writes);
 			return this.swap.seen().exists() ? List.of(Op.check(child, -1), set)

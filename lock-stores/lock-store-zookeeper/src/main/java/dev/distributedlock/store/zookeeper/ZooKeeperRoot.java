@@ -18,8 +18,8 @@ import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parent of all lock nodes. It is created through the client, with the ACL
- * that the client provides; all nodes below have the same ACL.
+ * The parent of all lock nodes. It is created through the client, with the ACL that the
+ * client provides; all nodes below have the same ACL.
  */
 final class ZooKeeperRoot {
 
@@ -108,8 +108,8 @@ final class ZooKeeperRoot {
 	}
 
 	/**
-	 * Rejects a standalone server if the client is configured with several servers, because each of
-	 * them would grant the same lock.
+	 * Rejects a standalone server if the client is configured with several servers,
+	 * because each of them would grant the same lock.
 	 */
 	private CompletionStage<?> requireEnsemble() {
 		String servers = this.client.getZookeeperClient().getCurrentConnectionString();
@@ -117,7 +117,9 @@ final class ZooKeeperRoot {
 			return CompletableFuture.completedStage(servers);
 		}
 		return this.nodes.namesNoMembers().thenAcceptBoth(write(), (noMembers, state) -> {
-			// A leader whose data dates from when it ran standalone reports no members either. However, each leader starts a new epoch, which is the upper half of a version.
+			// A leader whose data dates from when it ran standalone reports no members
+			// either. However, each leader starts a new epoch, which is the upper half of
+			// a version.
 			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
 				String reason = "A server of " + servers + " is standalone, and would grant locks that another one has "
 						+ "granted. Configure all of them as an ensemble, or connect to one only";

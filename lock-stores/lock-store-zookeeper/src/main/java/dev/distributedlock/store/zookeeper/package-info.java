@@ -1,14 +1,20 @@
 /**
- * Locks in ZooKeeper, using a {@code CuratorFramework} that can be shared with the application. Only Curator's connection is used, not its recipes or retries. The node
- * {@code <root>/locks/<key>} contains the {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while the lock is held or has waiters. Its child {@code room} is the
+ * Locks in ZooKeeper, using a {@code CuratorFramework} that can be shared with the
+ * application. Only Curator's connection is used, not its recipes or retries. The node
+ * {@code <root>/locks/<key>} contains the
+ * {@linkplain dev.distributedlock.store.record.RecordLockStore record} of a lock while
+ * the lock is held or has waiters. Its child {@code room} is the
  * {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room}.
  * <ul>
- * <li><b>Exclusion</b>: a transaction writes only if the node has not been recreated and still has the expected data version.</li>
- * <li><b>Expiry</b>: enforced by the application instances, as in all record stores. No node is ephemeral, so locks survive session expiration.</li>
- * <li><b>Token</b>: 1024 times the {@code zxid}, which increases across all nodes and across restarts.</li>
+ * <li><b>Exclusion</b>: a transaction writes only if the node has not been recreated and
+ * still has the expected data version.</li>
+ * <li><b>Expiry</b>: enforced by the application instances, as in all record stores. No
+ * node is ephemeral, so locks survive session expiration.</li>
+ * <li><b>Token</b>: 1024 times the {@code zxid}, which increases across all nodes and
+ * across restarts.</li>
  * </ul>
- * <b>Not guaranteed:</b> tokens decrease if the ensemble is restored from an old snapshot.
- * Set a token offset in that case.
+ * <b>Not guaranteed:</b> tokens decrease if the ensemble is restored from an old
+ * snapshot. Set a token offset in that case.
  */
 @NullMarked
 package dev.distributedlock.store.zookeeper;

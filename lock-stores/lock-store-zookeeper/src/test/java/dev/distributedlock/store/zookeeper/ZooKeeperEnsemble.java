@@ -42,7 +42,8 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 		for (int node = 0; node < SIZE; node++) {
 			Path data = Files.createDirectory(directory.resolve("data-" + node));
 			Files.writeString(data.resolve("myid"), Integer.toString(node));
-			// Sessions end up to a tick late. Followers abandon a leader that is paused for
+			// Sessions end up to a tick late. Followers abandon a leader that is paused
+			// for
 			// two seconds.
 			List<String> settings = new ArrayList<>(List.of("tickTime=500", "initLimit=40", "syncLimit=4",
 					"maxSessionTimeout=60000", "clientPortAddress=127.0.0.1", "clientPort=" + this.ports.get(node),

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Runs the store contract tests on an ensemble of three, with a client on each of two servers.
+ * Runs the store contract tests on an ensemble of three, with a client on each of two
+ * servers.
  */
 @Tag("proof")
 class ZooKeeperEnsembleIntegrationTests extends RecordStoreContract implements WaitingRoomContract {

@@ -25,7 +25,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the Cassandra lock store, enabled by {@code distributed-lock.store=cassandra}. Uses the application's {@link CqlSession},
+ * Auto-configuration for the Cassandra lock store, enabled by
+ * {@code distributed-lock.store=cassandra}. Uses the application's {@link CqlSession},
  * which Spring Boot creates from {@code spring.cassandra.*}.
  * <p>
  * The store is created when the registry requests it at startup.

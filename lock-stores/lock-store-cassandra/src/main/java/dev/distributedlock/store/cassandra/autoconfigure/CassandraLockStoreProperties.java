@@ -6,15 +6,20 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Cassandra lock store. The contact points and credentials are configured with {@code spring.cassandra.*}.
+ * Configuration properties for the Cassandra lock store. The contact points and
+ * credentials are configured with {@code spring.cassandra.*}.
  *
- * @param table name of the lock table, prefixed with its keyspace and '.' if that
- * differs from 'spring.cassandra.keyspace-name'
- * @param createTable whether to create the table if it does not exist. Intended only for tests and for getting started: Cassandra does not support concurrent creation by several instances.
+ * @param table name of the lock table, prefixed with its keyspace and '.' if that differs
+ * from 'spring.cassandra.keyspace-name'
+ * @param createTable whether to create the table if it does not exist. Intended only for
+ * tests and for getting started: Cassandra does not support concurrent creation by
+ * several instances.
  * @param localDatacenterOnly whether a quorum of the local data center is sufficient,
- * instead of a quorum across all data centers. This is faster, but provides no mutual exclusion with instances in other data centers. Must be the same for all instances.
- * @param failFast whether the application fails to start if the table cannot be used or a majority of the replicas does not respond. When disabled, the application starts and reports the store as
- * down, and locks work as soon as Cassandra is available.
+ * instead of a quorum across all data centers. This is faster, but provides no mutual
+ * exclusion with instances in other data centers. Must be the same for all instances.
+ * @param failFast whether the application fails to start if the table cannot be used or a
+ * majority of the replicas does not respond. When disabled, the application starts and
+ * reports the store as down, and locks work as soon as Cassandra is available.
  */
 @ConfigurationProperties("distributed-lock.cassandra")
 record CassandraLockStoreProperties(@DefaultValue(CassandraLockStoreOptions.DEFAULT_TABLE) String table,

@@ -29,8 +29,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Auto-configuration for the Consul lock store, enabled by {@code distributed-lock.store=consul}.
- * The store is created when the registry requests it at startup.
+ * Auto-configuration for the Consul lock store, enabled by
+ * {@code distributed-lock.store=consul}. The store is created when the registry requests
+ * it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
@@ -69,7 +70,8 @@ public final class ConsulLockStoreAutoConfiguration {
 	}
 
 	/**
-	 * The default agent may belong to a different cluster than the agent that Spring Cloud Consul uses.
+	 * The default agent may belong to a different cluster than the agent that Spring
+	 * Cloud Consul uses.
 	 */
 	private static void requireUrlBesideSpringCloud(Environment environment) {
 		Binder binder = Binder.get(environment);

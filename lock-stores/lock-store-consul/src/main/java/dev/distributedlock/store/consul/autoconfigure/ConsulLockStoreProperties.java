@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the agent
  * requires one, the client certificate
  * @param connectTimeout how long to wait for a response at startup
- * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or a restore from a snapshot
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing
+ * after a migration from another store or a restore from a snapshot
  * @param failFast whether the application fails to start if Consul cannot be used. When
  * disabled, locks work as soon as Consul is available.
  */

@@ -50,11 +50,13 @@ final class EtcdClients {
 			builder = Client.builder()
 				.endpoints(endpoints.toArray(String[]::new))
 				.connectTimeout(properties.connectTimeout())
-				// A dead connection causes locks to be lost. Without these settings, it is
+				// A dead connection causes locks to be lost. Without these settings, it
+				// is
 				// detected only after 40 seconds.
 				.keepaliveTime(KEEP_ALIVE)
 				.keepaliveTimeout(properties.connectTimeout())
-				// Makes a partitioned member reject commands, so that the client tries another one.
+				// Makes a partitioned member reject commands, so that the client tries
+				// another one.
 				.header("hasleader", "true")
 				.loadBalancerPolicy(ReconnectingBalancer.policy())
 				.interceptor(new Deadlines());

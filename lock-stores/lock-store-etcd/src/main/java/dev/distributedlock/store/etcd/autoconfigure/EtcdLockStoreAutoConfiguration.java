@@ -23,8 +23,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration for the etcd lock store, enabled by {@code distributed-lock.store=etcd}. Uses
- * the application's own jetcd {@link Client} if there is one. Otherwise, a dedicated client is created from {@code distributed-lock.etcd.*}.
+ * Auto-configuration for the etcd lock store, enabled by
+ * {@code distributed-lock.store=etcd}. Uses the application's own jetcd {@link Client} if
+ * there is one. Otherwise, a dedicated client is created from
+ * {@code distributed-lock.etcd.*}.
  * <p>
  * The client and the store are created when the registry requests them at startup.
  */

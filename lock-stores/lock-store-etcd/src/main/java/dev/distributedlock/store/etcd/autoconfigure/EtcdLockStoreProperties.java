@@ -20,8 +20,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param password password
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the
  * servers require one, the client certificate
- * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or after the cluster is restored from a snapshot
- * @param failFast whether the application fails to start if etcd cannot be used. When disabled, the application starts and reports the store as down, and locks work as soon as etcd is available.
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing
+ * after a migration from another store or after the cluster is restored from a snapshot
+ * @param failFast whether the application fails to start if etcd cannot be used. When
+ * disabled, the application starts and reports the store as down, and locks work as soon
+ * as etcd is available.
  */
 @ConfigurationProperties("distributed-lock.etcd")
 record EtcdLockStoreProperties(@DefaultValue("http://localhost:2379") List<String> endpoints,

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Distributes calls like {@code round_robin}, and opens new connections while none works.
- * The etcd servers may be unavailable for a long time, and gRPC retries a broken connection with a backoff of up to two minutes.
+ * The etcd servers may be unavailable for a long time, and gRPC retries a broken
+ * connection with a backoff of up to two minutes.
  */
 final class ReconnectingBalancer extends LoadBalancer {
 

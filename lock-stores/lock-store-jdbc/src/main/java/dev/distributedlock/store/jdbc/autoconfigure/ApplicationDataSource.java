@@ -72,7 +72,8 @@ public final class ApplicationDataSource {
 	}
 
 	/**
-	 * The JDBC, JPA and Hibernate transaction managers have no common type with this property.
+	 * The JDBC, JPA and Hibernate transaction managers have no common type with this
+	 * property.
 	 */
 	private static boolean hasTransactionManager(DataSource source, ListableBeanFactory beans) {
 		return BeanFactoryUtils.beansOfTypeIncludingAncestors(beans, PlatformTransactionManager.class)
@@ -124,8 +125,8 @@ public final class ApplicationDataSource {
 	}
 
 	/**
-	 * Uses a data source as the store's threads would. A routing data source is used
-	 * on a new thread, as this one may have a tenant that differs between instances.
+	 * Uses a data source as the store's threads would. A routing data source is used on a
+	 * new thread, as this one may have a tenant that differs between instances.
 	 * @throws ExecutionException if the work failed or took too long
 	 */
 	static <T> T withoutTenant(DataSource source, Callable<T> work) throws ExecutionException {

@@ -35,9 +35,9 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.util.StringUtils;
 
 /**
- * Auto-configuration for the JDBC lock store. Uses the database of the
- * application's {@link DataSource}, but separate connections that are opened only for
- * locks, unless {@code distributed-lock.jdbc.url} is set.
+ * Auto-configuration for the JDBC lock store. Uses the database of the application's
+ * {@link DataSource}, but separate connections that are opened only for locks, unless
+ * {@code distributed-lock.jdbc.url} is set.
  * <p>
  * The store is created when the registry requests it at startup, after Flyway, Liquibase
  * and the application's SQL scripts have run.
@@ -147,7 +147,8 @@ public final class JdbcLockStoreAutoConfiguration {
 		DatabaseDriver driver = DatabaseDriver.fromJdbcUrl(dataSource.url());
 		return switch (driver) {
 			case POSTGRESQL, MYSQL, MARIADB, H2, SQLSERVER, ORACLE -> driver.getId();
-			// The dialect is then detected from the connection, for example behind a wrapper.
+			// The dialect is then detected from the connection, for example behind a
+			// wrapper.
 			default -> null;
 		};
 	}

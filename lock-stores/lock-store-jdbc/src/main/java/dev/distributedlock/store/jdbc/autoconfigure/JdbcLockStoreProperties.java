@@ -14,24 +14,27 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 
 /**
- * Configuration properties for the JDBC lock store. By default, locks are stored in the database of the application's data source.
+ * Configuration properties for the JDBC lock store. By default, locks are stored in the
+ * database of the application's data source.
  *
  * @param failFast whether the application fails to start if the database cannot be used.
- * When disabled, it starts and reports the store as down, and locks work as soon as the database is available.
+ * When disabled, it starts and reports the store as down, and locks work as soon as the
+ * database is available.
  * @param dataSource name of the DataSource bean, for an application that has several
  * @param url JDBC URL of a separate database for the store, or of the database of an
  * application that has no DataSource bean, for example because it uses R2DBC
  * @param username login username for that URL
  * @param password login password for that URL
  * @param connections source of the store's connections
- * @param schema database schema for all of the library's tables (in MySQL and MariaDB, the
- * database). Defaults to the connection's schema.
+ * @param schema database schema for all of the library's tables (in MySQL and MariaDB,
+ * the database). Defaults to the connection's schema.
  * @param table name of the lock table. A schema in this name takes precedence.
  * @param initializeSchema whether the lock table is created at startup: never, in
  * embedded databases only, or always
  * @param dialect type of the database: postgresql, mysql, mariadb, h2, sqlserver or
  * oracle. Detected from the database if not set.
- * @param workers maximum number of commands that run at the same time, each on its own connection
+ * @param workers maximum number of commands that run at the same time, each on its own
+ * connection
  * @param pollInterval interval between polls for new grants, in databases that cannot
  * send notifications between instances
  * @param notifications whether instances notify each other of grants through the
@@ -78,8 +81,7 @@ public record JdbcLockStoreProperties(@DefaultValue("true") boolean failFast, @N
 
 		/**
 		 * The store opens its own connections in the same way as the application's pool,
-		 * so that an exhausted pool cannot delay a
-		 * release.
+		 * so that an exhausted pool cannot delay a release.
 		 */
 		OWN,
 

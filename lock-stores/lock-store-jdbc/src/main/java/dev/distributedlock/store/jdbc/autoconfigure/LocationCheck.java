@@ -17,8 +17,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * Checks at startup that locks are stored with the application's data. The store
- * copies the settings of the application's data source, and cannot know all of them.
+ * Checks at startup that locks are stored with the application's data. The store copies
+ * the settings of the application's data source, and cannot know all of them.
  *
  * @param connections the store's connections
  * @param table the lock table
@@ -29,7 +29,10 @@ record LocationCheck(LockDataSource connections, String table, boolean failFast,
 
 	private static final Logger logger = LoggerFactory.getLogger(LocationCheck.class);
 
-	/** If one of these properties is set, the data is in a schema that the connections do not know about. */
+	/**
+	 * If one of these properties is set, the data is in a schema that the connections do
+	 * not know about.
+	 */
 	private static final List<String> SCHEMA_PROPERTIES = List.of("spring.jpa.properties.hibernate.default_schema",
 			"spring.flyway.default-schema", "spring.flyway.schemas", "spring.flyway.schemas[0]",
 			"spring.liquibase.default-schema");

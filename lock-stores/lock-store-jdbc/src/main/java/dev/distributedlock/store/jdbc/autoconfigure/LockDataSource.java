@@ -148,7 +148,8 @@ final class LockDataSource {
 	}
 
 	/**
-	 * Returns the data source whose database is used, or {@code null} if locks have their own URL.
+	 * Returns the data source whose database is used, or {@code null} if locks have their
+	 * own URL.
 	 */
 	@Nullable DataSource application() {
 		return this.application;
@@ -283,7 +284,10 @@ final class LockDataSource {
 	/** Connects as the pool does. Loaded only if Hikari is present. */
 	private record Hikari(HikariDataSource pool) implements Opener {
 
-		/** Credentials providers were added in HikariCP 7, and Spring Boot 3.5 uses version 6. */
+		/**
+		 * Credentials providers were added in HikariCP 7, and Spring Boot 3.5 uses
+		 * version 6.
+		 */
 		private static final boolean CREDENTIALS_PROVIDERS = ClassUtils.hasMethod(HikariDataSource.class,
 				"getCredentialsProvider");
 

@@ -46,8 +46,10 @@ final class KafkaDiagnosis {
 	}
 
 	static StoreStartupException otherCluster(String locks, String application) {
-		return new StoreStartupException("Distributed locks would be stored in Kafka at " + locks
-				+ ", the address of the KafkaAdmin bean, but the application produces or consumes at " + application + ".",
+		return new StoreStartupException(
+				"Distributed locks would be stored in Kafka at " + locks
+						+ ", the address of the KafkaAdmin bean, but the application produces or consumes at "
+						+ application + ".",
 				"Set 'spring.kafka.bootstrap-servers' to the application's brokers. Or name the brokers for locks, with "
 						+ "'distributed-lock.kafka.properties.bootstrap.servers' to keep the other settings of the "
 						+ "KafkaAdmin, or with 'distributed-lock.kafka.bootstrap-servers' to use none of them.",

@@ -28,10 +28,10 @@ import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.ProducerFactory;
 
 /**
- * Auto-configuration for the Kafka lock store, enabled by {@code distributed-lock.store=kafka}. The
- * store has its own clients. They are created from the properties of the application's
- * {@link KafkaAdmin}, that is {@code spring.kafka.*}, or from
- * {@code distributed-lock.kafka.*} alone.
+ * Auto-configuration for the Kafka lock store, enabled by
+ * {@code distributed-lock.store=kafka}. The store has its own clients. They are created
+ * from the properties of the application's {@link KafkaAdmin}, that is
+ * {@code spring.kafka.*}, or from {@code distributed-lock.kafka.*} alone.
  * <p>
  * The store is created when the registry requests it at startup.
  */

@@ -7,11 +7,11 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Kafka lock store. The broker addresses and credentials are taken from {@code spring.kafka.*}, unless bootstrap servers are set
- * here.
+ * Configuration properties for the Kafka lock store. The broker addresses and credentials
+ * are taken from {@code spring.kafka.*}, unless bootstrap servers are set here.
  *
- * @param bootstrapServers initial brokers, if locks are stored in a different Kafka cluster than the
- * one in 'spring.kafka'. If set, nothing is taken from 'spring.kafka'.
+ * @param bootstrapServers initial brokers, if locks are stored in a different Kafka
+ * cluster than the one in 'spring.kafka'. If set, nothing is taken from 'spring.kafka'.
  * @param properties additional client properties, such as 'security.protocol'. Properties
  * that the locks depend on cannot be changed.
  * @param topic topic that contains the log of all locks. A second topic has the same name
@@ -19,8 +19,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param partitions number of partitions in the topic. Must be the same in all instances
  * and must not change while the topic exists.
  * @param createTopics whether to create topics that do not exist
- * @param replicationFactor number of replicas for created topics. With more than one replica, at least two must be in sync.
- * @param failFast whether the application fails to start if Kafka cannot be used. When disabled, the application starts and reports the store as down, and locks work as soon as Kafka is available.
+ * @param replicationFactor number of replicas for created topics. With more than one
+ * replica, at least two must be in sync.
+ * @param failFast whether the application fails to start if Kafka cannot be used. When
+ * disabled, the application starts and reports the store as down, and locks work as soon
+ * as Kafka is available.
  */
 @ConfigurationProperties("distributed-lock.kafka")
 record KafkaLockStoreProperties(@DefaultValue List<String> bootstrapServers,

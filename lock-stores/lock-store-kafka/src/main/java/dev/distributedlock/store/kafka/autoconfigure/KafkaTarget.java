@@ -16,7 +16,8 @@ import org.apache.kafka.clients.CommonClientConfigs;
 record KafkaTarget(Map<String, Object> clients) {
 
 	/**
-	 * The addresses that Spring Boot assigns to factories that the application does not configure.
+	 * The addresses that Spring Boot assigns to factories that the application does not
+	 * configure.
 	 */
 	private static final Set<String> UNCONFIGURED = Set.of("localhost:9092");
 
@@ -32,7 +33,8 @@ record KafkaTarget(Map<String, Object> clients) {
 	}
 
 	/**
-	 * Fails unless one of the application's clients has a broker in common with this target.
+	 * Fails unless one of the application's clients has a broker in common with this
+	 * target.
 	 */
 	void requireSameCluster(KafkaTarget application) {
 		Set<String> brokers = application.brokers();

@@ -25,7 +25,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * How the application reaches its API server: through the configured properties, falling back to the pod's in-cluster configuration.
+ * How the application reaches its API server: through the configured properties, falling
+ * back to the pod's in-cluster configuration.
  *
  * @param properties the properties
  * @param environment provides the pod's environment variables
@@ -119,7 +120,8 @@ record ClusterAccess(KubernetesLockStoreProperties properties, Environment envir
 	}
 
 	/**
-	 * A configured address may belong to another cluster. It receives the pod's token only if its certificate is verified against the CA of the pod's own cluster.
+	 * A configured address may belong to another cluster. It receives the pod's token
+	 * only if its certificate is verified against the CA of the pod's own cluster.
 	 */
 	private boolean usesServiceAccount() {
 		if (!StringUtils.hasText(this.properties.url())) {

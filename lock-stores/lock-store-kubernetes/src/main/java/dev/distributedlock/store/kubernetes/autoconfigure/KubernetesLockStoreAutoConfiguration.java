@@ -26,7 +26,8 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration for the Kubernetes lock store, enabled by {@code distributed-lock.store=kubernetes}. The store is created when the registry
+ * Auto-configuration for the Kubernetes lock store, enabled by
+ * {@code distributed-lock.store=kubernetes}. The store is created when the registry
  * requests it at startup.
  */
 @AutoConfiguration(afterName = "org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration",

@@ -9,7 +9,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Kubernetes lock store. None of them is required inside a pod.
+ * Configuration properties for the Kubernetes lock store. None of them is required inside
+ * a pod.
  *
  * @param url address of the API server. Defaults to the one that Kubernetes passes to a
  * pod in KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT.
@@ -21,7 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param serviceAccountDirectory directory in which Kubernetes mounts the files 'token',
  * 'ca.crt' and 'namespace'
  * @param connectTimeout how long to wait for a response at startup
- * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or cluster, or a restore from a snapshot
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing
+ * after a migration from another store or cluster, or a restore from a snapshot
  * @param failFast whether the application fails to start if the API server cannot be
  * used. When disabled, locks work as soon as the API server is available.
  */

@@ -36,7 +36,8 @@ record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 	/**
 	 * Finds the database in the application's beans.
 	 * @param beans the beans
-	 * @param configured the database for locks, which overrides the one that the beans use
+	 * @param configured the database for locks, which overrides the one that the beans
+	 * use
 	 */
 	static ApplicationDatabase find(ConfigurableBeanFactory beans, @Nullable String configured) {
 		ClassLoader classes = beans.getBeanClassLoader();

@@ -65,7 +65,9 @@ record BlockingClient(MongoClient client) implements ApplicationClient {
 	/** Loaded only if Spring Data is present. */
 	private static final class SpringData {
 
-		/** A template takes precedence: it may use a factory other than the factory bean. */
+		/**
+		 * A template takes precedence: it may use a factory other than the factory bean.
+		 */
 		static List<ApplicationDatabase> databases(BeanFactory beans) {
 			List<ApplicationDatabase> found = new ArrayList<>();
 			for (MongoTemplate template : SpringDataBeans.candidates(beans, MongoTemplate.class)) {

@@ -11,8 +11,8 @@ import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.store.mongodb.MongoLockStore;
 
 /**
- * Creates a client with the same settings as the application's client, so that renewals do not
- * wait for a connection while slow queries occupy the application's pool.
+ * Creates a client with the same settings as the application's client, so that renewals
+ * do not wait for a connection while slow queries occupy the application's pool.
  */
 final class MongoClientForLocks {
 

@@ -23,8 +23,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the MongoDB lock store, enabled by {@code distributed-lock.store=mongodb}.
- * Uses a dedicated client with the same settings as the application's client, and the application's database.
+ * Auto-configuration for the MongoDB lock store, enabled by
+ * {@code distributed-lock.store=mongodb}. Uses a dedicated client with the same settings
+ * as the application's client, and the application's database.
  * <p>
  * The client and the store are created when the registry requests them at startup.
  */

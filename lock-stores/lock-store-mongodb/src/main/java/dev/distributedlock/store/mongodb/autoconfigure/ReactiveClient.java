@@ -72,7 +72,9 @@ record ReactiveClient(MongoClient client) implements ApplicationClient {
 	/** Loaded only if Spring Data is present. */
 	private static final class SpringData {
 
-		/** A template takes precedence: it may use a factory other than the factory bean. */
+		/**
+		 * A template takes precedence: it may use a factory other than the factory bean.
+		 */
 		static List<ApplicationDatabase> databases(BeanFactory beans) {
 			List<ApplicationDatabase> found = new ArrayList<>();
 			for (ReactiveMongoTemplate template : SpringDataBeans.candidates(beans, ReactiveMongoTemplate.class)) {

@@ -31,8 +31,8 @@ final class SpringDataBeans {
 	}
 
 	/**
-	 * Returns whether a bean chooses its database in application code. It may
-	 * then depend on the tenant of the calling thread, and so differ between instances.
+	 * Returns whether a bean chooses its database in application code. It may then depend
+	 * on the tenant of the calling thread, and so differ between instances.
 	 */
 	static boolean choosesDatabase(Object bean) {
 		return overrides(bean, DATABASE_METHODS);

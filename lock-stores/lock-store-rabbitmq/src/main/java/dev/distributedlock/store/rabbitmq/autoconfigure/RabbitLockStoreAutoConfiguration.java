@@ -30,7 +30,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Auto-configuration for the RabbitMQ lock store, enabled by {@code distributed-lock.store=rabbitmq}. The store has its own connections. They are
+ * Auto-configuration for the RabbitMQ lock store, enabled by
+ * {@code distributed-lock.store=rabbitmq}. The store has its own connections. They are
  * created by the application's {@link EnvironmentBuilder} if there is one, or else from
  * {@code spring.rabbitmq.stream.*} and the application's AMQP connection factory.
  * <p>
@@ -92,7 +93,10 @@ public final class RabbitLockStoreAutoConfiguration {
 		return !clients.isEmpty() && clients.stream().allMatch((client) -> lacksStream(client, stream));
 	}
 
-	/** The application's stream client does not expose its settings, so it is queried for the stream. */
+	/**
+	 * The application's stream client does not expose its settings, so it is queried for
+	 * the stream.
+	 */
 	private static boolean lacksStream(com.rabbitmq.stream.Environment application, String stream) {
 		try {
 			return !application.streamExists(stream);

@@ -16,7 +16,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param stream stream that contains the log of all locks. A second stream has the same
  * name with the suffix '-snapshots'.
  * @param createStreams whether to create streams that do not exist
- * @param failFast whether the application fails to start if RabbitMQ cannot be used. When disabled, the application starts and reports the store as down, and locks work as soon as RabbitMQ is available.
+ * @param failFast whether the application fails to start if RabbitMQ cannot be used. When
+ * disabled, the application starts and reports the store as down, and locks work as soon
+ * as RabbitMQ is available.
  */
 @ConfigurationProperties("distributed-lock.rabbitmq")
 record RabbitLockStoreProperties(@DefaultValue List<String> uris, @DefaultValue("distributed-locks") String stream,

@@ -28,8 +28,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the Raft lock store, enabled by {@code distributed-lock.store=raft}. Uses
- * the application's own {@link RaftLockStoreOptions}, or else options created from
+ * Auto-configuration for the Raft lock store, enabled by
+ * {@code distributed-lock.store=raft}. Uses the application's own
+ * {@link RaftLockStoreOptions}, or else options created from
  * {@code distributed-lock.raft.*}.
  * <p>
  * The store is created when the registry requests it at startup.

@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Raft lock store, which consists of the instances of the
- * application itself.
+ * Configuration properties for the Raft lock store, which consists of the instances of
+ * the application itself.
  *
  * @param id id of this instance among the peers. Must not change while its storage
  * exists.
@@ -19,18 +19,22 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * and must not change while their storage exists.
  * @param storageDir directory for this instance's lock log. Must survive restarts and
  * must not be shared.
- * @param voters number of voting instances, taken from the start of the list. The others only replicate the log.
- * @param bindAddress address to listen on. Defaults to all addresses of this machine if an SSL bundle is set, and to the loopback interface otherwise.
- * @param electionTimeout how long the leader may be unresponsive before a new one is elected.
- * A leader change takes up to twice as long.
+ * @param voters number of voting instances, taken from the start of the list. The others
+ * only replicate the log.
+ * @param bindAddress address to listen on. Defaults to all addresses of this machine if
+ * an SSL bundle is set, and to the loopback interface otherwise.
+ * @param electionTimeout how long the leader may be unresponsive before a new one is
+ * elected. A leader change takes up to twice as long.
  * @param sslBundle name of the SSL bundle with the certificate of this instance, which
  * must name its host, and the trusted certificates of the others. If not set, connections
  * are unencrypted and open to anyone who can reach the port.
  * @param volatileStorage whether the storage may be in memory, or in a container without
- * a volume. For tests only: if instances lose entries that they have confirmed, a lock can be
- * granted twice.
- * @param failFast whether the application fails to start if a majority of the instances cannot be reached. When disabled, the application starts and reports the store as down, and locks work
- * as soon as enough other instances have started. Configuration errors always fail startup.
+ * a volume. For tests only: if instances lose entries that they have confirmed, a lock
+ * can be granted twice.
+ * @param failFast whether the application fails to start if a majority of the instances
+ * cannot be reached. When disabled, the application starts and reports the store as down,
+ * and locks work as soon as enough other instances have started. Configuration errors
+ * always fail startup.
  */
 @ConfigurationProperties("distributed-lock.raft")
 record RaftLockStoreProperties(@Nullable String id, @DefaultValue List<String> peers, @Nullable Path storageDir,

@@ -99,7 +99,9 @@ final class ApplicationFactory implements ApplicationClient {
 		return null;
 	}
 
-	/** Returns a setting that cannot be passed to Redisson, {@code null} if there is none. */
+	/**
+	 * Returns a setting that cannot be passed to Redisson, {@code null} if there is none.
+	 */
 	@Nullable String obstacleToRedisson() {
 		return isLettuce() ? LettuceTargetFactory.obstacleToRedisson(lettuce()) : null;
 	}

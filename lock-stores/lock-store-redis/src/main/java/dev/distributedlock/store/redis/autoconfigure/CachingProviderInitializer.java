@@ -15,8 +15,9 @@ import org.springframework.util.ClassUtils;
  * Hides the JCache provider in Redisson's jar, so that the application keeps its caches.
  * Spring Boot and Hibernate use a provider if it is the only one.
  * <p>
- * An application that uses this provider keeps it. That is assumed if it has Redisson's own starter, has a configuration file for these caches, or requests JCache and has no other provider. A
- * provider that is requested by its name need not be visible.
+ * An application that uses this provider keeps it. That is assumed if it has Redisson's
+ * own starter, has a configuration file for these caches, or requests JCache and has no
+ * other provider. A provider that is requested by its name need not be visible.
  */
 final class CachingProviderInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 

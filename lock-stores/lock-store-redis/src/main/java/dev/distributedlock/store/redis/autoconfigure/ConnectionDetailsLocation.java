@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 
 /**
- * Reads the location of Redis from Spring Boot's Redis module, which an application
- * may lack.
+ * Reads the location of Redis from Spring Boot's Redis module, which an application may
+ * lack.
  */
 final class ConnectionDetailsLocation {
 

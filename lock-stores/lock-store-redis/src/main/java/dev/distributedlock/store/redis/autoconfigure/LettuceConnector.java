@@ -132,7 +132,9 @@ final class LettuceConnector {
 	}
 
 	/**
-	 * Lettuce 7 detects dead connections within a minute by default. Lettuce 6 has no keep-alive by default. Enabling it in Lettuce 7 would select the operating system's keep-alive, which only starts after two hours.
+	 * Lettuce 7 detects dead connections within a minute by default. Lettuce 6 has no
+	 * keep-alive by default. Enabling it in Lettuce 7 would select the operating system's
+	 * keep-alive, which only starts after two hours.
 	 */
 	static SocketOptions sockets(SocketOptions application, Duration connectTimeout) {
 		SocketOptions.Builder sockets = SocketOptions.builder()

@@ -53,8 +53,8 @@ final class LettuceTargetFactory {
 	}
 
 	/**
-	 * The factory's getters return a default configuration for localhost if the
-	 * factory was created with another kind of configuration, or from a URL.
+	 * The factory's getters return a default configuration for localhost if the factory
+	 * was created with another kind of configuration, or from a URL.
 	 */
 	static RedisConfiguration configuration(LettuceConnectionFactory factory) {
 		Field field = ConfigurationField.find();
@@ -67,7 +67,9 @@ final class LettuceTargetFactory {
 				"Define a LettuceLockStore bean.", null);
 	}
 
-	/** Returns a setting that cannot be passed to Redisson, {@code null} if there is none. */
+	/**
+	 * Returns a setting that cannot be passed to Redisson, {@code null} if there is none.
+	 */
 	static @Nullable String obstacleToRedisson(LettuceConnectionFactory factory) {
 		LettuceClientConfiguration client = factory.getClientConfiguration();
 		if (client.getRedisCredentialsProviderFactory().isPresent()) {
@@ -183,7 +185,9 @@ final class LettuceTargetFactory {
 		return (username != null) ? builder.withAuthentication(username, password) : builder.withPassword(password);
 	}
 
-	/** The field that holds the configuration, which must be registered for native images. */
+	/**
+	 * The field that holds the configuration, which must be registered for native images.
+	 */
 	static final class ConfigurationField implements RuntimeHintsRegistrar {
 
 		private static @Nullable Field find() {

@@ -11,7 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies at startup that the locks are stored with the application's data: writes a key through the lock client, and deletes it through the application's own client.
+ * Verifies at startup that the locks are stored with the application's data: writes a key
+ * through the lock client, and deletes it through the application's own client.
  */
 final class LocationCheck {
 
@@ -32,8 +33,8 @@ final class LocationCheck {
 	 * Runs the check. If it cannot run, that is logged.
 	 * @param locks the lock client
 	 * @param failFast whether to wait for the result; if not, a mismatch is only logged
-	 * @throws StoreStartupException if one of the application's clients uses another server or
-	 * database
+	 * @throws StoreStartupException if one of the application's clients uses another
+	 * server or database
 	 */
 	static void run(LockRedisClient locks, boolean failFast) {
 		for (ApplicationClient peer : locks.origin().peers()) {

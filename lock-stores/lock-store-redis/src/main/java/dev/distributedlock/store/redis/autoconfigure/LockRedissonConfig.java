@@ -23,7 +23,9 @@ import org.redisson.config.SingleServerConfig;
 import org.redisson.config.SubscriptionMode;
 
 /**
- * The configuration of a Redisson client that is used only for locks. It copies the servers, credentials, TLS settings and key name mapping from another configuration, which is not modified, and has a few connections and threads of its own.
+ * The configuration of a Redisson client that is used only for locks. It copies the
+ * servers, credentials, TLS settings and key name mapping from another configuration,
+ * which is not modified, and has a few connections and threads of its own.
  */
 final class LockRedissonConfig extends Config {
 
@@ -51,7 +53,9 @@ final class LockRedissonConfig extends Config {
 		BaseConfig<?> servers = servers();
 		servers.setTimeout(Math.toIntExact(commandTimeout.toMillis()));
 		servers.setConnectTimeout(Math.toIntExact(properties.connectTimeout().toMillis()));
-		// Redisson's pool keeps handing out an unresponsive connection until its ping fails, which by default takes longer than a lease. A ping must be given as much time as a command.
+		// Redisson's pool keeps handing out an unresponsive connection until its ping
+		// fails, which by default takes longer than a lease. A ping must be given as much
+		// time as a command.
 		servers
 			.setPingConnectionInterval(Math.max(MIN_PING_MILLIS, servers.getTimeout() + waitForReplicas(properties)));
 		servers.setRetryAttempts(0);

@@ -16,8 +16,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Closes the connections for locks while the context is stopped, as a JVM checkpoint requires. They stay open while a lock is held or awaited, and are reopened by
- * the next command.
+ * Closes the connections for locks while the context is stopped, as a JVM checkpoint
+ * requires. They stay open while a lock is held or awaited, and are reopened by the next
+ * command.
  */
 final class RedisClientLifecycle implements SmartLifecycle {
 

@@ -73,7 +73,8 @@ record RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable Lett
 	}
 
 	/**
-	 * With one server, an uncontended lock is faster through Lettuce. With several, Redisson is preferred, unless the factory's settings cannot be passed to it.
+	 * With one server, an uncontended lock is faster through Lettuce. With several,
+	 * Redisson is preferred, unless the factory's settings cannot be passed to it.
 	 */
 	private boolean suitsLettuce(ApplicationFactory factory) {
 		if (!factory.isLettuce() || this.properties.replicas() != 0) {

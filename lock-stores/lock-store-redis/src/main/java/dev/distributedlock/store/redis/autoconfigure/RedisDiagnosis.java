@@ -15,7 +15,8 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Describes why Redis cannot be used. Redisson's messages are not included, because they may contain command arguments.
+ * Describes why Redis cannot be used. Redisson's messages are not included, because they
+ * may contain command arguments.
  */
 final class RedisDiagnosis {
 
@@ -117,8 +118,8 @@ final class RedisDiagnosis {
 	}
 
 	/**
-	 * Describes the failure to create one of the application's clients. Such a client connects
-	 * on creation.
+	 * Describes the failure to create one of the application's clients. Such a client
+	 * connects on creation.
 	 */
 	static FailureAnalysis clientFailed(Throwable failure) {
 		Finding finding = finding(failure);

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * The Redis address and credentials, independent of the client and of the configuration source.
+ * The Redis address and credentials, independent of the client and of the configuration
+ * source.
  *
  * @param servers the servers
  * @param login the login to the servers

@@ -19,7 +19,10 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /**
- * The Redis location from Spring Boot's properties, for applications without the {@code spring-boot-data-redis} module, which normally reads them. The properties have the same meaning here.
+ * The Redis location from Spring Boot's properties, for applications without the
+ * {@code spring-boot-data-redis} module, which normally reads them. The properties have
+ * the same meaning here.
+ *
  * @param url connection URL. Overrides host, port, username, password, and database.
  * Example: redis://user:password@example.com:6379/8
  * @param host Redis server host

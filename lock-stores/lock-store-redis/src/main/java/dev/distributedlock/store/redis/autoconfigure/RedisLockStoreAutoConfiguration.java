@@ -30,12 +30,12 @@ import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
- * Auto-configuration for the Redis lock store. Creates a small dedicated client for locks, with
- * the connection settings of the application's own client, and verifies that both reach
- * the same server and database.
+ * Auto-configuration for the Redis lock store. Creates a small dedicated client for
+ * locks, with the connection settings of the application's own client, and verifies that
+ * both reach the same server and database.
  * <p>
- * The client and the store are created when the registry requests them at startup. A test that
- * replaces the registry therefore needs no server.
+ * The client and the store are created when the registry requests them at startup. A test
+ * that replaces the registry therefore needs no server.
  */
 @AutoConfiguration(after = LettuceLockStoreAutoConfiguration.class,
 		afterName = { "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",

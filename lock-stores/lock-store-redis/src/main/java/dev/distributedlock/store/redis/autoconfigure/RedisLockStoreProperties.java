@@ -8,27 +8,30 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * Configuration properties for the Redis lock store. By default, locks are stored on the server
- * that the application's own client uses. The connection and thread properties
+ * Configuration properties for the Redis lock store. By default, locks are stored on the
+ * server that the application's own client uses. The connection and thread properties
  * apply to the client that is created for locks.
  *
  * @param client client library: redisson or lettuce. If not set, Lettuce is used if
  * Redisson is absent, or if the application connects through Lettuce to one server or
  * with settings that cannot be passed to Redisson. If the application has both a
- * RedissonClient and a connection factory, also selects the one whose server stores the locks.
+ * RedissonClient and a connection factory, also selects the one whose server stores the
+ * locks.
  * @param url URL of a separate server for locks, instead of the server that the
  * application uses. Example: redis://user:password@example.com:6379/8
  * @param failFast whether the application fails to start if Redis cannot be used. When
- * disabled, it starts and reports the store as down, and locks work as soon as Redis is available.
+ * disabled, it starts and reports the store as down, and locks work as soon as Redis is
+ * available.
  * @param connectTimeout how long to wait for a connection to Redis
  * @param replicas number of replicas that must have a lock before it counts as held, so
- * that a failover to one of them does not lose it. Two simultaneous holders are ruled out only if this is the total number of replicas. Must be the same for all instances; requires Redisson.
+ * that a failover to one of them does not lose it. Two simultaneous holders are ruled out
+ * only if this is the total number of replicas. Must be the same for all instances;
+ * requires Redisson.
  * @param threads number of threads that deliver lock release notifications
  * @param nettyThreads number of threads that serve the connections to Redis
- * @param connectionPoolSize maximum number of command connections to each Redis
- * master
- * @param connectionMinimumIdleSize minimum number of open command connections to
- * each Redis master
+ * @param connectionPoolSize maximum number of command connections to each Redis master
+ * @param connectionMinimumIdleSize minimum number of open command connections to each
+ * Redis master
  */
 @ConfigurationProperties("distributed-lock.redis")
 record RedisLockStoreProperties(@Nullable Client client, @Nullable String url, @DefaultValue("true") boolean failFast,

@@ -12,8 +12,8 @@ import org.springframework.core.annotation.Order;
 
 /**
  * Reports why a Redisson client defined by the application or another starter could not
- * be created, and reports incompatible Redisson versions. Redisson may also be absent, so its
- * exceptions are matched by name.
+ * be created, and reports incompatible Redisson versions. Redisson may also be absent, so
+ * its exceptions are matched by name.
  */
 // Before Spring Boot's analyzers, one of which reports every missing method.
 @Order(Ordered.HIGHEST_PRECEDENCE)

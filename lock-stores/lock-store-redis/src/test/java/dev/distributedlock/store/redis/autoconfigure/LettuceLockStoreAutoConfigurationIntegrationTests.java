@@ -253,7 +253,8 @@ class LettuceLockStoreAutoConfigurationIntegrationTests {
 					"spring.data.redis.password=s3cret")
 			.run((context) -> {
 				assertThat(context).hasFailed();
-				// If Lettuce closes the connection first, it does not report the server's response (WRONGPASS).
+				// If Lettuce closes the connection first, it does not report the server's
+				// response (WRONGPASS).
 				assertThat(context.getStartupFailure()).hasStackTraceContaining("logging in as 'nobody'")
 					.satisfies((failure) -> assertThat(failure.toString()).doesNotContain("s3cret"))
 					.rootCause()

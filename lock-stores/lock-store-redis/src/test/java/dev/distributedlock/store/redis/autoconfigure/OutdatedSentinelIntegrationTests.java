@@ -28,10 +28,9 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the guide's remedies for a partition that separates the master and one
- * sentinel from two replicas and two sentinels, while the instances reach all of them.
- * Each side logs in as a separate user, and the partition locks that user out of the
- * other side.
+ * Tests the guide's remedies for a partition that separates the master and one sentinel
+ * from two replicas and two sentinels, while the instances reach all of them. Each side
+ * logs in as a separate user, and the partition locks that user out of the other side.
  */
 @Tag("merge")
 class OutdatedSentinelIntegrationTests {

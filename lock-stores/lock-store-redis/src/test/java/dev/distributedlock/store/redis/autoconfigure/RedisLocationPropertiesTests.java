@@ -19,7 +19,8 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@link RedisLocationProperties} have the same meaning as in Spring Boot's Redis module.
+ * Tests that {@link RedisLocationProperties} have the same meaning as in Spring Boot's
+ * Redis module.
  */
 class RedisLocationPropertiesTests {
 

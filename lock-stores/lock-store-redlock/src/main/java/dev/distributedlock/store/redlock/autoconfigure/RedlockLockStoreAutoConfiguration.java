@@ -29,7 +29,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Auto-configuration for the Redlock store, a quorum of independent Redis servers. Creates a client for each server, independent of the application's own clients.
+ * Auto-configuration for the Redlock store, a quorum of independent Redis servers.
+ * Creates a client for each server, independent of the application's own clients.
  */
 @AutoConfiguration(beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
 @ConditionalOnClass({ DistributedLockProperties.class, RedlockLockStore.class, RedissonLockStore.class,
@@ -42,7 +43,9 @@ public final class RedlockLockStoreAutoConfiguration {
 
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-	/** Matches how long a connection pool waits for an unresponsive database by default. */
+	/**
+	 * Matches how long a connection pool waits for an unresponsive database by default.
+	 */
 	private static final long MAX_SILENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	@Bean("dev.distributedlock.redlockServers")
@@ -63,7 +66,11 @@ public final class RedlockLockStoreAutoConfiguration {
 	}
 
 	/**
-	 * The first probe of a server may run before the server has reported its uptime, so the probe is retried for a while. That period begins when the servers stop timing out, because this machine may be too busy during startup to process their responses in time. The last attempt starts after the period has ended, because a pause on this machine looks like unresponsive servers.
+	 * The first probe of a server may run before the server has reported its uptime, so
+	 * the probe is retried for a while. That period begins when the servers stop timing
+	 * out, because this machine may be too busy during startup to process their responses
+	 * in time. The last attempt starts after the period has ended, because a pause on
+	 * this machine looks like unresponsive servers.
 	 */
 	private static void check(RedlockLockStore store, RedlockProperties redlock) {
 		Duration patience = redlock.storeTimeout().multipliedBy(10);

@@ -21,9 +21,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * rediss://.
  * @param storeTimeout how long a single server may take to respond. This time is deducted
  * from the lease, so it must be far shorter than the shortest lease.
- * @param restartDelay how long a server is excluded from voting after it has started, since it may
- * have lost its grants. Must be at least the longest lease of any lock. Zero is safe only
- * if the servers write each command to disk before they respond (appendfsync always).
+ * @param restartDelay how long a server is excluded from voting after it has started,
+ * since it may have lost its grants. Must be at least the longest lease of any lock. Zero
+ * is safe only if the servers write each command to disk before they respond (appendfsync
+ * always).
  * @param failFast whether the application fails to start if no majority of the servers
  * can vote
  */

@@ -146,7 +146,9 @@ final class RedlockServers implements AutoCloseable {
 	}
 
 	/**
-	 * A server that may lose its locks when it restarts. A lock whose lease is longer than the restart delay would still be valid when the server votes for the next holder.
+	 * A server that may lose its locks when it restarts. A lock whose lease is longer
+	 * than the restart delay would still be valid when the server votes for the next
+	 * holder.
 	 */
 	private static final class ForgetfulStore extends DelegatingLockStore {
 

@@ -101,8 +101,10 @@ final class RestartWatch implements BooleanSupplier, ConnectionListener {
 			// Usually it is not connected, and the next acquisition asks again.
 			if (!this.warned && String.valueOf(ex.getMessage()).contains("NOPERM")) {
 				this.warned = true;
-				logger.warn("The server {} of the quorum cannot vote, because it does not report its uptime. "
-						+ "Next step: allow the Redis user for locks to run the INFO command", address(asked), ex);
+				logger.warn(
+						"The server {} of the quorum cannot vote, because it does not report its uptime. "
+								+ "Next step: allow the Redis user for locks to run the INFO command",
+						address(asked), ex);
 			}
 		}
 		finally {

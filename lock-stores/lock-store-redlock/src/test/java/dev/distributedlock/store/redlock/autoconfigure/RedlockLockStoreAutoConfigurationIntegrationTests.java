@@ -156,7 +156,9 @@ class RedlockLockStoreAutoConfigurationIntegrationTests {
 			});
 	}
 
-	/** A host without power does not respond at all, not even by refusing the connection. */
+	/**
+	 * A host without power does not respond at all, not even by refusing the connection.
+	 */
 	@Test
 	void hostThatNeverRespondsDoesNotBlockLocks() throws IOException {
 		start(2);

@@ -20,7 +20,8 @@ import org.springframework.boot.ssl.SslBundle;
 final class CuratorClients {
 
 	/**
-	 * No lock depends on the session. The client abandons an unresponsive server after two thirds of the session timeout, early enough to renew a default lease.
+	 * No lock depends on the session. The client abandons an unresponsive server after
+	 * two thirds of the session timeout, early enough to renew a default lease.
 	 */
 	private static final int SESSION_MILLIS = 6_000;
 

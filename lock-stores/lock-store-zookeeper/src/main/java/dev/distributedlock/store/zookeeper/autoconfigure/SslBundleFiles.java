@@ -122,8 +122,8 @@ final class SslBundleFiles {
 	}
 
 	/**
-	 * Recreates a file if it has been deleted. Many systems delete temporary files that were
-	 * not used for days.
+	 * Recreates a file if it has been deleted. Many systems delete temporary files that
+	 * were not used for days.
 	 */
 	private static final class Configuration extends ZKClientConfig {
 

@@ -26,9 +26,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
- * Auto-configuration for the ZooKeeper lock store, enabled by {@code distributed-lock.store=zookeeper}. Uses the application's own
- * {@link CuratorFramework} if there is one. Otherwise, a dedicated client is created
- * from {@code distributed-lock.zookeeper.*}.
+ * Auto-configuration for the ZooKeeper lock store, enabled by
+ * {@code distributed-lock.store=zookeeper}. Uses the application's own
+ * {@link CuratorFramework} if there is one. Otherwise, a dedicated client is created from
+ * {@code distributed-lock.zookeeper.*}.
  * <p>
  * The client and the store are created when the registry requests them at startup.
  */

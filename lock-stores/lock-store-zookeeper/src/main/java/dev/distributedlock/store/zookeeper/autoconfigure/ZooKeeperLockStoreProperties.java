@@ -12,7 +12,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * {@code CuratorFramework} bean, the address, credentials and timeouts of that bean are
  * used instead.
  *
- * @param connectString comma-separated list of the servers in the ensemble, optionally followed by a chroot path under which the root is created
+ * @param connectString comma-separated list of the servers in the ensemble, optionally
+ * followed by a chroot path under which the root is created
  * @param root node under which all data is written
  * @param connectTimeout how long to wait for a response at startup
  * @param username user name for the 'digest' scheme. Nodes can then be accessed only with
@@ -21,11 +22,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sslBundle name of the SSL bundle with the trusted certificates and, if the
  * servers require one, the client certificate. The connect string must then name the
  * secure ports.
- * @param tokenOffset offset added to each fencing token, so that tokens keep increasing after a migration from another store or after the ensemble is restored from an
- * old snapshot
+ * @param tokenOffset offset added to each fencing token, so that tokens keep increasing
+ * after a migration from another store or after the ensemble is restored from an old
+ * snapshot
  * @param failFast whether the application fails to start if ZooKeeper cannot be used.
- * When disabled, the application starts and reports the store as down, and locks work as soon as
- * ZooKeeper is available.
+ * When disabled, the application starts and reports the store as down, and locks work as
+ * soon as ZooKeeper is available.
  */
 @ConfigurationProperties("distributed-lock.zookeeper")
 record ZooKeeperLockStoreProperties(@DefaultValue("localhost:2181") String connectString,
