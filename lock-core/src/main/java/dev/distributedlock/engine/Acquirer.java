@@ -27,8 +27,8 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls that acquire locks. Each re-enters a lock that it holds, or sends a
- * {@link Waiter} into the line of the lock and awaits its outcome.
+ * Implements the calls that acquire locks. Each call either re-enters a lock that it
+ * already holds, or adds a {@link Waiter} to the lock's line and awaits the outcome.
  */
 final class Acquirer implements LockBatches.Factory {
 
@@ -111,8 +111,7 @@ final class Acquirer implements LockBatches.Factory {
 	private void acquire(Waiter waiter, HeldLeases held, CompletableFuture<LockLease> result) {
 		try {
 			join(waiter);
-			// The caller may end the future by cancelling it, by a timeout or by
-			// completing it.
+			// The caller may complete the future itself, cancel it, or let it time out.
 			CompletionStage<LockLease> stage = result;
 			stage.whenComplete(
 					(lease, failure) -> this.engine.leave(waiter, this.rejections.interrupted(waiter.call.request())));
@@ -130,7 +129,10 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	/** A waiter is asked to leave twice, as it may stay for the first answer. */
+	/**
+	 * A waiter is asked to leave twice, because it may stay for the store's first
+	 * response.
+	 */
 	private Runnable leaveInTime(Waiter waiter) {
 		return this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> {
 			this.engine.leave(waiter, null);
@@ -179,7 +181,7 @@ final class Acquirer implements LockBatches.Factory {
 		try {
 			while (waiter.isInLine()
 					&& !this.engine.time.await(waiter.outcome, waiter.untilLeaving(this.engine.now()))) {
-				// The waiter may stay for the first answer of the store.
+				// The waiter may stay for the store's first response.
 				this.engine.leave(waiter, null);
 			}
 		}
@@ -196,14 +198,14 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/**
-	 * Reports the end of a wait to listeners. Returns the lease or throws the refusal.
+	 * Reports the end of a wait to listeners. Returns the lease or throws the rejection.
 	 * Returns {@code null} if the lease expired before the caller could run and there is
 	 * time to acquire the lock again.
 	 */
 	private @Nullable HeldLease report(Waiter waiter, Decision outcome) {
 		LockRequest request = waiter.call.request();
 		Listeners listeners = this.engine.listeners;
-		// If listeners have not heard of the wait yet, they never will.
+		// If listeners have not been notified of the wait yet, they never will be.
 		if (waiter.waiting && !waiter.waitPublished.compareAndSet(false, true)) {
 			listeners.reportHere(waiter, () -> listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
@@ -221,7 +223,7 @@ final class Acquirer implements LockBatches.Factory {
 		return null;
 	}
 
-	/** Reports to listeners that the caller gets a lease, unless that has expired. */
+	/** Notifies listeners that the caller gets a lease, unless the lease has expired. */
 	boolean deliver(HeldLease lease, Duration waited) {
 		if (!lease.isValid()) {
 			return false;
@@ -234,23 +236,24 @@ final class Acquirer implements LockBatches.Factory {
 		return true;
 	}
 
-	/** Reports to listeners that a call fails, and returns its failure. */
+	/** Notifies listeners that a call has failed, and returns the failure. */
 	DistributedLockException notAcquired(Waiter waiter, DistributedLockException failure) {
 		LockRequest request = waiter.call.request();
 		Duration waited = waiter.waited(this.engine.now());
-		// The wait time may be configured, and distinguishes a call that did not wait.
+		// Resolve the configured wait time, so that listeners can recognize a call that
+		// did not wait.
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockRequest complete = request.waitTime(Objects.requireNonNull(options.waitTime()));
 		this.engine.listeners.publishHere((listener) -> listener.notAcquired(complete, failure, waited));
 		return failure;
 	}
 
-	/** Returns the pool of which the current thread holds a connection. */
+	/** Returns the pool from which the current thread holds a connection. */
 	@Nullable HeldPool heldPool() {
 		return this.pools.get();
 	}
 
-	/** Completes the options of a request, which the store must support. */
+	/** Resolves the options of a request, and checks that the store supports them. */
 	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockCall call = LockCall.of(request, (waitLimit != null) ? options.withWaitLimit(waitLimit) : options, thread);

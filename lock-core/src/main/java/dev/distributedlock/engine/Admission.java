@@ -7,25 +7,26 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Admission control: limits the attempts and releases that are in flight, so that the
- * queues of the store and its client stay short. Renewals are not limited. Thread-safe;
- * like an event of a lock, a method reads no clock and adds its effects to {@code then}.
+ * queues of the store and its client stay short. Renewals are not limited. Thread-safe.
+ * Like lock events, its methods never read the clock and add their side effects to
+ * {@code effects}.
  */
 final class Admission {
 
 	/*-
-	 * Commands beyond the limit wait here rather than in the store's client. Here they do not
-	 * delay renewals, and an attempt whose caller has left costs nothing: it is never sent, so
-	 * it needs no release either.
+	 * Commands beyond the limit wait here rather than in the store's client. Here they do
+	 * not delay renewals, and an attempt whose caller has left costs nothing: it is never
+	 * sent, so it needs no release either.
 	 *
-	 * The limit adapts like the congestion window of TCP (Jacobson, 1988). It doubles with each
-	 * round trip while responses are fast, which means within the target of a quarter of the
-	 * command timeout. It shrinks when they take twice as long. As in CoDel (Nichols and
-	 * Jacobson, 2012), slow responses count only if no response of their kind has been fast
-	 * for a while. Otherwise one silent node of a cluster, or one locked row, would throttle
-	 * all other keys.
+	 * The limit adapts like the congestion window of TCP (Jacobson, 1988). It doubles
+	 * with each round trip while responses are fast, which means within the target of a
+	 * quarter of the command timeout. It shrinks when they take twice as long. As in
+	 * CoDel (Nichols and Jacobson, 2012), slow responses count only if no response of
+	 * their kind has been fast for a while. Otherwise one unresponsive cluster node, or
+	 * one locked row, would throttle all other keys.
 	 *
-	 * For the same reason, the commands in flight are written off when none has succeeded for
-	 * the target time, and first attempts alternate with those that repeat a failed one.
+	 * For the same reason, the commands in flight are written off when none has succeeded
+	 * for the target time, and first attempts alternate with retries.
 	 */
 
 	private static final int INITIAL_LIMIT = 128;
@@ -59,7 +60,7 @@ final class Admission {
 	/** The duration of the last successful command. */
 	private long latency;
 
-	/** The time of the last success, or at which the store got work after a rest. */
+	/** The time of the last success, or of the first command after an idle period. */
 	private long aliveAt;
 
 	private long writtenOffAt;
@@ -138,7 +139,8 @@ final class Admission {
 		else {
 			this.fastAttemptAt = now;
 		}
-		// Stores that prefer releases answer them quickly even while attempts pile up.
+		// Stores that prioritize releases respond to them quickly even while attempts
+		// pile up.
 		if (now - this.congestedAt >= this.target) {
 			raise(1);
 		}
@@ -158,7 +160,7 @@ final class Admission {
 		}
 	}
 
-	/** A limit that is not used is not proven, and does not grow. */
+	/** The limit grows only while it is used, because an unused limit is untested. */
 	private void raise(double step) {
 		if (this.limit < INITIAL_LIMIT || this.limit < 2.0 * this.inFlight) {
 			this.limit += step;
@@ -170,7 +172,9 @@ final class Admission {
 		this.reducedAt = now;
 	}
 
-	/** Passes on the place of a command that has completed, or is not sent after all. */
+	/**
+	 * Frees the slot of a command that has completed, or that will not be sent after all.
+	 */
 	synchronized void leave(Ticket ticket, long now, Queue<Runnable> effects) {
 		if (ticket.epoch == this.epoch) {
 			ticket.epoch = 0;
@@ -208,7 +212,7 @@ final class Admission {
 		return Math.min(this.latency, 2 * this.target) * 3 / 2;
 	}
 
-	/** Keeps the queues moving while the store is silent. */
+	/** Keeps the queues moving while the store is unresponsive. */
 	synchronized void due(long now, Queue<Runnable> effects) {
 		if (pause(now) > 0) {
 			return;
@@ -249,25 +253,25 @@ final class Admission {
 		/** An attempt that does not follow a failure. */
 		ATTEMPT,
 
-		/** An attempt that repeats a failed one. */
+		/** A retry of a failed attempt. */
 		RETRY
 
 	}
 
-	/** Called without a monitor when a command leaves its queue. */
+	/** Called when a command leaves its queue, with no monitor held. */
 	@FunctionalInterface
 	interface Turn {
 
 		/**
-		 * Sends the command, or else {@linkplain Admission#leave returns its place}.
-		 * @param admitted {@code false} if the store has been silent for the command
+		 * Sends the command, or else {@linkplain Admission#leave frees its slot}.
+		 * @param admitted {@code false} if the store has not responded for the command
 		 * timeout; the command must not be sent then
 		 */
 		void takeTurn(Ticket ticket, boolean admitted);
 
 	}
 
-	/** The request of one command for admission. */
+	/** One command's request for admission. */
 	static final class Ticket {
 
 		private final Kind kind;

@@ -8,12 +8,12 @@ import dev.distributedlock.LockHolder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the pauses of one waiter between its attempts. Pauses are jittered, so that
+ * Computes the delays between the attempts of one waiter. Delays are jittered, so that
  * instances that were denied at the same time do not retry at the same time.
  */
 final class Backoff {
 
-	/** The shortest pause, in nanoseconds. */
+	/** The shortest delay, in nanoseconds. */
 	static final long SHORTEST = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/** Returns random numbers from zero (inclusive) to a bound (exclusive). */
@@ -38,19 +38,20 @@ final class Backoff {
 		this.random = random;
 	}
 
-	/** Returns the pause after a denial, in nanoseconds. */
+	/** Returns the delay after a denial, in nanoseconds. */
 	long afterDenial(@Nullable LockHolder holder) {
 		long pause = jittered(this.signals ? LONGEST : doubled());
 		if (holder == null || holder.remaining() == null) {
 			return pause;
 		}
-		// The lease of a crashed holder ends without a signal, so ask again at that time.
-		// A lease without an end, or one that should have ended already, may last longer.
+		// The lease of a crashed holder expires without a signal, so retry at that time.
+		// A lease without an expiry, or one that should have expired already, may last
+		// longer.
 		long remaining = Deadline.nanos(holder.remaining());
 		return Math.min(pause, (remaining > 0) ? remaining + jittered(2 * SHORTEST) : jittered(doubled()));
 	}
 
-	/** Returns the pause after a failure, in nanoseconds. */
+	/** Returns the delay after a failure, in nanoseconds. */
 	long afterFailure() {
 		return jittered(doubled());
 	}

@@ -17,19 +17,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Attempts for consecutive locks of one call, which are all sent before the first
- * response arrives. The call keeps the locks before the first one that is refused.
+ * response arrives. The call keeps the locks before the first one that is rejected.
  */
 final class Batch {
 
 	/*-
-	 * Each attempt has a tentative Waiter, which waits for no holder and takes no place in the
-	 * store's queue. Its grant is confirmed when all earlier ones are, and is given back
-	 * otherwise. The batch ends when the store has answered those releases, so the call holds
-	 * no later lock when it starts to wait. Listeners are notified only of the locks that the
-	 * call keeps.
+	 * Each attempt has a tentative Waiter, which neither waits for a holder nor joins the
+	 * store's queue. Its grant is confirmed once all earlier ones are, and is released
+	 * otherwise. The batch ends when the store has responded to those releases, so the
+	 * call holds no later lock when it starts to wait. Listeners are notified only of the
+	 * locks that the call keeps.
 	 *
-	 * Attempts are given up after the command timeout, however long the caller may wait: the
-	 * store may delay one because of its holder, who may want a later lock of this batch.
+	 * Attempts are abandoned after the command timeout, regardless of the caller's wait
+	 * time: the store may delay an attempt because of the lock's holder, who may want a
+	 * later lock of this batch.
 	 */
 
 	private static final CompletionStage<Object> DONE = CompletableFuture.completedFuture(true);
@@ -112,7 +113,9 @@ final class Batch {
 		}
 	}
 
-	/** Sends the attempts. The result completes when each is confirmed or given back. */
+	/**
+	 * Sends the attempts. The result completes when each one is confirmed or released.
+	 */
 	private CompletableFuture<?> send(@Nullable HeldPool pool) {
 		List<CompletableFuture<?>> ends = new ArrayList<>(this.calls.size());
 		CompletionStage<Boolean> kept = CompletableFuture.completedFuture(true);
@@ -123,7 +126,7 @@ final class Batch {
 			this.engine.join(waiter);
 			kept = kept.thenCombine(waiter.decided(), (earlier, decision) -> earlier && confirm(decision));
 			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : releaseUnused(waiter)).toCompletableFuture());
-			// The client of a store may block, or may respond immediately.
+			// The store's client may block, or may respond immediately.
 			if (waiter.decision instanceof Refused || timeLeft() <= 0) {
 				break;
 			}
@@ -139,7 +142,7 @@ final class Batch {
 		return decision instanceof Granted granted && granted.lease().section().lock.confirm(granted.lease().section());
 	}
 
-	/** Gives a lock back if it was granted, and returns the end of its release. */
+	/** Releases a lock if it was granted, and returns a stage for that release. */
 	private CompletionStage<Object> releaseUnused(Waiter waiter) {
 		if (!(waiter.decision instanceof Granted granted)) {
 			return DONE;
@@ -154,7 +157,7 @@ final class Batch {
 		this.waiters.forEach((waiter) -> this.engine.leave(waiter, null));
 	}
 
-	/** Does the same for a caller that was interrupted or has cancelled its future. */
+	/** Stops waiting because the caller was interrupted or has canceled its future. */
 	private void cancel() {
 		Rejections rejections = this.engine.rejections();
 		this.waiters.forEach((waiter) -> this.engine.leave(waiter, rejections.interrupted(waiter.call.request())));
@@ -189,10 +192,10 @@ final class Batch {
 	}
 
 	/**
-	 * Ends the call if the store has failed, and another attempt is of no use. That is
-	 * the case if the failure is permanent, or if the store has granted nothing and the
-	 * wait time is over; the caller would only wait for a second command timeout.
-	 * @param timeIsUp whether the wait time of the refused lock is over
+	 * Fails the call if the store has failed and a retry would be pointless. That is the
+	 * case if the failure is permanent, or if the store has granted nothing and the wait
+	 * time has elapsed; the caller would only wait for a second command timeout.
+	 * @param timeIsUp whether the wait time of the rejected lock has elapsed
 	 */
 	void throwIfFailed(boolean timeIsUp) {
 		Waiter waiter = this.waiters.get(this.delivered);

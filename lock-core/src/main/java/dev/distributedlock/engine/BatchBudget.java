@@ -9,18 +9,19 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 final class BatchBudget {
 
 	/*-
-	 * An attempt of a batch is wasted if it is refused, or follows one that is. Each wasted
-	 * attempt makes later batches of that lock name smaller by one, and PRICE useful attempts
-	 * undo that. Under lasting contention, calls therefore acquire most locks one after
-	 * another, and send about one additional attempt for every PRICE locks.
+	 * An attempt in a batch is wasted if it is rejected or follows a rejected one. Each
+	 * wasted attempt makes later batches of that lock name smaller by one, and PRICE
+	 * useful attempts undo that. Under sustained contention, calls therefore acquire most
+	 * locks one after another, and send about one additional attempt for every PRICE
+	 * locks.
 	 */
 
-	/** The size of a batch without contention. */
+	/** The batch size without contention. */
 	private static final int LARGEST = 128;
 
 	private static final int PRICE = 8;
 
-	/** Bounds the time to recover after many batches have failed at the same time. */
+	/** Bounds the recovery time after many batches have failed at the same time. */
 	private static final int MAX_DEBT = 2 * LARGEST * PRICE;
 
 	/** Indexed by the hash of a name. A collision only makes batches smaller. */

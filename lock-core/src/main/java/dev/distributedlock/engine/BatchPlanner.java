@@ -21,16 +21,17 @@ import org.jspecify.annotations.Nullable;
 final class BatchPlanner implements LockBatches {
 
 	/*-
-	 * A batch ends before a lock that the caller may re-enter, or that another caller of this
-	 * instance holds or wants. The sequence acquires that lock in the usual way, as it does the
-	 * lock at which a batch was refused. Each call thus advances or waits in order after every
-	 * batch, so calls cannot make each other start again forever.
+	 * A batch ends before a lock that the caller may re-enter, or that another caller in
+	 * this instance holds or wants. The sequence acquires that lock individually, as it
+	 * does the lock at which a batch was rejected. After every batch, each call therefore
+	 * either advances or waits in lock order, so calls cannot livelock.
 	 *
-	 * Callers that do not wait need more care. If each of two batches gets one of two common
-	 * locks, both calls would fail, although one of them succeeds if locks are acquired one
-	 * after another. So such a call acquires its first lock alone, which decides between calls
-	 * with the same keys. If a later lock is refused, it repeats the attempt, because the other
-	 * batch needs a round trip to give that lock back.
+	 * Callers that do not wait need more care. If two batches each get one of two common
+	 * locks, both calls would fail, although one of them would succeed if the locks were
+	 * acquired one after another. Such a call therefore acquires its first lock
+	 * individually, which breaks the tie between calls with the same keys. If a later
+	 * lock is rejected, the call retries it, because the other batch needs a round trip
+	 * to release that lock.
 	 */
 
 	private static final int REPETITIONS = 2;
@@ -45,10 +46,10 @@ final class BatchPlanner implements LockBatches {
 
 	private final Predicate<LockKey> held;
 
-	/** The position of the lock at which the last batch was refused, or -1. */
+	/** The position of the lock at which the last batch was rejected, or -1. */
 	private int refusedAt = -1;
 
-	/** The number of times that the attempt for that lock was repeated. */
+	/** The number of retries for that lock. */
 	private int repeated;
 
 	BatchPlanner(Engine engine, Acquirer acquirer, BatchBudget budget, LockSequence sequence, Predicate<LockKey> held) {
@@ -82,7 +83,9 @@ final class BatchPlanner implements LockBatches {
 		return batch != null;
 	}
 
-	/** Returns the next batch, or {@code null} if the next lock is acquired alone. */
+	/**
+	 * Returns the next batch, or {@code null} if the next lock is acquired individually.
+	 */
 	private @Nullable Batch plan(int from, @Nullable Thread thread) {
 		LockRequest next = this.sequence.requests().get(from);
 		if (from != this.refusedAt) {

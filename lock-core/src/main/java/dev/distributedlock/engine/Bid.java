@@ -17,18 +17,18 @@ import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An owner id with which this JVM asks the store for a lock, until the store grants it or
- * no caller wants it. Guarded by the monitor of the lock.
+ * This JVM's request for a lock, under one owner id. It lasts until the store grants the
+ * lock or no caller wants it. Guarded by the lock's monitor.
  */
 final class Bid implements Admission.Turn {
 
 	/*-
-	 * All attempts of a bid are the same command, so the store treats them as one, and a lost
-	 * answer does no harm. If its caller gives up, the next caller takes the bid over with its
-	 * place in the store's queue, provided that it would send the same command.
+	 * All attempts of a bid send the same command, so they are idempotent and a lost
+	 * response is harmless. If the caller gives up, the next caller inherits the bid and
+	 * its place in the store's queue, provided that it would send the same command.
 	 *
-	 * Only the answer to the latest attempt counts, because a lease is valid from the moment
-	 * at which its own attempt was sent.
+	 * Only the response to the latest attempt counts, because a lease is measured from
+	 * the moment at which its own attempt was sent.
 	 */
 
 	final LocalLock lock;
@@ -41,7 +41,7 @@ final class Bid implements Admission.Turn {
 
 	private @Nullable Backoff backoff;
 
-	/** The attempt that is under way. */
+	/** The attempt that is in flight. */
 	private @Nullable Attempt attempt;
 
 	/** The ticket with which the next attempt waits for admission. */
@@ -56,18 +56,19 @@ final class Bid implements Admission.Turn {
 	/** Whether the store has ended a grant since the latest attempt was sent. */
 	boolean ended;
 
-	/** Whether the store may have a grant or a place in its queue for the owner. */
+	/** Whether the store may hold a grant or a queue entry for the owner. */
 	private boolean stored;
 
 	/**
-	 * Whether an attempt had no answer, so that it may reach the store after a release.
+	 * Whether an attempt got no response, so that it may still reach the store after a
+	 * release.
 	 */
 	boolean unanswered;
 
 	/** Whether any attempt has had a result, even a late one. */
 	private boolean responded;
 
-	/** The longest lease that the store was asked for. */
+	/** The longest lease that was requested from the store. */
 	long maxLease;
 
 	boolean denied;
@@ -75,7 +76,7 @@ final class Bid implements Admission.Turn {
 	/** The time at which the last denied attempt was sent. */
 	private long deniedAt;
 
-	/** The last token that the store had given at that denial. */
+	/** The last token that the store had issued at the time of that denial. */
 	private long deniedToken;
 
 	@Nullable LockHolder holder;
@@ -97,7 +98,10 @@ final class Bid implements Admission.Turn {
 		return this.command.owner();
 	}
 
-	/** Returns whether the first caller in line can use it, or an answer is expected. */
+	/**
+	 * Returns whether the first caller in line can use this bid, or a response is
+	 * pending.
+	 */
 	boolean isNeeded(@Nullable Waiter first, long now) {
 		Attempt current = this.attempt;
 		return (current != null) ? current.waiter == first || pause(now) > 0 : first != null && suits(first);
@@ -105,7 +109,7 @@ final class Bid implements Admission.Turn {
 
 	/**
 	 * A caller that tries once needs an attempt that was sent after its call began. A
-	 * tentative one must not inherit a place in the store's queue.
+	 * tentative caller must not inherit a place in the store's queue.
 	 */
 	boolean suits(Waiter waiter) {
 		return waiter == this.creator || (this.command.waiting() && !waiter.call.triesOnce() && !waiter.tentative
@@ -116,18 +120,19 @@ final class Bid implements Admission.Turn {
 		return (this.attempt != null || this.queued != null) && !this.denied;
 	}
 
-	/** Returns whether the store has responded with a grant or a place in its queue. */
+	/** Returns whether the store has responded with a grant or a queue entry. */
 	boolean isKnownToBeStored() {
 		return this.grant != null || this.responded;
 	}
 
-	/** Returns the time until the next attempt, or until an answer is given up. */
+	/** Returns the time until the next attempt, or until the pending one times out. */
 	long pause(long now) {
 		Attempt current = this.attempt;
 		if (current == null) {
 			return this.dueAt - now;
 		}
-		// A caller may wait for a slow answer, but must not block those that follow it.
+		// A caller may wait for a slow response, but must not block the callers behind
+		// it.
 		return current.sentAt + (current.waiter.isInLine() ? Gateway.SILENCE : this.lock.policy.timeout) - now;
 	}
 
@@ -141,7 +146,7 @@ final class Bid implements Admission.Turn {
 			this.unanswered |= this.attempt != null;
 			this.attempt = null;
 			this.queued = ticket;
-			// Otherwise, a rejected attempt would be repeated without a pause.
+			// Otherwise, a rejected attempt would be retried without a delay.
 			this.signalled = false;
 			this.dueAt = now + Gateway.SILENCE;
 		}
@@ -170,7 +175,8 @@ final class Bid implements Admission.Turn {
 		}
 		this.queued = null;
 		if (admitted && this.denied) {
-			// The store works and has denied the lock, so the caller finds it busy.
+			// The store is healthy and has denied the lock, so the lock is reported as
+			// busy.
 			this.dueAt = now + caller.remainingWait(now) + Backoff.SHORTEST;
 			return;
 		}
@@ -201,7 +207,7 @@ final class Bid implements Admission.Turn {
 		}
 	}
 
-	/** Processes the answer to an attempt: a result, or else a failure. */
+	/** Processes the response to an attempt, which is either a result or a failure. */
 	@SuppressWarnings("ReferenceEquality")
 	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
 			Queue<Runnable> effects) {
@@ -236,7 +242,7 @@ final class Bid implements Admission.Turn {
 		return this.backoff;
 	}
 
-	/** Returns the caller for which an answer counts. */
+	/** Returns the caller to which a response applies. */
 	private @Nullable Waiter caller() {
 		Waiter first = this.lock.line.peekFirst();
 		return (first != null && suits(first) && !this.lock.policy.closed) ? first : null;
@@ -264,7 +270,10 @@ final class Bid implements Admission.Turn {
 		this.lock.begin(caller, granted, this.denied ? Origin.QUEUE : Origin.STORE, now, effects);
 	}
 
-	/** Plans the next attempt, and lets the caller wait for it or refuses the caller. */
+	/**
+	 * Schedules the next attempt, and either lets the caller wait for it or rejects the
+	 * caller.
+	 */
 	private void retry(long pause, long now, Queue<Runnable> effects) {
 		Waiter caller = caller();
 		if (caller == null) {
@@ -275,7 +284,7 @@ final class Bid implements Admission.Turn {
 			this.lock.decide(caller, this.lock.timeout(caller, now), effects);
 			return;
 		}
-		// The next attempt comes after half of the remaining wait time at the latest.
+		// The next attempt is sent within half of the remaining wait time.
 		this.dueAt = now
 				+ (this.signalled ? 0 : Math.min(pause, Math.max(caller.remainingWait(now) / 2, Backoff.SHORTEST)));
 		boolean waited = caller.waiting;
@@ -286,23 +295,27 @@ final class Bid implements Admission.Turn {
 		}
 	}
 
-	/** Processes an answer after a message was faster, or after the bid was given up. */
+	/**
+	 * Processes a response that arrives after the grant message, or after the bid was
+	 * abandoned.
+	 */
 	private void answeredLate(@Nullable AcquireResult result, long now, Queue<Runnable> effects) {
 		Grant granted = this.grant;
 		if (granted == null) {
 			releaseLater(now, effects);
 		}
 		else if (result instanceof Acquired acquired && acquired.token() != granted.firstToken()) {
-			// The store has lost the grant, and has made a new one that nobody needs.
+			// The store has lost the grant, and has issued a new one that nobody needs.
 			this.lock.lose(granted, Reason.NOT_HELD, now, effects);
 			releaseLater(now, effects);
 		}
 	}
 
 	/**
-	 * Processes a message that the store has granted the lock. Its lease counts from the
-	 * time in the message, or else from the last denial. If the message may be older than
-	 * that denial, or too little of the lease is left, another attempt asks the store.
+	 * Processes a message that the store has granted the lock. The lease is measured from
+	 * the time in the message, or else from the last denial. If the message may be older
+	 * than that denial, or too little of the lease is left, another attempt is sent
+	 * instead.
 	 */
 	void pushed(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		Long since = message.since();
@@ -329,7 +342,7 @@ final class Bid implements Admission.Turn {
 		}
 	}
 
-	/** Releases whatever the store has of the owner, in the background. */
+	/** Releases whatever the store holds for the owner, in the background. */
 	void releaseLater(long now, Queue<Runnable> effects) {
 		this.lock.releaseLater(this, now, effects);
 	}

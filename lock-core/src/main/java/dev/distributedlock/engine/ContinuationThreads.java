@@ -13,15 +13,16 @@ import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the code that continues after a non-blocking call, which may block. A limited
- * number of tasks run at a time, and further ones are queued. Thread-safe.
+ * Runs the continuations of non-blocking calls, which may themselves block. A limited
+ * number of tasks run concurrently, and the rest are queued. Thread-safe.
  */
 /*-
- * A fixed limit could deadlock, because all running tasks may wait for queued ones: for the
- * result of a nested call, or for a lock whose new holder is in the queue. So whenever the queue
- * has not moved for STALL, one more thread is started, which ends when the queue is empty. It
- * takes the newest tasks first. Those that running tasks wait for are usually among them, while
- * the oldest ones would probably block in the same way.
+ * A fixed limit could deadlock, because all running tasks may wait for queued ones: for
+ * the result of a nested call, or for a lock whose new holder is in the queue. So
+ * whenever the queue has made no progress for STALL, one more thread is started, which
+ * ends when the queue is empty. It takes the newest tasks first. The tasks that running
+ * tasks wait for are usually among them, while the oldest ones would probably block in
+ * the same way.
  */
 final class ContinuationThreads implements Executor {
 
@@ -30,7 +31,7 @@ final class ContinuationThreads implements Executor {
 
 	private static final long STALL = TimeUnit.MILLISECONDS.toNanos(50);
 
-	/** The executor for whose limit the current thread counts. */
+	/** The executor whose limit the current thread counts toward. */
 	private static final ThreadLocal<@Nullable ContinuationThreads> CURRENT = new ThreadLocal<>();
 
 	private final Executor threads;
@@ -42,7 +43,7 @@ final class ContinuationThreads implements Executor {
 	// The remaining fields are guarded by the monitor.
 	private final Deque<Runnable> queue = new ArrayDeque<>();
 
-	/** The number of threads that count towards the limit. */
+	/** The number of threads that count toward the limit. */
 	private int running;
 
 	private boolean moved;
@@ -56,9 +57,9 @@ final class ContinuationThreads implements Executor {
 	}
 
 	/**
-	 * Returns an executor that starts each task immediately, on a thread of its own. It
-	 * has threads only while there is work.
-	 * @param name the name of the threads, to which their number is added
+	 * Returns an executor that starts each task immediately, on its own thread. It keeps
+	 * threads only while there is work.
+	 * @param name the thread name prefix, to which a number is appended
 	 * @return the executor
 	 */
 	static Executor unlimited(String name) {
@@ -69,10 +70,10 @@ final class ContinuationThreads implements Executor {
 	/**
 	 * Limits the use of an executor, unless its threads are virtual.
 	 * @param threads the result of {@link #unlimited(String)}
-	 * @return an executor with a limit and a queue of its own
+	 * @return an executor with its own limit and queue
 	 */
 	static Executor limited(Executor threads) {
-		// The timer of a registry may be closed, or follow the clock of a test.
+		// The registry's timer may be closed, or may follow a test clock.
 		return DaemonThreads.areVirtualForBlockingCode() ? threads
 				: new ContinuationThreads(threads, LIMIT, new TimerThread("distributed-lock-queue"));
 	}
@@ -97,7 +98,7 @@ final class ContinuationThreads implements Executor {
 	}
 
 	/**
-	 * Lets the current thread wait for a lock without counting towards the limit, because
+	 * Lets the current thread wait for a lock without counting toward the limit, because
 	 * the next holder of that lock may be in the queue.
 	 * @return the action to run when the wait has ended, {@code null} on other threads
 	 */
@@ -120,7 +121,7 @@ final class ContinuationThreads implements Executor {
 		try {
 			this.threads.execute(() -> work(null));
 		}
-		// The queue is watched, and gets a thread later.
+		// The queue is monitored, so a thread is started for it later.
 		catch (RuntimeException | OutOfMemoryError ex) {
 			leave();
 		}

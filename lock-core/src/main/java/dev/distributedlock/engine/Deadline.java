@@ -8,7 +8,7 @@ import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.Ticker;
 
 /**
- * Limits the time of waits.
+ * Helpers for bounded waits.
  */
 final class Deadline {
 
@@ -21,7 +21,7 @@ final class Deadline {
 	/**
 	 * Waits for a result for a limited time. An interrupt does not end the wait; the flag
 	 * is restored.
-	 * @return {@code false} if the time passed without a result
+	 * @return {@code false} if the wait timed out
 	 */
 	static boolean await(CompletableFuture<?> result, long nanos, Ticker ticker) {
 		long end = ticker.nanos() + nanos;

@@ -17,39 +17,41 @@ import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects deadlocks between the callers of this instance and those of others, by notes in
- * the store. Its state changes only in rounds, under its monitor.
+ * Detects deadlocks between callers in this instance and callers in other instances,
+ * using notes in the store. Its state changes only in rounds, under its monitor.
  */
 final class DeadlockSearch {
 
 	/*-
-	 * Notes. A caller that has waited for long writes a WaitNote for each lock that it holds,
-	 * under the digest of that lock's key. It then reads the note of the lock that it wants, the
-	 * note of the lock which that holder wants, and so on. A note of its own closes a cycle.
-	 * A lock has one note: if several of its readers wait, the first one has it until its wait ends.
+	 * Notes. A caller that has waited for a long time writes a WaitNote for each lock
+	 * that it holds, under the digest of that lock's key. It then reads the note of the
+	 * lock that it wants, the note of the lock which that holder wants, and so on.
+	 * Reaching one of its own notes closes a cycle. A lock has one note: if several of
+	 * its readers wait, the first one owns it until its wait ends.
 	 *
-	 * No false alarm. A note outlives its wait if its removal is late or lost, or if its instance
-	 * dies, so a cycle of notes proves nothing. Each caller therefore writes a confirmation of
-	 * the cycle if it still waits and holds its lock AFTER it has read all those notes. Each wait
-	 * that is confirmed has thus lasted until all others had begun, so they existed at the same
-	 * time. This needs no clock and no bound on delays: a slow store only delays the result.
+	 * No false positives. A note outlives its wait if its removal is late or lost, or if
+	 * its instance dies, so a cycle of notes proves nothing. Each caller therefore writes
+	 * a confirmation of the cycle if it still waits and holds its lock AFTER it has read
+	 * all those notes. Each confirmed wait has thus lasted until all others had begun, so
+	 * all of them overlapped. This needs no clock and no bound on delays: a slow store
+	 * only delays the result.
 	 *
-	 * One victim. Only the wait with the largest id of a cycle reads the confirmations and
-	 * reports it.
+	 * One victim. Only the wait with the largest id of a cycle reads the confirmations
+	 * and reports it.
 	 *
 	 * Bounded load. Notes bypass Admission, so that a backlog of attempts does not hide a
 	 * deadlock. Instead, a round starts no search while COMMANDS are in flight.
 	 */
 
-	/** How long a caller waits before it takes part. */
+	/** How long a caller waits before it takes part in the search. */
 	static final long PATIENCE = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long ROUND = TimeUnit.MILLISECONDS.toNanos(200);
 
-	/** The pause between two searches of a caller doubles up to this time. */
+	/** The delay between a caller's searches doubles up to this maximum. */
 	private static final long MAX_PAUSE = 8 * ROUND;
 
-	/** Limits the notes of a caller, and the length of a cycle. */
+	/** Limits the number of notes per caller, and the length of a cycle. */
 	private static final int MOST = 64;
 
 	private static final int COMMANDS = 64;
@@ -75,7 +77,7 @@ final class DeadlockSearch {
 		this.found = found;
 	}
 
-	/** Lets a caller that holds locks take part until its wait has ended. */
+	/** Adds a caller that holds locks to the search, until its wait has ended. */
 	synchronized void add(Waiter waiter, List<Section> held) {
 		if (!held.isEmpty()) {
 			this.waits.add(new Wait(waiter, held));
@@ -127,7 +129,7 @@ final class DeadlockSearch {
 	}
 
 	/**
-	 * What a search has found.
+	 * The result of a search.
 	 *
 	 * @param notes the notes from the wanted lock to the caller's own, empty for no cycle
 	 * @param confirmed whether all other callers of the cycle have confirmed it
@@ -147,7 +149,9 @@ final class DeadlockSearch {
 			return LockKey.digest(id, fromVictim.stream().map(WaitNote::id).toArray());
 		}
 
-		/** Returns the digest of the lock by which the caller is part of the cycle. */
+		/**
+		 * Returns the digest of the lock through which the caller is part of the cycle.
+		 */
 		String heldByCaller() {
 			return this.notes.get(this.notes.size() - 2).wanted();
 		}
@@ -178,7 +182,10 @@ final class DeadlockSearch {
 
 		private @Nullable CompletableFuture<Cycle> search;
 
-		/** The number of commands that the search sends at a time, 0 without a search. */
+		/**
+		 * The number of commands that the search sends at a time, or 0 if none is
+		 * running.
+		 */
 		private int commands;
 
 		private String confirmedDigest = "";
@@ -208,7 +215,8 @@ final class DeadlockSearch {
 			this.held.values().removeIf((lock) -> {
 				boolean ended = !lock.section.isValid(now);
 				if (ended) {
-					// The next holder of the lock may need the place of this note.
+					// The next holder of the lock may need to write its own note under
+					// this key.
 					lock.note.remove();
 				}
 				return ended;
@@ -258,7 +266,7 @@ final class DeadlockSearch {
 			return cycle.victim().id().equals(this.id);
 		}
 
-		/** Acts on the result of a search that has ended, and plans the next one. */
+		/** Handles the result of a completed search, and schedules the next one. */
 		void conclude(long now) {
 			Cycle cycle = (this.search != null) ? this.search.getNow(null) : null;
 			if (cycle == null) {

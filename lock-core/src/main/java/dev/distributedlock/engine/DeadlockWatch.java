@@ -22,21 +22,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects and reports callers that wait for each other's locks. It finds those of one
- * registry without the store, and others by a {@link DeadlockSearch}. The engine does not
- * know of it.
+ * Detects and reports callers that wait for each other's locks. Deadlocks within one
+ * registry are detected without the store, and others by a {@link DeadlockSearch}. The
+ * engine does not depend on this class.
  */
 final class DeadlockWatch {
 
 	/*-
-	 * Only a new wait can close a cycle. So each caller that holds locks and has waited for
-	 * PATIENCE looks once: for the holders of the lock that it wants, for those of the locks
-	 * that they want, and so on. The last caller of a cycle finds it, and no other does.
+	 * Only a new wait can close a cycle. So each caller that holds locks and has waited
+	 * for PATIENCE searches once: it follows the holders of the lock that it wants, then
+	 * the holders of the locks that they want, and so on. The last caller of a cycle
+	 * finds it, and no other does.
 	 *
-	 * A wait that has ended never continues, and a lost lock never returns. All waits that a
-	 * search finds have therefore existed together when it began.
+	 * A wait that has ended never resumes, and a lost lock is never regained. All waits
+	 * that a search finds therefore existed at the same time when it began.
 	 *
-	 * The search between instances sends commands for each long wait, so it runs only if the
+	 * The cross-instance search sends commands for each long wait, so it runs only if the
 	 * application has asked for deadlocks to be resolved (decision 18).
 	 */
 
@@ -50,7 +51,7 @@ final class DeadlockWatch {
 
 	private final Engine engine;
 
-	/** The callers that hold locks and have waited for long. */
+	/** The callers that hold locks and have waited for a long time. */
 	private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
 
 	private final DeadlockSearch search;
@@ -105,8 +106,8 @@ final class DeadlockWatch {
 		this.waits.add(wait);
 		wait.waiter.decided().thenRun(() -> this.waits.remove(wait));
 		List<Section> cycle = new ArrayList<>();
-		// Parallel calls under one lock may wait for that lock without a deadlock between
-		// holders, so a cycle needs two different ones.
+		// Parallel calls under one lock may wait for that lock without deadlocking
+		// holders, so a cycle needs two different holders.
 		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
 			report(wait.waiter, cycle.stream().map(LockMessages::member).toList(),
 					cycle.stream()
@@ -116,7 +117,8 @@ final class DeadlockWatch {
 	}
 
 	/**
-	 * Returns whether one caller waits for another, and collects the locks on the way.
+	 * Returns whether one caller waits for another, and collects the locks along the
+	 * path.
 	 */
 	private boolean leadsTo(Wait from, Wait goal, Set<Wait> seen, List<Section> way) {
 		for (Wait next : this.waits) {
@@ -145,7 +147,7 @@ final class DeadlockWatch {
 		Listeners listeners = this.engine.listeners;
 		listeners.later(() -> logger.warn(LockLog.DEADLOCK,
 				"Deadlock: {}. {}. Next step: acquire these locks in the same order everywhere, or together", callers,
-				fails ? "The call of the last holder fails" : "They wait until a wait time has passed"));
+				fails ? "The last holder's call fails" : "They stay blocked until one of them times out"));
 		LockRequest request = last.call.request();
 		listeners.publish((listener) -> listener.deadlocked(request, deadlock));
 		if (fails) {

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.DistributedLockException;
 
 /**
- * How the wait of a caller ends.
+ * The outcome of a caller's wait.
  */
 sealed interface Decision {
 

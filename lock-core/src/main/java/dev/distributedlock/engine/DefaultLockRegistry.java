@@ -39,12 +39,13 @@ import org.jspecify.annotations.Nullable;
 public final class DefaultLockRegistry implements LockRegistry, LockMonitor, LockSequence.Factory, AutoCloseable {
 
 	/*-
-	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry). If
-	 * there is none, a Waiter joins the line of its LocalLock, which makes one Bid at the store
-	 * (Engine, Gateway). The Grant comes from the store or from the previous holder, and starts
-	 * a Section, whose first lease (HeldLease) the caller gets. Heartbeat sends the renewals
-	 * that its Renewer asks for. Closing the last lease ends the section. A call with several
-	 * locks first tries them together (BatchPlanner, Batch).
+	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry).
+	 * If there is none, a Waiter joins the line of its LocalLock, which makes one Bid at
+	 * the store (Engine, Gateway). The Grant comes from the store or from the previous
+	 * holder, and starts a Section, whose first lease (HeldLease) the caller gets.
+	 * Heartbeat sends the renewals that the section's Renewer requests. Closing the last
+	 * lease ends the section. A call with several locks first tries them together
+	 * (BatchPlanner, Batch).
 	 *
 	 * Everything that happens to a lock is an event under its monitor; the resulting
 	 * effects are performed afterwards. A blocking caller only waits for the outcome.
@@ -55,7 +56,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final TimerThread timer;
 
-	/** Runs listeners and log appenders, for which no other thread waits. */
+	/** Runs listeners and log appenders, so that no other thread waits for them. */
 	private final TimerThread eventThread = new TimerThread("distributed-lock-events");
 
 	private final Engine engine;
@@ -79,8 +80,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
 		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout);
-		// They run code of callers, which may block or wait for another lock. The common
-		// pool has too few threads for that.
+		// These threads run application code, which may block or wait for another lock.
+		// The common pool has too few threads for that.
 		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");
 		Stream<LockListener> all = Stream.concat(Stream.of(new LockLog(builder.keys)), builder.listeners.stream());
 		Listeners listeners = new Listeners(all.toList(),
@@ -204,15 +205,17 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	/**
 	 * Shuts down the registry. It grants no more locks, and waiters receive a
 	 * {@link dev.distributedlock.LockShutdownException}. Holders can finish within the
-	 * shutdown timeout; after that, their locks are revoked and released. Blocks until
-	 * then. Further calls have no effect. Does not close the store.
+	 * shutdown timeout; after that, their locks are revoked and released. This method
+	 * blocks until the shutdown is complete. Subsequent calls have no effect. The store
+	 * is not closed.
 	 * <p>
-	 * A holder may call this method itself, or {@link System#exit}. The shutdown does not
-	 * wait for it, and its lock is not lost. After {@code System.exit}, which never
-	 * returns, the lock is released. After this method, the holder continues: its lock
-	 * stays taken until it closes the lease, but is no longer renewed. If the store can
-	 * no longer be reached by then, the lock is free when its lease ends. Listeners are
-	 * not told of that end, so longer work must check {@link LockLease#isValid()}.
+	 * A holder may itself call this method or {@link System#exit}. The shutdown does not
+	 * wait for that holder, and its lock is not lost. After {@code System.exit}, which
+	 * never returns, the lock is released. After this method, the holder continues: its
+	 * lock remains held until it closes the lease, but is no longer renewed. If the store
+	 * is unreachable by then, the lock becomes available when its lease expires.
+	 * Listeners are not notified of that expiry, so long-running work must check
+	 * {@link LockLease#isValid()}.
 	 */
 	@Override
 	public void close() {
@@ -223,7 +226,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 			}
 			finally {
 				this.timer.close();
-				// Holders that outlive the registry still have something to report.
+				// Holders that outlive the registry still publish events.
 				this.eventThread.retire();
 			}
 		}
@@ -233,7 +236,9 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		return this.engine;
 	}
 
-	/** Acquires the single locks of a sequence, which has one span for all of them. */
+	/**
+	 * Acquires the individual locks of a sequence, which has one span for all of them.
+	 */
 	private record Untraced(Acquirer acquirer) implements LockRegistry {
 
 		@Override
@@ -248,7 +253,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 		@Override
 		public Optional<LockLease> tryAcquire(LockRequest request) {
-			throw new UnsupportedOperationException("A sequence needs the reason of a refusal");
+			throw new UnsupportedOperationException("A sequence needs the reason for a rejection");
 		}
 
 		@Override

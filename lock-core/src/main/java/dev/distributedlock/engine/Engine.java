@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The locks that this JVM waits for or holds. Runs their events, and then sends what they
- * ask for to the store.
+ * Manages the locks that this JVM waits for or holds. Dispatches their events, and then
+ * sends the resulting commands to the store.
  */
 final class Engine {
 
@@ -43,10 +43,13 @@ final class Engine {
 
 	final Listeners listeners;
 
-	/** Continues non-blocking callers that have acquired a lock, or failed to. */
+	/**
+	 * Runs the continuations of non-blocking callers that have acquired a lock, or failed
+	 * to.
+	 */
 	final Executor callers;
 
-	/** Continues non-blocking callers that have released a lock. */
+	/** Runs the continuations of non-blocking callers that have released a lock. */
 	final Executor releasers;
 
 	final PendingReleases pendingReleases = new PendingReleases(this);
@@ -63,13 +66,16 @@ final class Engine {
 
 	private final ConcurrentHashMap<HeldPool, PoolWatch> pools = new ConcurrentHashMap<>();
 
-	/** Is created late, because several instances may start from one image of a JVM. */
+	/**
+	 * Created lazily, because several instances may be restored from the same JVM image.
+	 */
 	private final AtomicReference<@Nullable String> ownerPrefix = new AtomicReference<>();
 
 	private final AtomicLong ownerNumbers = new AtomicLong();
 
 	/**
-	 * The effects that the current thread has yet to run. One loop keeps its stack flat.
+	 * The effects that the current thread has yet to run. Running them in one loop avoids
+	 * recursion.
 	 */
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<@Nullable Queue<Runnable>> running = new ThreadLocal<>();
@@ -121,7 +127,7 @@ final class Engine {
 		return prefix != null && owner.startsWith(prefix);
 	}
 
-	/** Runs an event of a lock under its monitor, and then its effects. */
+	/** Runs a lock event under the lock's monitor, and then runs its effects. */
 	void dispatch(LocalLock lock, Event event) {
 		Queue<Runnable> effects = new ArrayDeque<>(3);
 		long now;
@@ -187,8 +193,8 @@ final class Engine {
 	}
 
 	/**
-	 * Ends the wait of a caller.
-	 * @param reason why, {@code null} if its time is up
+	 * Ends a caller's wait.
+	 * @param reason the reason, or {@code null} if the wait timed out
 	 */
 	void leave(Waiter waiter, @Nullable Refused reason) {
 		LocalLock lock = waiter.lock;
@@ -293,7 +299,7 @@ final class Engine {
 		return waiters;
 	}
 
-	/** An event of a lock, which adds what is to be done after it. */
+	/** A lock event, which collects the effects to run after it. */
 	@FunctionalInterface
 	interface Event {
 

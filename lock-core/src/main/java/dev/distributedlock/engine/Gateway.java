@@ -30,12 +30,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The engine's access to the store: commands whose failures are
- * {@link LockStoreException}s, and the subscription to messages.
+ * The engine's access to the store. Sends commands, translates their failures to
+ * {@link LockStoreException}s, and manages the message subscription.
  */
 final class Gateway {
 
-	/** The time after which a command is repeated although it has no answer yet. */
+	/**
+	 * The time after which a command is retried even though its response is still
+	 * pending.
+	 */
 	static final long SILENCE = TimeUnit.MINUTES.toNanos(1);
 
 	private static final Logger logger = LoggerFactory.getLogger(Gateway.class);
@@ -92,14 +95,14 @@ final class Gateway {
 		};
 	}
 
-	/** Sends a command. Its answer is a result or a failure, and never both. */
+	/** Sends a command. The response is either a result or a failure, never both. */
 	<T> void send(Command kind, CommandDeadline deadline, Function<LockStore, CompletionStage<T>> command,
 			BiConsumer<@Nullable T, @Nullable LockStoreException> answer) {
 		CompletionStage<T> stage;
 		try {
 			stage = Objects.requireNonNull(deadline.applyTo(() -> command.apply(this.store)), "it returned no stage");
 		}
-		// A store in Kotlin may also throw an undeclared checked exception.
+		// A store written in Kotlin may also throw an undeclared checked exception.
 		catch (Throwable ex) {
 			answer.accept(null, failed(kind, ex));
 			return;
@@ -123,7 +126,7 @@ final class Gateway {
 				|| (result instanceof LockStore.Exchange exchange && exchange.next() instanceof Denied);
 	}
 
-	/** Sends renewals together, and returns a stage for each of them. */
+	/** Sends renewals in one batch, and returns a stage for each of them. */
 	List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
 		try {
 			if (commands.size() == 1) {
@@ -135,7 +138,7 @@ final class Gateway {
 				return stages;
 			}
 			throw new IllegalStateException(
-					"it returned " + stages.size() + " answers to " + commands.size() + " renewals");
+					"it returned " + stages.size() + " results for " + commands.size() + " renewals");
 		}
 		catch (Throwable ex) {
 			return Collections.nCopies(commands.size(), CompletableFuture.failedStage(ex));
@@ -143,9 +146,9 @@ final class Gateway {
 	}
 
 	/**
-	 * Asks the store on behalf of an operator, and waits for the answer. A failure is no
-	 * outage: with much other data, the store may be too slow for this although locks
-	 * work.
+	 * Queries the store on behalf of an operator, and waits for the response. A failure
+	 * does not count as an outage: a store with a lot of other data may be too slow for
+	 * this query even though locking works.
 	 */
 	<T> T ask(@Nullable StoreFeature needed, Function<LockStore, CompletionStage<T>> question) {
 		if (needed != null && !this.traits.has(needed)) {
@@ -164,7 +167,7 @@ final class Gateway {
 		}
 	}
 
-	/** Records that the store has not answered in time, and returns the failure. */
+	/** Records that the store has not responded in time, and returns the failure. */
 	LockStoreException timedOut(Command kind) {
 		return failed(kind, this.rejections.noAnswer());
 	}
@@ -190,7 +193,7 @@ final class Gateway {
 		return this.subscribed;
 	}
 
-	/** Subscribes to the messages of the store, once. Without them, the engine polls. */
+	/** Subscribes to the store's messages, once. Without them, the engine polls. */
 	void subscribe(StoreListener listener) {
 		if (this.subscribed || this.traits.features().stream().noneMatch(MESSAGES::contains)) {
 			return;
@@ -199,7 +202,8 @@ final class Gateway {
 			if (this.subscribed || this.closed) {
 				return;
 			}
-			// The store may call the listener, and so get here again, before it returns.
+			// The store may call the listener, and so re-enter this method, before it
+			// returns.
 			this.subscribed = true;
 		}
 		try {
@@ -213,7 +217,7 @@ final class Gateway {
 		}
 		catch (Throwable ex) {
 			this.subscribed = false;
-			this.listeners.later(() -> logger.debug("Subscribing to the messages of the store failed", ex));
+			this.listeners.later(() -> logger.debug("Subscribing to the store's messages failed", ex));
 		}
 	}
 

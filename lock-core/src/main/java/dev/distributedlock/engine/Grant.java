@@ -10,14 +10,15 @@ import dev.distributedlock.store.AcquireResult.Acquired;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the store has given to a bid: tokens and validity. Sections use it one after
- * another. Guarded by the monitor of the lock; any thread may read the volatile fields.
+ * What the store has granted to a bid: tokens and a validity period. Sections use it one
+ * after another. Guarded by the lock's monitor; any thread may read the volatile fields.
  */
 final class Grant implements Admission.Turn {
 
 	/*-
-	 * A lease is valid from before the command was sent that confirmed it, minus a margin for
-	 * clocks of different speed. It therefore ends here before it ends in the store.
+	 * A lease is measured from just before the confirming command was sent, minus a
+	 * margin for clock drift. It therefore expires locally before it expires in the
+	 * store.
 	 */
 
 	final Bid bid;
@@ -38,11 +39,11 @@ final class Grant implements Admission.Turn {
 	int passes;
 
 	/**
-	 * The time of its next renewal, of its expiry, or by which its release is answered.
+	 * The time of its next renewal, its expiry, or the deadline for its release.
 	 */
 	long dueAt;
 
-	/** The section that has used it last. */
+	/** The last section that used it. */
 	@Nullable Section last;
 
 	private long nextToken;
@@ -56,7 +57,7 @@ final class Grant implements Admission.Turn {
 		this.nextToken = acquired.token();
 	}
 
-	/** Returns the time at which a lease ends for its holder. */
+	/** Returns the time at which a lease expires for its holder. */
 	static long end(long sentAt, long lease) {
 		return sentAt + lease - lease / 100 - 2_000_000;
 	}
@@ -78,9 +79,12 @@ final class Grant implements Admission.Turn {
 		return this.validUntil - now <= 0;
 	}
 
-	/** Returns whether enough is left of a grant from the store's queue to begin with. */
+	/**
+	 * Returns whether a grant from the store's queue has enough time left to start a
+	 * section.
+	 */
 	boolean isEnoughFor(LockCall call, long now) {
-		// Nothing extends a whole lease that is not renewed.
+		// A full-length lease without renewal is never extended later.
 		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
 		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
 				call.holdAtLeast().toNanos());
@@ -92,7 +96,8 @@ final class Grant implements Admission.Turn {
 	}
 
 	/**
-	 * Records a renewal. An expired grant stays expired, as its holder may know of that.
+	 * Records a renewal. An expired grant stays expired, because its holder may already
+	 * have seen that.
 	 */
 	void confirmed(long sentAt, long lease, long now) {
 		if (!isExpired(now)) {
@@ -118,7 +123,8 @@ final class Grant implements Admission.Turn {
 	}
 
 	/**
-	 * Processes the answer to its release: whether it was still held, or else a failure.
+	 * Processes the response to its release: either whether the lock was still held, or a
+	 * failure.
 	 */
 	void released(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
@@ -140,12 +146,13 @@ final class Grant implements Admission.Turn {
 		}
 		else {
 			// A holder that closes in time has not lost the lock, however late the
-			// release arrives. During a shutdown, a second release may have been faster.
+			// release arrives. During a shutdown, a second release may have arrived
+			// first.
 			concludeLast(Outcome.RELEASED, effects);
 		}
 	}
 
-	/** Stops waiting for the answer to its release. */
+	/** Stops waiting for the response to its release. */
 	void releaseTimedOut(long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing == this) {

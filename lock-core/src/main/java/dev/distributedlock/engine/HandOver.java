@@ -9,7 +9,8 @@ import java.time.Duration;
  * @param maxPasses the maximum number of hand-overs, reduced by a quarter if other JVMs
  * are known to wait; 0 for none, which gives strict order across JVMs
  * @param maxTime the maximum time since the store's grant
- * @param asynchronous whether closing returns before the store has answered the release
+ * @param asynchronous whether closing returns before the store has responded to the
+ * release
  */
 record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 
@@ -33,7 +34,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 
 	private static long enough(Grant grant, LockCall next) {
 		if (grant.lease < grant.bid.maxLease) {
-			// The grant comes from the store's queue, and is not claimed yet.
+			// The grant comes from the store's queue, and has not been claimed yet.
 			return grant.lease / 2;
 		}
 		// A renewed lease soon reaches its full length, but one without renewal must have

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets each lock do what is due, once a second and whenever one of them has asked for it,
- * and sends the renewals together. Runs while there is anything to look after.
+ * Runs the due work of each lock, once a second and whenever a lock requests it, and
+ * sends renewals in batches. Active only while there are locks or pending releases.
  */
 final class Heartbeat {
 
@@ -35,10 +35,15 @@ final class Heartbeat {
 
 	private final Timeline time;
 
-	/** The time of the next look. A timer that finds another time here does nothing. */
+	/**
+	 * The time of the next check. A timer that finds a different time here does nothing.
+	 */
 	private final AtomicLong alarm = new AtomicLong(NONE);
 
-	/** A look enters the monitor of every lock, so the pauses grow with its duration. */
+	/**
+	 * A check enters the monitor of every lock, so the delay between checks grows with
+	 * their duration.
+	 */
 	private volatile long rest;
 
 	private Runnable periodic = Timeline.NO_TASK;
@@ -52,7 +57,9 @@ final class Heartbeat {
 		this.time = time;
 	}
 
-	/** Starts to beat, unless it does. Must be called after a lock was added. */
+	/**
+	 * Starts the heartbeat, unless it is running. Must be called after a lock is added.
+	 */
 	void start() {
 		if (!this.beating) {
 			schedule();
@@ -88,13 +95,13 @@ final class Heartbeat {
 		}
 	}
 
-	/** Stops for good. Nothing is renewed afterwards. */
+	/** Stops permanently. Nothing is renewed afterwards. */
 	void end() {
 		this.ended = true;
 		stop();
 	}
 
-	/** Ensures that all locks are looked at within the given time. */
+	/** Ensures that all locks are checked within the given time. */
 	void tickWithin(long pause, long now) {
 		if (pause >= PERIOD || this.ended) {
 			return;
@@ -127,7 +134,7 @@ final class Heartbeat {
 			.stream()
 			.filter((lock) -> !listens || !lock.isQuiet(start))
 			.toList();
-		// Renewals that are nearly due travel with those that are.
+		// Renewals that are nearly due are batched with those that are due.
 		boolean early = locks.stream().anyMatch((lock) -> lock.isSectionDue(start));
 		locks.forEach((lock) -> look(lock, renewals, early));
 		if (!renewals.isEmpty()) {
@@ -151,14 +158,14 @@ final class Heartbeat {
 				}
 				if (section != null && now - section.grant.grantedAt >= PERIOD && !this.engine.gateway.isSubscribed()
 						&& this.engine.traits().has(StoreFeature.REVOCATION)) {
-					// An operator may take away a lock that is held for long.
+					// An operator may revoke a lock that is held for a long time.
 					effects.add(() -> this.engine.gateway.subscribe(this.engine.messages));
 				}
 			});
 		}
-		// The other locks must be renewed nevertheless.
+		// The other locks must still be renewed.
 		catch (RuntimeException | Error ex) {
-			this.engine.listeners.later(() -> logger.warn("A check of a lock failed", ex));
+			this.engine.listeners.later(() -> logger.warn("A periodic lock check failed", ex));
 		}
 	}
 

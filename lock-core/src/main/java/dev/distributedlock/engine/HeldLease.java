@@ -85,7 +85,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 		return this;
 	}
 
-	/** Ends the re-entrancy of a thread that has acquired it by hand. */
+	/** Ends re-entrancy for a thread that acquired the lease manually. */
 	void forgetThread() {
 		if (this.acquirer != null && !CallContext.isSection(this.scope)) {
 			endScope();
@@ -113,7 +113,7 @@ final class HeldLease implements LockLease, LeaseHooks {
 		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
 	}
 
-	/** Adds this to the leases of its section, unless that has just ended. */
+	/** Adds this lease to its section, unless the section has just ended. */
 	boolean nest(Duration holdAtLeast) {
 		boolean nested = false;
 		try {
@@ -199,7 +199,9 @@ final class HeldLease implements LockLease, LeaseHooks {
 		extendNow(leaseTime);
 	}
 
-	/** Extends the lock to at least the given time from now, and waits for the answer. */
+	/**
+	 * Extends the lock to at least the given time from now, and waits for the response.
+	 */
 	void extendNow(Duration lease) {
 		CompletableFuture<Void> extended = this.section.extend(lease);
 		if (!Deadline.await(extended, this.engine.policy.timeout, this.engine.time)) {
@@ -263,8 +265,9 @@ final class HeldLease implements LockLease, LeaseHooks {
 		close(/* used= */ false);
 	}
 
-	// An AtomicBoolean links its call site at the first use. After a stack overflow there
-	// is no room for that, and a nested lease that stays open keeps the lock for good.
+	// An AtomicBoolean links its call site on first use. After a stack overflow there is
+	// no stack left for that, and a nested lease that stays open would hold the lock
+	// forever.
 	private synchronized boolean markClosed() {
 		boolean open = !this.closed;
 		this.closed = true;
@@ -299,12 +302,12 @@ final class HeldLease implements LockLease, LeaseHooks {
 		if (!markClosed()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		// What follows on this thread is no longer part of the work under the lock.
+		// Subsequent code on this thread no longer runs under the lock.
 		CallContext.detach(this);
 		boolean last = end(used);
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		if (last && !this.section.released.isDone()) {
-			// Listeners may block, so the thread that delivers the answer must not call
+			// Listeners may block, so the thread that delivers the response must not call
 			// them.
 			this.section.released.thenRunAsync(() -> complete(result, last), this.engine.releasers)
 				.exceptionally((failure) -> {

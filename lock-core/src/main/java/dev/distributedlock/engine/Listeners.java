@@ -16,17 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls listeners in isolation from the engine, whose threads wait for none of them.
+ * Calls listeners in isolation from the engine, so that engine threads never wait for
+ * them.
  */
 final class Listeners {
 
 	/*-
-	 * A caller reports what it has caused on its own thread, because waking another one
-	 * would take longer than handing a lock over. The thread of the queue reports the
-	 * rest: renewals, losses, and lines of the log, whose appenders may block.
-	 *
-	 * The holder of a lost lock is notified on a thread of its own, because it must stop its
-	 * work, whatever other listeners do.
+	 * A caller publishes the events that it causes on its own thread, because waking
+	 * another thread would take longer than a hand-over. The event thread publishes the
+	 * rest: renewals, losses, and log messages, whose appenders may block. The holder of
+	 * a lost lock is notified on a dedicated thread, because it must stop its work
+	 * regardless of what other listeners do.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(Listeners.class);
@@ -37,13 +37,13 @@ final class Listeners {
 
 	private final Executor threads;
 
-	/** The notifications of holders that are under way, by their task. */
+	/** The holder notifications that are in progress, keyed by their task. */
 	private final Map<Runnable, CompletableFuture<Void>> losses = new ConcurrentHashMap<>();
 
 	/**
-	 * Creates listeners.
-	 * @param events calls them for threads that must not wait
-	 * @param threads run code that may block, each task on a thread of its own
+	 * Creates the listeners.
+	 * @param events calls them on behalf of threads that must not wait
+	 * @param threads runs code that may block, each task on its own thread
 	 */
 	Listeners(List<LockListener> registered, EventQueue events, Executor threads) {
 		this.registered = List.copyOf(registered);
@@ -58,13 +58,14 @@ final class Listeners {
 		}
 	}
 
-	/** Calls all registered listeners later, on the thread for events. */
+	/** Calls all registered listeners later, on the event thread. */
 	void publish(Consumer<LockListener> event) {
 		later(() -> publishHere(event));
 	}
 
 	/**
-	 * Tells listeners that a caller waits, unless they were told or it no longer does.
+	 * Notifies listeners that a caller is waiting, unless they already were notified or
+	 * the wait has ended.
 	 */
 	void publishWait(Waiter waiter) {
 		if (waiter.waitPublished.compareAndSet(false, true)) {
@@ -73,9 +74,9 @@ final class Listeners {
 	}
 
 	/**
-	 * Runs a report about an acquisition on the current thread, which must be a caller's.
-	 * If earlier reports about it are waiting for the thread for events, this one follows
-	 * them there.
+	 * Runs a notification about an acquisition on the current thread, which must be a
+	 * caller's. If earlier notifications about it are still queued for the event thread,
+	 * this one is queued behind them.
 	 */
 	void reportHere(Waiter subject, Runnable report) {
 		if (subject.pendingEvents.get() == 0 || !report(subject, report)) {
@@ -84,8 +85,8 @@ final class Listeners {
 	}
 
 	/**
-	 * Runs a report about an acquisition later, on the thread for events.
-	 * @return {@code false} if too many reports are waiting, so that it was dropped
+	 * Runs a notification about an acquisition later, on the event thread.
+	 * @return {@code false} if it was dropped because the queue is full
 	 */
 	boolean report(Waiter subject, Runnable report) {
 		subject.pendingEvents.incrementAndGet();
@@ -102,13 +103,13 @@ final class Listeners {
 	/**
 	 * Runs a task that may block, such as one that writes to the log, after earlier
 	 * events.
-	 * @return {@code false} if too many tasks are waiting, so that it was dropped
+	 * @return {@code false} if it was dropped because the queue is full
 	 */
 	boolean later(Runnable task) {
 		return this.events.add(task);
 	}
 
-	/** Notifies a holder of the loss of its lock, on a thread of its own. */
+	/** Notifies a holder that its lock was lost, on a dedicated thread. */
 	void publishLoss(Section.LossListener listener, LockLostEvent loss) {
 		Runnable notification = () -> {
 			if (!listener.lease().isClosed()) {
@@ -130,7 +131,7 @@ final class Listeners {
 		try {
 			call.accept(subject);
 		}
-		// In Kotlin, also undeclared checked exceptions.
+		// Kotlin listeners may also throw undeclared checked exceptions.
 		catch (Throwable ex) {
 			logger.warn("A lock listener failed; the lock is not affected", ex);
 			if (ex instanceof InterruptedException) {
@@ -139,7 +140,7 @@ final class Listeners {
 		}
 	}
 
-	/** Waits until all events were delivered or the time has passed. */
+	/** Waits until all events have been delivered or the timeout has elapsed. */
 	void await(Duration atMost) {
 		CompletableFuture<?>[] underWay = this.losses.values().toArray(CompletableFuture[]::new);
 		if (underWay.length > 0) {

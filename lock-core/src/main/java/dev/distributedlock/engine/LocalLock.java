@@ -36,13 +36,13 @@ final class LocalLock {
 	 *                          +----+ handed over to the next caller, without the store
 	 *
 	 * The bid belongs to the line, not to a caller: whoever is first when it is granted gets
-	 * the lock. The next bid begins after the release of the previous one, or travels with it.
-	 * If the store may still have something of a bid that has ended here, PendingReleases
+	 * the lock. The next bid begins after the release of the previous one, or is sent with it.
+	 * If the store may still hold state for a bid that has ended here, PendingReleases
 	 * takes it over.
 	 *
-	 * Each method is an event, which runs under the monitor of this object (Engine.happen).
-	 * An event reads no clock and does no I/O. It adds its effects to 'then', and they run
-	 * after the monitor has been left, in any order with those of other threads.
+	 * Each method is an event, which runs under the monitor of this object (Engine.dispatch).
+	 * An event reads no clock and does no I/O. It adds its side effects to 'effects', which run
+	 * after the monitor is released, in any order relative to those of other threads.
 	 */
 
 	private final Engine engine;
@@ -62,13 +62,13 @@ final class LocalLock {
 	/** The section that uses the grant. */
 	@Nullable Section section;
 
-	/** The grant whose release the store has not answered yet. */
+	/** The grant whose release is still in flight. */
 	@Nullable Grant releasing;
 
 	/** Lost sections that their holders have not closed yet. */
 	private final List<Section> lost = new ArrayList<>(0);
 
-	/** Whether the engine has forgotten it. A caller must then use a new one. */
+	/** Whether the engine has removed it. A caller must then use a new instance. */
 	boolean removed;
 
 	LocalLock(Engine engine, LockKey key, Object id) {
@@ -102,7 +102,10 @@ final class LocalLock {
 		}
 	}
 
-	/** A caller that tries once must not fail because of a lock that nobody may use. */
+	/**
+	 * A caller that tries once must not fail because of a tentative lock that may never
+	 * be used.
+	 */
 	private void displaceTentative(long now, Queue<Runnable> effects) {
 		Waiter first = this.line.peekFirst();
 		if (this.section != null && this.section.waiter.tentative) {
@@ -130,7 +133,7 @@ final class LocalLock {
 	}
 
 	/**
-	 * Lets a caller wait for a lock that is not free, if its time and the limits allow.
+	 * Lets a caller wait for a busy lock, if its wait time and the limits allow it.
 	 */
 	void beginWaiting(Waiter waiter, long now, Queue<Runnable> effects) {
 		if (waiter.isTimeUp(now)) {
@@ -154,13 +157,13 @@ final class LocalLock {
 	}
 
 	/**
-	 * Ends the wait of a caller.
-	 * @param reason why, {@code null} if its time is up; it then stays if the first
-	 * answer of the store is on its way
+	 * Ends a caller's wait.
+	 * @param reason the reason, or {@code null} if the wait timed out; in that case the
+	 * caller stays while the store's first response is pending
 	 */
 	void leave(Waiter waiter, @Nullable Refused reason, long now, Queue<Runnable> effects) {
 		if (!waiter.isInLine()) {
-			// The thread that has decided may not have delivered the outcome yet.
+			// The thread that made the decision may not have delivered the outcome yet.
 			effects.add(waiter::deliver);
 		}
 		else if (reason == null && !waiter.stays && waiter.mayStay(now) && awaitsFirstAnswer(waiter)) {
@@ -176,7 +179,7 @@ final class LocalLock {
 		return this.line.peekFirst() == waiter && ((bid != null) ? bid.awaitsFirstAnswer() : this.releasing != null);
 	}
 
-	/** Returns the refusal for a caller whose time is up. */
+	/** Returns the rejection for a caller whose wait has timed out. */
 	Refused timeout(Waiter waiter, long now) {
 		Rejections rejections = this.policy.rejections;
 		Section user = this.section;
@@ -187,7 +190,7 @@ final class LocalLock {
 		}
 		Bid bid = this.asking;
 		// For a caller that has waited behind others, the lock was busy, unless the store
-		// has had enough time to answer since.
+		// has had enough time to respond since then.
 		boolean silent = awaitsFirstAnswer(waiter)
 				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
 		LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
@@ -195,7 +198,7 @@ final class LocalLock {
 			.busy(waiter.call, (bid != null) ? bid.holder : null, /* thread= */ null, drained);
 	}
 
-	/** Removes a caller from the line, with the lock or without it. */
+	/** Removes a caller from the line, with or without the lock. */
 	void decide(Waiter waiter, Decision decision, Queue<Runnable> effects) {
 		this.line.remove(waiter);
 		if (waiter.waiting) {
@@ -205,7 +208,10 @@ final class LocalLock {
 		effects.add(waiter::deliver);
 	}
 
-	/** Follows each event: gives up what nobody wants, and asks for the first caller. */
+	/**
+	 * Runs after each event: abandons a bid that nobody needs, and sends an attempt for
+	 * the first caller.
+	 */
 	void proceed(long now, Queue<Runnable> effects) {
 		Waiter first = this.line.peekFirst();
 		Bid bid = this.asking;
@@ -295,7 +301,7 @@ final class LocalLock {
 		}
 	}
 
-	/** Releases a lost grant, which a renewal without an answer may have extended. */
+	/** Releases a lost grant, which an unconfirmed renewal may have extended. */
 	void releaseLost(Section closed, long now, Queue<Runnable> effects) {
 		boolean ended = closed.loss == Reason.NOT_HELD || closed.loss == Reason.REVOKED;
 		if (!ended || closed.grant.bid.unanswered) {
@@ -358,7 +364,7 @@ final class LocalLock {
 		}
 	}
 
-	/** Does what is due, and ends what callers have abandoned. */
+	/** Runs the work that is due, and cleans up what callers have abandoned. */
 	void due(long now, Queue<Runnable> effects) {
 		for (Section open : sections()) {
 			expire(open, now, effects);
@@ -375,7 +381,10 @@ final class LocalLock {
 		}
 	}
 
-	/** Returns whether it is just held, so that the next heartbeat has nothing to do. */
+	/**
+	 * Returns whether the lock is simply held, so that the next heartbeat has nothing to
+	 * do.
+	 */
 	synchronized boolean isQuiet(long now) {
 		Section user = this.section;
 		return user != null && this.lost.isEmpty() && this.line.isEmpty() && !user.isAbandoned()

@@ -9,22 +9,22 @@ import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that wants a lock: its request, its complete options, and its thread.
+ * A call that wants a lock: its request, its resolved options, and its thread.
  *
  * @param request what to lock
- * @param waitTime how long to wait for it, zero to try once
+ * @param waitTime how long to wait for the lock, zero to try once
  * @param leaseTime how long the store keeps it without a renewal
  * @param renewed whether its lease is renewed
  * @param maxHold the maximum time for which renewal keeps it, zero for no limit
  * @param holdAtLeast the minimum time for which it stays held, zero for none
- * @param maxWaiting how many callers may wait for locks of its name, zero for no limit,
- * {@code null} for the default limits
+ * @param maxWaiting the maximum number of waiters for locks with this name, zero for no
+ * limit, {@code null} for the default limits
  * @param thread the thread that will hold it, {@code null} for none
  */
 record LockCall(LockRequest request, Duration waitTime, Duration leaseTime, boolean renewed, Duration maxHold,
 		Duration holdAtLeast, @Nullable Integer maxWaiting, @Nullable Thread thread) {
 
-	/** Returns the call for a request whose options are complete. */
+	/** Returns the call for a request whose options are resolved. */
 	static LockCall of(LockRequest request, LockOptions options, @Nullable Thread thread) {
 		return new LockCall(request, Objects.requireNonNull(options.waitTime()),
 				Objects.requireNonNull(options.leaseTime()), Objects.requireNonNull(options.renew()),
@@ -45,8 +45,8 @@ record LockCall(LockRequest request, Duration waitTime, Duration leaseTime, bool
 	}
 
 	/**
-	 * Returns whether the caller asks the store independently, and not through the line
-	 * of its key.
+	 * Returns whether the caller asks the store independently, rather than through the
+	 * line for its key.
 	 */
 	boolean alone() {
 		return this.request.fair() || this.request.maxHolders() > 1;

@@ -21,25 +21,27 @@ import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owners that no caller uses any more, although the store may still have a grant or a
- * place in its queue for them. Releases each of them until the store confirms it.
+ * Tracks owners that no caller uses anymore, but for which the store may still hold a
+ * grant or a queue entry. Retries the release of each owner until the store confirms it.
  * Thread-safe.
  */
 final class PendingReleases {
 
 	/*-
-	 * No bid uses such an owner again, so its release is always safe. If one of its attempts
-	 * had no answer, that attempt may still overtake the release on another connection. A
-	 * second release follows for this reason, one command timeout after the first.
+	 * No bid reuses such an owner, so releasing it is always safe. If one of its attempts
+	 * got no response, the release may overtake that attempt on another connection. For
+	 * this reason, a second release is sent one command timeout after the first.
 	 *
-	 * A lock with a minimum hold time is released when that time is over. Until then, the
-	 * store alone keeps it, under the same owner and token. Its lease is shortened to the rest
-	 * of the time, so that the lock is also free then if this instance dies.
+	 * A lock with a minimum hold time is released when that time has elapsed. Until then,
+	 * only the store keeps it, under the same owner and token. Its lease is shortened to
+	 * the remaining time, so that the lock also becomes available on time if this
+	 * instance dies.
 	 *
-	 * The first command for a known grant or place is ordinary traffic, and passes the
-	 * admission control. Everything else is cleanup: it piles up during an outage, and would
-	 * keep a slow store overloaded after it. Few of these commands are in flight. Most of them
-	 * find nothing to release, so they also pause, or a store that prefers releases would
+	 * The first command for a known grant or queue entry is ordinary traffic and goes
+	 * through admission control. Everything else is cleanup, which piles up during an
+	 * outage and would keep a slow store overloaded afterwards. Only a few cleanup
+	 * commands are therefore in flight at a time. Most of them find nothing to release,
+	 * so they are also throttled. Otherwise, a store that prioritizes releases would
 	 * starve the attempts, whose timeouts would cause more cleanup.
 	 */
 
@@ -52,10 +54,13 @@ final class PendingReleases {
 
 	private static final int MAX_DOUBTFUL_IN_FLIGHT = 2;
 
-	/** The pause after a doubtful release, as a multiple of its duration. */
+	/** The delay after a doubtful release, as a multiple of its duration. */
 	private static final int REST = 3;
 
-	/** Beyond it, doubtful releases are dropped. Their locks end with their leases. */
+	/**
+	 * Beyond this size, doubtful releases are dropped. Their locks expire with their
+	 * leases.
+	 */
 	private static final int MAX_BACKLOG = 10_000;
 
 	private final Map<String, Release> releases = new ConcurrentHashMap<>();
@@ -71,7 +76,10 @@ final class PendingReleases {
 	private final NavigableSet<Release> backlog = new TreeSet<>((one, other) -> (one.need != other.need)
 			? one.need.compareTo(other.need) : Long.compare(one.number, other.number));
 
-	/** The cleanup in flight, each with the time until which it counts. */
+	/**
+	 * The cleanup commands in flight, each with the time until which it counts toward the
+	 * limit.
+	 */
 	private final Map<Release, Long> inFlight = new HashMap<>();
 
 	private long added;
@@ -141,7 +149,7 @@ final class PendingReleases {
 		});
 	}
 
-	/** Sends everything once more, without the limit for cleanup. */
+	/** Sends everything once more, without the cleanup limit. */
 	void sendAll() {
 		dispatch((now, effects) -> {
 			for (Release release : all()) {
@@ -200,7 +208,7 @@ final class PendingReleases {
 		return (one - other > 0) ? one : other;
 	}
 
-	/** How likely the store has something of an owner. */
+	/** How likely it is that the store holds something for an owner. */
 	private enum Need {
 
 		CERTAIN, POSSIBLE, UNLIKELY
@@ -216,13 +224,16 @@ final class PendingReleases {
 
 		private volatile long notBefore;
 
-		/** The time by which the store has freed the lock by itself. */
+		/** The time by which the lock has expired in the store. */
 		private volatile long leaseEnd;
 
 		/** Whether another release must follow the next confirmed one. */
 		private boolean twice;
 
-		/** Whether the store has yet to learn that only the minimum hold time is left. */
+		/**
+		 * Whether the lease in the store has yet to be shortened to the remaining minimum
+		 * hold time.
+		 */
 		private volatile boolean toShorten;
 
 		private Need need = Need.CERTAIN;
@@ -259,7 +270,7 @@ final class PendingReleases {
 			return PendingReleases.this.releases.get(this.owner) == this;
 		}
 
-		/** An attempt may still be executed when a silent store continues. */
+		/** An attempt may still be executed when an unresponsive store recovers. */
 		private boolean isObsolete(long now) {
 			return this.leaseEnd + (this.twice ? MAX_OUTAGE : 0) - now <= 0;
 		}
@@ -359,7 +370,7 @@ final class PendingReleases {
 			effects.add(() -> engine.wake(this.key));
 		}
 
-		/** Plans the release after the minimum hold time, or else a repetition. */
+		/** Schedules the release after the minimum hold time, or else a retry. */
 		private void awaitResponse(long now) {
 			dueAt((this.notBefore - now > 0) ? this.notBefore : now + Gateway.SILENCE);
 		}
@@ -378,7 +389,7 @@ final class PendingReleases {
 			}
 		}
 
-		/** Must precede a change of what the two sets are sorted by. */
+		/** Must be called before changing a field by which the two sets are sorted. */
 		private void unlist() {
 			PendingReleases.this.schedule.remove(this);
 			PendingReleases.this.backlog.remove(this);

@@ -9,8 +9,8 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules shared by all locks of a registry. They are constant, except for the flag
- * that the registry is closed.
+ * The rules shared by all locks of a registry. They are constant, except for the closed
+ * flag.
  */
 final class Policy {
 
@@ -23,13 +23,13 @@ final class Policy {
 	/** Counts the callers that wait. */
 	final WaitLimits waitLimits;
 
-	/** How long to wait for an answer from the store, in nanoseconds. */
+	/** The command timeout, in nanoseconds. */
 	final long timeout;
 
 	/** Whether the store queues waiters and sends them their grants. */
 	final boolean queues;
 
-	/** How the log's context shows keys; {@code null} if it does not show locks. */
+	/** How keys appear in the MDC, or {@code null} if locks are not added to it. */
 	final @Nullable LockKeyDisplay mdc;
 
 	private final boolean signals;

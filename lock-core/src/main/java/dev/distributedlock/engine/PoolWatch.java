@@ -21,19 +21,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the callers that wait for a lock while they hold a connection of one database
- * pool. Warns when they hold most of it, and resolves a deadlock of the pool.
+ * Watches the callers that wait for a lock while they hold a connection from one database
+ * pool. Warns when they hold most of the pool, and resolves pool deadlocks.
  */
 final class PoolWatch {
 
 	/*-
-	 * The pool is deadlocked if holders of locks wait for a connection, and all connections
-	 * belong to these holders or to callers that wait for them. Counts alone cannot tell this
-	 * from a slow holder with further callers queued at the pool, and no pool reveals which
-	 * threads it has queued. The stack of the holder does.
+	 * The pool is deadlocked if lock holders wait for a connection, and all connections
+	 * belong to these holders or to callers that wait for them. Counts alone cannot
+	 * distinguish this from a slow holder with further callers queued at the pool, and no
+	 * pool reveals which threads it has queued. The holder's stack trace does.
 	 *
-	 * One waiter fails at each inspection, because the connection that it returns may go to the
-	 * holder or to another queued caller.
+	 * One waiter fails at each inspection, because the connection that it returns may go
+	 * to the holder or to another queued caller.
 	 */
 
 	static final String REMEDY = "Next step: acquire the lock before the transaction or the first query; with JPA, set "
@@ -56,7 +56,10 @@ final class PoolWatch {
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
-	/** Since when holders wait for a connection. Only the timer uses it. */
+	/**
+	 * The time at which each holder began to wait for a connection. Used only by the
+	 * timer.
+	 */
 	private Map<Section, Long> starvedSince = Map.of();
 
 	PoolWatch(Engine engine, HeldPool pool) {
@@ -72,7 +75,7 @@ final class PoolWatch {
 			this.engine.listeners.later(() -> logger.warn(LockLog.POOL,
 					"Callers that wait for locks, such as '{}', hold more than half of the {} connections of a database "
 							+ "pool. Other requests may have to wait for a connection, and the pool deadlocks if the "
-							+ "holder of the lock needs one. {}. Logged once for each pool",
+							+ "holder of the lock needs one. {}. Logged once per pool",
 					waiter.call.request().name(), this.pool.size(), REMEDY));
 		}
 		schedule();
@@ -96,8 +99,9 @@ final class PoolWatch {
 		Map<LockKey, List<Waiter>> byKey = this.waiters.stream()
 			.filter(Waiter::isInLine)
 			.collect(Collectors.groupingBy((waiter) -> waiter.call.key()));
-		// Inspects no stack while a connection is certainly left for a holder. One more
-		// is on its way from a waiter that has just failed to the next one.
+		// Skip the stack inspection while a connection is certainly available for a
+		// holder. One more connection may be in transit from a waiter that has just
+		// failed to the next one.
 		boolean exhausted = this.waiters.size() + byKey.size() + 1 >= this.pool.size();
 		List<Section> holders = (exhausted) ? this.engine.sections()
 			.stream()

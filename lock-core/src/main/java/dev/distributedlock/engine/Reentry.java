@@ -13,8 +13,8 @@ import dev.distributedlock.internal.CallContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates further leases of a lock that the call already holds. The store is asked only
- * if the lock must be extended.
+ * Creates nested leases for a lock that the call already holds. The store is contacted
+ * only if the lock must be extended.
  */
 final class Reentry {
 
@@ -106,7 +106,7 @@ final class Reentry {
 			if (section.loss != null && section.leases().stream().anyMatch(CallContext::inSection)) {
 				throw LockMessages.notReentered(section, this.engine.now());
 			}
-			// The lock was released, or it was acquired by hand, lost and perhaps
+			// The lock was released, or it was acquired manually, lost and perhaps
 			// forgotten.
 			return null;
 		}

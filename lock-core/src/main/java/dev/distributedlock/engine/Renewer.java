@@ -11,18 +11,19 @@ import dev.distributedlock.store.RenewCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the grant of a section is renewed, and for how long. Guarded by the
- * monitor of the lock.
+ * Decides when a section's grant is renewed, and for how long. Guarded by the lock's
+ * monitor.
  */
 final class Renewer {
 
 	/*-
-	 * A renewal is due after a third of the lease, and may go a twenty-fourth earlier together
-	 * with others. It is repeated after each sixth until there is an answer. Renewals do not
-	 * wait for each other, and their answers may come in any order.
+	 * A renewal is due after a third of the lease, and may be sent up to 1/24 of the
+	 * lease earlier to join a batch. It is retried every sixth of the lease until there
+	 * is a response. Renewals do not wait for each other, and their responses may arrive
+	 * in any order.
 	 *
-	 * A grant from the store's queue lasts for a few seconds only. A renewal claims the whole
-	 * lease if the grant is still used after 25 ms, which most are not.
+	 * A grant from the store's queue lasts only a few seconds. A renewal claims the full
+	 * lease if the grant is still in use after 25 ms, which most grants are not.
 	 */
 
 	private static final long CLAIM_DELAY = TimeUnit.MILLISECONDS.toNanos(25);
@@ -66,7 +67,7 @@ final class Renewer {
 
 	/**
 	 * Raises the options to those of a nested call.
-	 * @return the lease to request now, 0 for none
+	 * @return the lease to request now, or 0 for none
 	 */
 	long raise(LockCall nested, long now) {
 		boolean before = renews(now);
@@ -89,7 +90,7 @@ final class Renewer {
 		return (Grant.end(now, needed) - this.grant.validUntil > 0) ? needed : 0;
 	}
 
-	/** Returns for how long from now renewals may keep the lock. */
+	/** Returns how much longer renewals may keep the lock. */
 	private long allowed(long now) {
 		return (this.maxHold == 0) ? Long.MAX_VALUE / 2 : this.maxHold - (now - this.section.since);
 	}
@@ -107,7 +108,7 @@ final class Renewer {
 		return this.grant.lease < this.firstLease;
 	}
 
-	/** Returns the maximum hold time if that has ended the renewals. */
+	/** Returns the maximum hold time if reaching it has stopped the renewals. */
 	@Nullable Duration reachedMaxHold(long now) {
 		return (this.renewed && !renews(now)) ? Duration.ofNanos(this.maxHold) : null;
 	}
@@ -116,7 +117,7 @@ final class Renewer {
 		planAt(isUnclaimed() ? now + CLAIM_DELAY : confirmedAt + covered() / 3, now);
 	}
 
-	/** Plans the next renewal, or else the end of the lease. */
+	/** Schedules the next renewal, or else the lease expiry. */
 	private void planAt(long regular, long now) {
 		long left = Math.max(0, this.section.remaining(now));
 		// A renewal must leave time for another one, in case it fails.
@@ -125,14 +126,14 @@ final class Renewer {
 		this.grant.dueAt = now + ((isUnclaimed() || renews(now)) ? Math.min(regular - now, latest) : left);
 	}
 
-	/** Returns whether no renewal is due within the given time, not even nearly. */
+	/** Returns whether no renewal is due, or nearly due, within the given time. */
 	boolean canWait(long nanos, long now) {
 		return this.grant.dueAt - now > nanos + covered() / 24;
 	}
 
 	/**
-	 * Adds a renewal to those that are sent together, if it is due.
-	 * @param early whether it is enough that it is nearly due
+	 * Adds a renewal to the batch if it is due.
+	 * @param early whether to include a renewal that is nearly due
 	 */
 	void collect(List<Renewal> renewals, boolean early, long now, Queue<Runnable> effects) {
 		boolean claims = isUnclaimed();
@@ -190,7 +191,7 @@ final class Renewer {
 	 *
 	 * @param lease the lease to request
 	 * @param sentAt the clock reading before it is sent
-	 * @param validUntil the time at which the grant ends without it
+	 * @param validUntil the time at which the grant expires without it
 	 * @param claim whether it claims a grant from the store's queue
 	 */
 	record Renewal(Grant grant, long lease, long sentAt, long validUntil, boolean claim) {
@@ -201,7 +202,8 @@ final class Renewer {
 		}
 
 		/**
-		 * Processes the answer, which concerns the section that uses the grant by now.
+		 * Processes the response, which applies to the section that currently uses the
+		 * grant.
 		 */
 		void answered(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 			LocalLock lock = this.grant.bid.lock;

@@ -40,7 +40,7 @@ final class Section {
 
 	final Renewer renewer;
 
-	/** Completes when the store has answered the release, or need not be asked. */
+	/** Completes when the store has responded to the release, or no release is needed. */
 	final CompletableFuture<Outcome> released = new CompletableFuture<>();
 
 	// These three are guarded by the monitor of this object.
@@ -57,7 +57,7 @@ final class Section {
 
 	volatile boolean over;
 
-	/** Whether a caller is closing it, and will tell listeners of its end. */
+	/** Whether a caller is closing it and will notify listeners of its end. */
 	volatile boolean closing;
 
 	volatile @Nullable Reason loss;
@@ -105,7 +105,8 @@ final class Section {
 	}
 
 	boolean allClosed() {
-		// Most sections have one lease, and each release and each heartbeat asks this.
+		// Fast path: most sections have one lease, and every release and heartbeat calls
+		// this.
 		return this.first.isClosed() && (this.leases.size() == 1 || this.leases.stream().allMatch(HeldLease::isClosed));
 	}
 
@@ -127,8 +128,8 @@ final class Section {
 	}
 
 	/**
-	 * Returns whether it cannot end before a thread continues that runs under these
-	 * leases.
+	 * Returns whether it can end only after the thread that runs under the given leases
+	 * continues.
 	 */
 	boolean outlives(List<LockLease> outer) {
 		return this.leases.stream().anyMatch(outer::contains) && this.leases.stream()
@@ -151,7 +152,7 @@ final class Section {
 		return Duration.ofNanos(now - this.since);
 	}
 
-	/** Returns for how long it was held until it was lost, or until now. */
+	/** Returns how long it was held until it was lost, or until now. */
 	Duration heldUntilLost(long now) {
 		return heldFor((this.loss != null) ? this.lostAt : now);
 	}
@@ -171,7 +172,7 @@ final class Section {
 	}
 
 	/**
-	 * Cancels the minimum hold time of a lease without work, unless a later one needs it.
+	 * Cancels the minimum hold time of an unused lease, unless a later lease needs it.
 	 */
 	void unused(HeldLease lease, long now) {
 		if (this.leases.get(this.leases.size() - 1) == lease) {
@@ -201,7 +202,7 @@ final class Section {
 		return answered;
 	}
 
-	/** Records its loss, and reports it unless a caller is about to do so. */
+	/** Records its loss, and publishes it unless a caller is about to do so. */
 	void lose(Reason reason, long now, Queue<Runnable> effects) {
 		this.lostAt = now;
 		this.loss = reason;
@@ -228,14 +229,14 @@ final class Section {
 		}
 	}
 
-	/** Tells all listeners of an event, if its caller has received it. */
+	/** Publishes an event to all listeners, if the caller has received this section. */
 	void publish(Consumer<LockListener> event, Queue<Runnable> effects) {
 		if (this.delivered) {
 			effects.add(() -> report(/* here= */ false, () -> this.lock.listeners().publishHere(event)));
 		}
 	}
 
-	/** Runs a task that logs, on the thread of the listeners. */
+	/** Runs a logging task on the event thread. */
 	void logLater(Runnable line) {
 		this.lock.listeners().later(line);
 	}
@@ -269,8 +270,9 @@ final class Section {
 	}
 
 	/**
-	 * Tells its holder and, if it was delivered, all listeners of its loss, once.
-	 * @param here whether the current thread is a caller's, which may wait for them
+	 * Publishes the loss once: to the holder and, if the section was delivered, to all
+	 * listeners.
+	 * @param here whether the current thread is a caller's, which may wait for listeners
 	 */
 	void publishLoss(boolean here) {
 		LockLostEvent event = lossEvent();
@@ -296,9 +298,12 @@ final class Section {
 		}
 	}
 
-	/** Tells all listeners of its end, after its loss if there is one. */
+	/**
+	 * Notifies all listeners that the section has ended, after publishing its loss, if
+	 * any.
+	 */
 	void publishEnd(boolean here) {
-		// From now on, the engine reports a loss that a later answer reveals.
+		// From now on, the engine publishes a loss that a later response reveals.
 		this.closing = false;
 		publishLoss(here);
 		Outcome outcome = this.outcome;

@@ -19,18 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Shuts down a registry: refuses all waiters, gives holders some time to finish, and then
- * takes the remaining locks away from them.
+ * Shuts down a registry: rejects all waiters, gives holders a grace period to finish, and
+ * then revokes the remaining locks.
  */
 final class Shutdown {
 
 	/*-
-	 * A section cannot end before the shutdown does if its own thread runs the shutdown, or has
-	 * called System.exit(), which runs it on another thread. The shutdown waits for neither,
-	 * and neither has lost its lock. It does wait for asynchronous work under the same lock.
+	 * A section cannot end before the shutdown does if its own thread runs the shutdown,
+	 * or has called System.exit(), which runs it on another thread. The shutdown waits
+	 * for neither, and neither has lost its lock. It does wait for asynchronous work
+	 * under the same lock.
 	 *
-	 * System.exit() never returns, so that lock is released. The code that closes the registry
-	 * continues afterwards. Its lock stays valid until it is closed or its lease ends.
+	 * System.exit() never returns, so that lock is released. The code that closes the
+	 * registry continues afterwards. Its lock stays valid until it is closed or its lease
+	 * expires.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
@@ -81,7 +83,7 @@ final class Shutdown {
 		}
 	}
 
-	/** Gives a last chance to the releases that the store has not confirmed. */
+	/** Retries, one last time, the releases that the store has not confirmed. */
 	private void repeatReleases() {
 		this.engine.pendingReleases.sendAll();
 		this.engine.forEach((lock) -> this.engine.dispatch(lock, (now, effects) -> {
@@ -122,14 +124,16 @@ final class Shutdown {
 		return this.engine.pendingReleases.all().stream().filter((release) -> !release.isSettled(now));
 	}
 
-	/** Other owners may never have held their locks, and their failures are known. */
+	/**
+	 * Other owners may never have held their locks, and their failures are already known.
+	 */
 	private void warnOfUnreleased(List<Section> sections) {
 		Set<String> owners = sections.stream().map((section) -> section.grant.bid.owner()).collect(Collectors.toSet());
 		unsettled().filter((release) -> owners.contains(release.owner)).findAny().ifPresent((release) -> {
 			LockStoreException failure = release.failure;
 			logger.warn(LockLog.RELEASE_FAILED,
 					"Not all locks could be released; the others expire with their leases: {}",
-					(failure != null) ? failure.getMessage() : "no answer");
+					(failure != null) ? failure.getMessage() : "no response");
 		});
 	}
 
@@ -137,8 +141,8 @@ final class Shutdown {
 		String named = used.stream().limit(MAX_NAMED).map(this::name).collect(Collectors.joining(", "));
 		String more = (used.size() > MAX_NAMED) ? " and " + (used.size() - MAX_NAMED) + " more" : "";
 		logger.warn(LockLog.SHUTDOWN,
-				"{} lock(s) are still held {} after the shutdown began and are taken away now: {}{}. "
-						+ "Next step: end this work earlier, or raise the time-out of the shutdown",
+				"{} lock(s) are still held {} after the shutdown began and are now revoked: {}{}. "
+						+ "Next step: finish this work earlier, or increase the shutdown timeout",
 				used.size(), LockMessages.duration(this.grace), named, more);
 	}
 
@@ -149,7 +153,7 @@ final class Shutdown {
 				+ LockMessages.duration(section.heldFor(this.engine.now()));
 	}
 
-	/** Polls, because the timer's thread may be the one that closes the registry. */
+	/** Polls, because the timer thread may be the one that closes the registry. */
 	private void waitUntil(BooleanSupplier condition, long nanos) {
 		long end = this.engine.now() + nanos;
 		while (!condition.getAsBoolean() && end - this.engine.now() > 0) {

@@ -9,7 +9,7 @@ import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the messages of the store into events of the locks that they concern.
+ * Translates the store's messages into events of the affected locks.
  */
 final class StoreMessages implements StoreListener {
 
@@ -21,7 +21,7 @@ final class StoreMessages implements StoreListener {
 
 	@Override
 	public void granted(StoreListener.Grant message) {
-		// Several registries may use one store object.
+		// Several registries may share one store instance.
 		if (!this.engine.isOwn(message.owner())) {
 			return;
 		}

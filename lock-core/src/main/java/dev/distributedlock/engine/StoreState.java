@@ -17,17 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks whether the store works and logs changes: the first failure, and the end of the
- * outage. A partly unavailable store therefore does not flood the log.
+ * Tracks whether the store is healthy and logs only changes: the first failure, and the
+ * end of the outage. A partially unavailable store therefore does not flood the log.
  */
 final class StoreState {
 
 	/*-
-	 * A store may refuse only some commands: a full Redis releases and renews locks but
-	 * grants none. An outage therefore ends when each kind of command that has failed
-	 * succeeds again. A kind that is no longer used gives no such sign, for example if the
-	 * only job of the night has failed. After a minute without failures, the probe
-	 * decides, which is that of the health indicator.
+	 * A store may reject only some commands: a Redis server that is out of memory
+	 * releases and renews locks but grants none. An outage therefore ends when each kind
+	 * of command that has failed succeeds again.
+	 *
+	 * A kind of command that is no longer sent gives no such signal, for example if the
+	 * only nightly job has failed. After a minute without failures, the health
+	 * indicator's probe decides.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
@@ -61,7 +63,7 @@ final class StoreState {
 	}
 
 	void failed(Command command, LockStoreException failure) {
-		// The store's client may be closed after the registry, which is no trouble.
+		// The store's client may be closed after the registry, which is not an outage.
 		if (this.closed) {
 			return;
 		}
@@ -70,7 +72,7 @@ final class StoreState {
 			.getAndUpdate((current) -> ((current != null) ? current : new Outage(now)).failed(command, now));
 		if (before == null) {
 			this.listeners.later(() -> logger.warn(LockLog.STORE_FAILED,
-					"The store '{}' is in trouble: {}. Held locks remain valid until their leases end; recovery "
+					"The store '{}' is failing: {}. Held locks remain valid until their leases end; recovery "
 							+ "will be logged",
 					this.storeName, failure.getMessage()));
 			if (this.store.traits().has(StoreFeature.PROBE)) {
@@ -89,7 +91,10 @@ final class StoreState {
 		}
 	}
 
-	/** Probes the store once a minute until the outage that began at a time is over. */
+	/**
+	 * Probes the store once a minute until the outage that began at the given time is
+	 * over.
+	 */
 	private void probeAfterSilence(long since) {
 		this.time.after(SILENCE, () -> {
 			Outage current = this.outage.get();

@@ -23,15 +23,15 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Short texts that instances leave for each other in the store. Each is an ordinary lock
- * that has the text in place of the name of its holder. Not thread-safe.
+ * Short strings that instances leave for each other in the store. Each note is an
+ * ordinary lock with the string in place of the holder name. Not thread-safe.
  * <p>
- * Commands do not go through the {@link Gateway}: a failure only delays the search for
- * deadlocks, and does not count as an outage of the store.
+ * Commands do not go through the {@link Gateway}: a failure only delays deadlock
+ * detection, and does not count as a store outage.
  */
 final class StoredNotes {
 
-	/** Ends with an empty part, which no key of an application has. */
+	/** Ends with an empty part, which no application key has. */
 	private static final String PREFIX = "distributed-lock-wait::";
 
 	private static final Duration LEASE = Duration.ofSeconds(10);
@@ -42,7 +42,7 @@ final class StoredNotes {
 
 	private final Set<Entry> entries = new LinkedHashSet<>();
 
-	/** The texts of the notes that the store has accepted from this instance. */
+	/** The contents of the notes that the store has accepted from this instance. */
 	private final Map<LockKey, String> own = new ConcurrentHashMap<>();
 
 	/** On some stores, a read takes as long as a write. */
@@ -54,7 +54,7 @@ final class StoredNotes {
 		this.lease = Collections.min(List.of(Collections.max(List.of(LEASE, traits.minLease())), traits.maxLease()));
 	}
 
-	/** Returns whether a key is that of a note, also of an application with a prefix. */
+	/** Returns whether a key belongs to a note, even if it has an application prefix. */
 	static boolean isNote(LockKey key) {
 		return key.value().contains(PREFIX);
 	}
@@ -82,8 +82,8 @@ final class StoredNotes {
 	}
 
 	/**
-	 * Reads a note of any instance. Callers share the result until it is forgotten, so it
-	 * may be out of date. May be called by any thread.
+	 * Reads a note of any instance. Callers share the result until it is evicted, so it
+	 * may be stale. May be called by any thread.
 	 */
 	CompletableFuture<Optional<String>> read(String digest) {
 		LockKey key = LockKey.parse(PREFIX + digest);
@@ -95,7 +95,7 @@ final class StoredNotes {
 			.handle((holder, failure) -> (holder != null) ? holder.map(LockHolder::instance) : Optional.empty()))).text;
 	}
 
-	/** Forgets that notes were missing, and the notes that were read some time ago. */
+	/** Evicts cached misses, and notes that were read some time ago. */
 	void forgetReadings(long now, long keptFor) {
 		this.readings.values().removeIf((reading) -> {
 			if (!reading.text.isDone()) {

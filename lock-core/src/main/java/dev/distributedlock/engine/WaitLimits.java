@@ -10,7 +10,7 @@ import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the callers of this JVM that wait, and rejects those beyond a limit.
+ * Counts the waiting callers in this JVM, and rejects those beyond a limit.
  */
 final class WaitLimits {
 
@@ -29,7 +29,7 @@ final class WaitLimits {
 	/** The default limit for each lock name, which only bounds memory. */
 	private static final int MAX_WAITING = 100_000;
 
-	/** The number of waiting callers by the name of a lock, or by the id of a pool. */
+	/** The number of waiting callers by lock name or pool id. */
 	private final ConcurrentHashMap<Object, Integer> waiting = new ConcurrentHashMap<>();
 
 	private final LockSettings settings;
@@ -43,11 +43,12 @@ final class WaitLimits {
 
 	/**
 	 * Counts a caller that has to wait.
-	 * @param holder the section that holds the lock in this JVM, if it is known
-	 * @param forStore whether it waits for a store that has failed, and not for a holder.
-	 * Only the connection pool limits such callers, or a short outage would reject those
-	 * of uncontended locks
-	 * @return {@code null}, or why it must not wait; then it is not counted
+	 * @param holder the section that holds the lock in this JVM, if known
+	 * @param forStore whether the caller waits for a failing store rather than for a
+	 * holder. Only the connection pool limits such callers; otherwise, a short outage
+	 * would reject callers of uncontended locks
+	 * @return {@code null} if the caller may wait, or else the reason why not, in which
+	 * case it is not counted
 	 */
 	@Nullable String enter(Waiter waiter, @Nullable Section holder, boolean forStore) {
 		LockRequest request = waiter.call.request();
@@ -87,7 +88,7 @@ final class WaitLimits {
 		return (waiter.leaveServer != null) ? null : server.rejection(call.request().name());
 	}
 
-	/** Counts a holder that has no line, through which waiters would count it. */
+	/** Counts a holder that has no shared line, so that no waiter would count it. */
 	void beginHolding(Waiter holder) {
 		RequestThreads server = holder.call.alone() ? serverOf(holder.call.thread()) : null;
 		if (server != null) {
@@ -95,7 +96,7 @@ final class WaitLimits {
 		}
 	}
 
-	/** Ends the count of a thread of the web server, as a waiter or as a holder. */
+	/** Stops counting a web server thread, as a waiter or as a holder. */
 	void leaveServer(Waiter waiter) {
 		if (waiter.leaveServer != null) {
 			waiter.leaveServer.run();

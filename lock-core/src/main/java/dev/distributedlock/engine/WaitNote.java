@@ -17,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  */
 record WaitNote(String id, boolean holdsAlone, boolean wantsAlone, String wanted, Deadlock.Member held) {
 
-	/** The names come last, because a store may cut the text. */
+	/** The names come last, because a store may truncate the string. */
 	private static final Pattern FORMAT = Pattern.compile("(\\S+) ([xs])([xs]) (\\S+) (\\S+) (\\d{1,9}) (.*)",
 			Pattern.DOTALL);
 
-	/** Returns the note in a string, or {@code null} if its format is not known. */
+	/** Parses a note, or returns {@code null} if the format is unknown. */
 	static @Nullable WaitNote parse(String text) {
 		Matcher parts = FORMAT.matcher(text);
 		if (!parts.matches()) {

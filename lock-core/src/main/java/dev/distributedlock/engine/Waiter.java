@@ -21,16 +21,16 @@ final class Waiter {
 
 	private final long waitsUntil;
 
-	/** The time until which it may await the first answer of the store. */
+	/** The time until which it may await the store's first response. */
 	private final long deadline;
 
 	/** The lock whose line it has joined. */
 	volatile @Nullable LocalLock lock;
 
-	/** How its wait has ended, decided under the monitor of the lock. */
+	/** The outcome of its wait, decided under the lock's monitor. */
 	volatile @Nullable Decision decision;
 
-	/** Delivers the decision to the caller, after the monitor has been left. */
+	/** Delivers the decision to the caller, after the monitor has been released. */
 	final CompletableFuture<Decision> outcome = new CompletableFuture<>();
 
 	/** Whether its call has ended with an Error. The heartbeat then cleans up. */
@@ -41,21 +41,26 @@ final class Waiter {
 
 	final AtomicBoolean waitPublished = new AtomicBoolean();
 
-	/** The pool whose connection its blocked thread holds, {@code null} for none. */
+	/**
+	 * The pool from which its blocked thread holds a connection, or {@code null} for
+	 * none.
+	 */
 	@Nullable HeldPool pool;
 
-	/** Ends its count among the threads of a web server, {@code null} if it has none. */
+	/** Stops counting it as a web server thread; {@code null} if it is not counted. */
 	@Nullable Runnable leaveServer;
 
-	/** The number of reports about it that wait for the thread for events. */
+	/** The number of its events that are queued for the event thread. */
 	final AtomicInteger pendingEvents = new AtomicInteger();
 
-	/** Whether its wait time is over, and it awaits the first answer of the store. */
+	/**
+	 * Whether its wait time has elapsed and it is awaiting the store's first response.
+	 */
 	volatile boolean stays;
 
 	/**
-	 * Whether it belongs to a {@link Batch} that may still give its lock back. It then
-	 * waits for no holder. Changed under the monitor of the lock.
+	 * Whether it belongs to a {@link Batch} that may still release its lock. It then
+	 * waits for no holder. Changed under the lock's monitor.
 	 */
 	volatile boolean tentative;
 
@@ -70,7 +75,9 @@ final class Waiter {
 		this.deadline = (waitsUntil - answerBy > 0) ? waitsUntil : answerBy;
 	}
 
-	/** Returns a waiter that only awaits the first answer, whatever its wait time is. */
+	/**
+	 * Returns a waiter that only awaits the first response, regardless of its wait time.
+	 */
 	static Waiter tentative(LockCall call, long startedAt, long answerBy) {
 		Waiter waiter = new Waiter(call, startedAt, startedAt, answerBy);
 		waiter.tentative = true;
@@ -94,19 +101,19 @@ final class Waiter {
 		return this.waitsUntil - now <= 0;
 	}
 
-	/** Returns whether it may stay after its wait time, for the first answer. */
+	/** Returns whether it may stay after its wait time, for the first response. */
 	boolean mayStay(long now) {
 		return this.deadline != this.waitsUntil && this.deadline - now > 0;
 	}
 
 	/**
-	 * Returns the time until it gives up, or decides whether to await the first answer.
+	 * Returns the time until it gives up, or decides whether to await the first response.
 	 */
 	long remainingWait(long now) {
 		return Math.max(0, (isTimeUp(now) ? this.deadline : this.waitsUntil) - now);
 	}
 
-	/** Returns the time for which it awaits a response of the store at most. */
+	/** Returns the maximum time for which it still awaits a response from the store. */
 	long timeForResponse(long now) {
 		return this.deadline - now;
 	}

@@ -1,6 +1,6 @@
 /**
- * The engine: waiting, local lines, re-entry, renewal, loss and shutdown, in the same way
- * for every store. Independent of Spring. Start reading at
+ * The engine: waiting, local lines, re-entry, renewal, loss and shutdown, implemented
+ * once for all stores. Independent of Spring. Start reading at
  * {@link dev.distributedlock.engine.DefaultLockRegistry}, which describes the path of a
  * call, and at {@code LocalLock}, the state machine of one key.
  */

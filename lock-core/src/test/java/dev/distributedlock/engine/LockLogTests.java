@@ -123,7 +123,7 @@ class LockLogTests {
 		this.time.advance(Duration.ofSeconds(20));
 		assertThat(lease.isValid()).isTrue();
 		lease.close();
-		assertThat(output).containsOnlyOnce("The store 'faulty' is in trouble: no answer")
+		assertThat(output).containsOnlyOnce("The store 'faulty' is failing: no answer")
 			.containsOnlyOnce("lock 'orders' (key sha256/8a5f217d) failed, its lease is valid for another 19.698s")
 			.containsOnlyOnce("The store 'faulty' works again after")
 			.containsOnlyOnce("Lock 'orders' (key sha256/8a5f217d) is renewed again");
@@ -136,7 +136,7 @@ class LockLogTests {
 			this.registry.acquire(LockRequest.of("orders", i)).close();
 			this.time.advance(Duration.ofMillis(100));
 		}
-		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
+		assertThat(output).containsOnlyOnce("is failing").doesNotContain("works again");
 	}
 
 	@Test
@@ -147,7 +147,7 @@ class LockLogTests {
 			this.time.advance(Duration.ofSeconds(4));
 		}
 		assertThat(this.line.count(Operation.RELEASE)).isGreaterThan(50);
-		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
+		assertThat(output).containsOnlyOnce("is failing").doesNotContain("works again");
 		this.line.heal();
 		this.registry.acquire(ORDER).close();
 		this.time.advance(Duration.ZERO);
@@ -162,7 +162,7 @@ class LockLogTests {
 			this.time.advance(Duration.ofSeconds(1));
 			this.registry.acquire(LockRequest.of("orders", i)).close();
 		}
-		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
+		assertThat(output).containsOnlyOnce("is failing").doesNotContain("works again");
 		this.line.heal();
 		this.time.advance(Duration.ofSeconds(20));
 		lease.close();
@@ -180,7 +180,7 @@ class LockLogTests {
 			this.time.advance(Duration.ofSeconds(4));
 			assertThat(other.tryAcquire(ORDER.waitTime(Duration.ZERO))).isEmpty();
 		}
-		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
+		assertThat(output).containsOnlyOnce("is failing").doesNotContain("works again");
 		lease.close();
 	}
 
@@ -190,7 +190,7 @@ class LockLogTests {
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
 		this.time.advance(Duration.ofMinutes(10));
-		assertThat(output).containsOnlyOnce("is in trouble").doesNotContain("works again");
+		assertThat(output).containsOnlyOnce("is failing").doesNotContain("works again");
 		this.line.heal();
 		this.time.advance(Duration.ofMinutes(1));
 		assertThat(output).containsOnlyOnce("The store 'faulty' works again after 1 failed command")
@@ -225,7 +225,7 @@ class LockLogTests {
 		DefaultLockRegistry other = this.registries.create(large, (builder) -> builder);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> other.stored(null, 10))
 			.withMessage("too much data");
-		assertThat(output).doesNotContain("in trouble");
+		assertThat(output).doesNotContain("is failing");
 	}
 
 	@Test
