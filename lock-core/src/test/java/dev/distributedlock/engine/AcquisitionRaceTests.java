@@ -52,7 +52,7 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void oneThatTriesOnceIsBusyAlsoWhenItBecomesFirstMeanwhile() throws Exception {
+	void callerThatTriesOnceGetsBusyEvenIfItBecomesFirstInLine() throws Exception {
 		int threads = 4;
 		ExecutorService executor = Executors.newFixedThreadPool(threads);
 		try (DefaultLockRegistry contended = DefaultLockRegistry.builder(new InMemoryLockStore()).build()) {
@@ -80,12 +80,13 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void oneThatBecameFirstJustBeforeItsTimeWasUpFoundTheLockBusy() {
+	void callerThatBecomesFirstJustBeforeItsTimeoutGetsBusy() {
 		LockLease holder = async().join();
 		CompletableFuture<LockLease> waiter = async();
 		this.time.advance(Duration.ofMillis(4_999));
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
-		// Neither handed over nor exchanged: the waiter becomes the first due to a loss.
+		// Neither handed over nor exchanged: the waiter becomes first in line because of
+		// a loss.
 		this.store.clear();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> holder.extend(Duration.ofMinutes(1)));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(holder::close);
@@ -124,7 +125,7 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void futureThatItsCallerCompletesEndsTheWait() {
+	void completingTheFutureEndsTheWait() {
 		LockLease holder = async().join();
 		CompletableFuture<LockLease> waiter = async();
 		waiter.completeExceptionally(new java.util.concurrent.TimeoutException("as orTimeout does"));
@@ -134,7 +135,7 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void asyncAcquisitionAfterALossByHandStartsAnew() {
+	void asyncAcquisitionStartsOverAfterAManuallyAcquiredLeaseIsLost() {
 		LockLease lost = this.registry.acquire(ORDER.renew(false));
 		this.time.advance(Duration.ofSeconds(31));
 		LockLease next = async().join();
@@ -145,7 +146,7 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void nestedAsyncLeaseIsRenewedAlsoAfterTheThreadEnded() throws InterruptedException {
+	void nestedAsyncLeaseIsStillRenewedAfterTheThreadEnds() throws InterruptedException {
 		List<LockLease> leases = new ArrayList<>();
 		Thread thread = new Thread(() -> {
 			try (LockLease outer = this.registry.acquire(ORDER); LockContext.Scope passed = LockContext.attach(outer)) {
@@ -160,7 +161,7 @@ class AcquisitionRaceTests {
 	}
 
 	@Test
-	void releaseIsRepeatedForAsLongAsTheLeaseWasExtended() {
+	void releaseIsRetriedForTheDurationOfTheExtendedLease() {
 		LockLease lease = async().join();
 		lease.extend(Duration.ofHours(1));
 		this.line.always(Operation.RELEASE, Fault.REQUEST_LOST);

@@ -62,7 +62,7 @@ class AsynchronousReleaseTests {
 	}
 
 	@Test
-	void attemptThatDoesNotWaitSeesThroughARelease() {
+	void attemptThatDoesNotWaitSucceedsDespiteAPendingRelease() {
 		LockLease lease = Registries.granted(acquire(this.asynchronous));
 		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
 		lease.close();
@@ -88,7 +88,7 @@ class AsynchronousReleaseTests {
 	}
 
 	@Test
-	void releaseWithoutAnAnswerIsRepeated() {
+	void releaseWithoutAResponseIsRetried() {
 		LockLease lease = Registries.granted(acquire(this.asynchronous));
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		lease.close();
@@ -99,7 +99,7 @@ class AsynchronousReleaseTests {
 	}
 
 	@Test
-	void lossThatOnlyTheReleaseFindsIsToldToListeners() {
+	void lossDetectedByTheReleaseIsPublishedToListeners() {
 		LockLease lease = Registries.granted(acquire(this.asynchronous));
 		this.store.clear();
 		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
@@ -111,7 +111,7 @@ class AsynchronousReleaseTests {
 	}
 
 	@Test
-	void releaseCarriesTheAttemptOfTheNext() {
+	void releaseCarriesTheNextCallersAttempt() {
 		DefaultLockRegistry node = node(
 				(builder) -> builder.handOver(0, Duration.ofMillis(10)).asynchronousRelease(true));
 		LockLease first = Registries.granted(acquire(node));

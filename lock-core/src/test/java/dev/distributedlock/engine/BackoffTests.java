@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BackoffTests {
 
 	@Test
-	void lockWhoseLeaseHasNoEndIsNotAskedForAllTheTime() {
+	void lockWithoutAnExpiryIsNotPolledConstantly() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ZERO, 0);
 		Duration pauses = Duration.ZERO;
@@ -25,7 +25,7 @@ class BackoffTests {
 	}
 
 	@Test
-	void endOfALeaseIsNotMissed() {
+	void leaseExpiryIsNotMissed() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ofMillis(100), 0);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(100),
@@ -33,7 +33,7 @@ class BackoffTests {
 	}
 
 	@Test
-	void endlessLeaseIsAskedForAsIfItsEndWereFar() {
+	void endlessLeaseIsPolledLikeALongLease() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
 		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), StoreTraits.UNLIMITED);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(500),
@@ -41,7 +41,7 @@ class BackoffTests {
 	}
 
 	@Test
-	void leaseOfUnknownLengthIsNoLeaseThatHasEnded() {
+	void leaseOfUnknownLengthIsNotTreatedAsExpired() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
 		LockHolder holder = new LockHolder("there", 1, null, null);
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(500),

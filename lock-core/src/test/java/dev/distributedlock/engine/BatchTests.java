@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for sending the attempts of one call together. The store responds only when a
- * test lets it, so round trips are counted and not timed.
+ * test allows it, so round trips are counted rather than timed.
  */
 class BatchTests {
 
@@ -96,7 +96,7 @@ class BatchTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void locksAfterABusyOneAreGivenBackUnnoticedBeforeTheCallWaits(Call call) {
+	void locksAfterABusyOneAreSilentlyReleasedBeforeTheCallWaits(Call call) {
 		List<LockRequest> requests = new ArrayList<>(requests(4));
 		requests.set(3, requests.get(3).holdAtLeast(Duration.ofMinutes(5)));
 		LockLease busy = Registries.granted(this.others.acquireAsync(requests.get(1)));
@@ -224,7 +224,7 @@ class BatchTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void failedAttemptIsRepeatedAlone(Call call) {
+	void failedAttemptIsRetriedIndividually(Call call) {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK, Fault.REQUEST_LOST);
 		CompletableFuture<LockLeases> result = call.start(this.locks, requests(3));
 		respondTo(Operation.ACQUIRE, 2);
@@ -251,7 +251,7 @@ class BatchTests {
 	}
 
 	@Test
-	void cancellationGivesBackWhatTheStoreGrants() {
+	void cancellationReleasesWhatTheStoreGrants() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK, Fault.REPLY_HELD_BACK);
 		Call.ASYNCHRONOUS.start(this.locks, requests(4)).cancel(true);
 		this.line.deliver();

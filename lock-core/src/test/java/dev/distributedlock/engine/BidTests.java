@@ -54,7 +54,7 @@ class BidTests {
 	}
 
 	@Test
-	void listenersLearnWhereEachGrantCameFrom() {
+	void listenersAreNotifiedOfTheOriginOfEachGrant() {
 		List<Origin> origins = new CopyOnWriteArrayList<>();
 		DefaultLockRegistry node = this.registries.create((builder) -> builder.listener(new LockListener() {
 
@@ -76,7 +76,7 @@ class BidTests {
 	}
 
 	@Test
-	void callerWithAnotherLeaseMakesABidOfItsOwn() {
+	void callerWithADifferentLeaseMakesItsOwnBid() {
 		LockLease holder = Registries.granted(acquire(this.holding, ORDER));
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<LockLease> gone = acquire(this.here, ORDER.leaseTime(Duration.ofHours(1)));
@@ -90,7 +90,7 @@ class BidTests {
 	}
 
 	@Test
-	void callerThatTriesOnceIsNotRefusedByADenialFromBeforeItsCall() {
+	void callerThatTriesOnceIsNotRejectedByADenialFromBeforeItsCall() {
 		LockLease holder = Registries.granted(acquire(this.holding, ORDER));
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		acquire(this.here, ORDER.waitTime(Duration.ZERO)).cancel(true);
@@ -101,7 +101,7 @@ class BidTests {
 	}
 
 	@Test
-	void attemptWithoutAnAnswerDoesNotBlockTheCallersThatFollow() {
+	void attemptWithoutAResponseDoesNotBlockTheCallersThatFollow() {
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
 		acquire(this.here, ORDER).cancel(true);
 		CompletableFuture<LockLease> next = acquire(this.here, ORDER);
@@ -110,7 +110,7 @@ class BidTests {
 	}
 
 	@Test
-	void answerToAnEarlierAttemptIsNotTakenForThatOfTheLatest() {
+	void responseToAnEarlierAttemptIsNotMistakenForTheLatest() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<LockLease> waiter = acquire(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(61));
@@ -123,7 +123,7 @@ class BidTests {
 	}
 
 	@Test
-	void callerWhoseTimeEndsWhileItJoinsDoesNotWaitForACommandTimeout() {
+	void callerThatTimesOutWhileJoiningDoesNotWaitForACommandTimeout() {
 		DefaultLockRegistry slow = this.registries.create((builder) -> builder.listener(new LockListener() {
 
 			@Override
@@ -140,7 +140,7 @@ class BidTests {
 	}
 
 	@Test
-	void instancesThatStartFromOneImageOfAJvmAreDifferentOwners() {
+	void instancesRestoredFromOneJvmImageAreDifferentOwners() {
 		AtomicInteger ids = new AtomicInteger();
 		Engine model = this.here.engine();
 		Engine image = new Engine(model.policy, this.time, model.gateway, model.listeners, Runnable::run,

@@ -112,7 +112,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void leaseThatAnotherThreadClosesIsReleasedAndNamedOnce(CapturedOutput output) {
+	void leaseClosedByAnotherThreadIsReleasedAndReportedOnce(CapturedOutput output) {
 		request(() -> this.registry.acquire(ORDER)).close();
 		assertThat(this.store.size()).isZero();
 		LockLease next = request(() -> this.registry.acquire(ORDER));
@@ -125,7 +125,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void acquisitionThatBlocksNoThreadDoesNotReenterWhatItsThreadHas() {
+	void asyncAcquisitionDoesNotReenterLocksOfItsThread() {
 		LockLease outer = this.registry.acquire(ORDER);
 		CompletableFuture<LockLease> first = this.registry.acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
 			.toCompletableFuture();
@@ -141,7 +141,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void callerThatBlocksNoThreadInheritsNothingFromTheOneThatReleases() {
+	void asyncCallerInheritsNothingFromTheReleasingCaller() {
 		InheritableThreadLocal<String> tenant = new InheritableThreadLocal<>();
 		LockLease holder = this.registry.acquire(ORDER);
 		CompletableFuture<String> seen = this.registry.acquireAsync(ORDER.waitTime(Duration.ofSeconds(5)))
@@ -161,7 +161,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void acquisitionInALostSectionSaysThatItsBodyDidNotRun() {
+	void acquisitionInALostSectionReportsThatItsBodyDidNotRun() {
 		LockTemplate template = new LockTemplate(this.registry);
 		List<Throwable> inner = new ArrayList<>();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> template.execute(BRIEF, (lease) -> {
@@ -185,7 +185,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void leaseByHandDoesNotHideThatTheSectionAroundItIsLost() {
+	void manualLeaseDoesNotHideThatTheEnclosingSectionIsLost() {
 		LockTemplate template = new LockTemplate(this.registry);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> template.execute(BRIEF, (lease) -> {
 			LockLease byHand = this.registry.acquire(BRIEF);
@@ -213,7 +213,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void lostLeaseThatWasForgottenIsLoggedOnceAndInNobodysWay(CapturedOutput output) {
+	void forgottenLostLeaseIsLoggedOnceAndBlocksNobody(CapturedOutput output) {
 		LockLease forgotten = this.registry.acquire(BRIEF);
 		this.time.advance(Duration.ofSeconds(2));
 		assertThat(output.getOut()).containsOnlyOnce("was lost after").contains("it was acquired by thread");
@@ -229,7 +229,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void leaseOfAClosedRegistryIsNoneOfItsThread() {
+	void leaseOfAClosedRegistryIsUnboundFromItsThread() {
 		LockLease lease = this.registry.acquire(ORDER);
 		this.registry.close();
 		assertThat(LockContext.find()).isEmpty();
@@ -237,7 +237,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void leaseThatAListenerClosesIsNoneOfItsThread() {
+	void leaseClosedByAListenerIsUnboundFromItsThread() {
 		DefaultLockRegistry closing = this.registries.create((builder) -> builder.listener(new LockListener() {
 
 			@Override
@@ -251,7 +251,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void nestedLeaseThatFailsIsNoneOfItsThread() {
+	void failedNestedLeaseIsNotBoundToItsThread() {
 		AtomicInteger readings = new AtomicInteger(Integer.MAX_VALUE);
 		Thread caller = Thread.currentThread();
 		DefaultLockRegistry failing = this.registries.create((builder) -> builder.ticker(this.time.with(() -> {
@@ -282,7 +282,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void nestedLeaseThatIsNotRenewedLastsAsLongAsWasAskedFor() {
+	void nestedLeaseWithoutRenewalLastsAsLongAsRequested() {
 		try (LockLease outer = this.registry.acquire(BRIEF)) {
 			this.time.advance(Duration.ofMillis(900));
 			LockLease nested = this.registry.acquire(BRIEF.leaseTime(Duration.ofSeconds(5)));
@@ -294,7 +294,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void shorterNestedLeaseAsksTheStoreForNothing() {
+	void shorterNestedLeaseSendsNoCommand() {
 		try (LockLease outer = this.registry.acquire(BRIEF.leaseTime(Duration.ofSeconds(5)))) {
 			this.registry.acquire(BRIEF).close();
 			assertThat(outer.remaining()).isBetween(Duration.ofMillis(4900), Duration.ofSeconds(5));
@@ -302,7 +302,7 @@ class CallScopeTests {
 	}
 
 	@Test
-	void nestedLeaseOfALockThatTheStoreForgotDoesNotBegin() {
+	void nestedAcquisitionFailsIfTheStoreHasLostTheLock() {
 		LockLease outer = this.registry.acquire(BRIEF);
 		this.store.clear();
 		assertThatExceptionOfType(LockLostException.class)

@@ -80,14 +80,14 @@ class CallerPauseTests {
 				&& this.moment.getAsBoolean()) {
 			this.caller = null;
 			this.asynchronous = false;
-			// Nothing runs in the meantime, as the whole process is stopped.
+			// Nothing runs in the meantime, because the whole process is paused.
 			this.time.stall(LEASE.multipliedBy(2));
 		}
 		return this.time.nanos();
 	}
 
 	@Test
-	void grantThatEndsBeforeItsCallerWakesIsNotReturned() {
+	void grantThatExpiresBeforeItsCallerWakesIsNotReturned() {
 		this.moment = () -> Diagnostics.of(this.registry).watched() == 1;
 		this.caller = Thread.currentThread();
 		try (LockLease lease = this.registry.acquire(ORDER)) {
@@ -100,7 +100,7 @@ class CallerPauseTests {
 	}
 
 	@Test
-	void grantThatWasHandedOnAndEndsBeforeItsReceiverWakesIsNotReturned() throws Exception {
+	void handedOverGrantThatExpiresBeforeItsReceiverWakesIsNotReturned() throws Exception {
 		LockLease first = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
 		AtomicReference<Duration> remaining = new AtomicReference<>();
 		Thread receiver = new Thread(() -> {
@@ -121,7 +121,7 @@ class CallerPauseTests {
 	}
 
 	@Test
-	void grantThatEndsBeforeItsFutureIsCompletedIsNotDelivered() {
+	void grantThatExpiresBeforeItsFutureCompletesIsNotDelivered() {
 		this.moment = () -> true;
 		this.asynchronous = true;
 		try (LockLease lease = this.registry.acquireAsync(ORDER).toCompletableFuture().join()) {
@@ -132,7 +132,7 @@ class CallerPauseTests {
 	}
 
 	@Test
-	void futureWhoseBudgetEndsWithItsGrantFails() {
+	void futureFailsIfItsWaitTimeAndItsGrantBothExpire() {
 		this.moment = () -> true;
 		this.asynchronous = true;
 		CompletableFuture<LockLease> late = this.registry.acquireAsync(ORDER.waitTime(LEASE)).toCompletableFuture();
@@ -143,7 +143,7 @@ class CallerPauseTests {
 	}
 
 	@Test
-	void codeThatIsChainedToAFutureRunsOnAThreadThatNobodyElseNeeds() {
+	void continuationRunsOnAThreadThatNobodyElseNeeds() {
 		LockLease holder = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
 		CompletableFuture<String> thread = this.registry.acquireAsync(ORDER)
 			.toCompletableFuture()

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Callers of three instances hold several locks at a time and wait for long, but always
- * lock in the same order. Meanwhile, an operator revokes grants, and threads are
- * interrupted. None of them may be reported as a deadlock. {@code -Dchaos.seconds} says
- * for how long, {@code -Dchaos.seed} in which order.
+ * Callers of three instances hold several locks at a time and wait for a long time, but
+ * always lock in the same order. Meanwhile, an operator revokes grants, and threads are
+ * interrupted. None of them may be reported as a deadlock. {@code -Dchaos.seconds} sets
+ * the duration, and {@code -Dchaos.seed} the order.
  */
 @Tag("proof")
 class ChaosDeadlockWatchTests {
@@ -146,7 +146,7 @@ class ChaosDeadlockWatchTests {
 			this.reports.add(ex);
 		}
 		catch (DistributedLockException ex) {
-			// Its time has passed, or it was interrupted or revoked.
+			// It timed out, or it was interrupted or revoked.
 		}
 	}
 

@@ -70,7 +70,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void itIsNotWaitedForAndKeepsItsLocksUntilItEnds(CapturedOutput output) {
+	void closingHolderIsNotAwaitedAndKeepsItsLocksUntilItFinishes(CapturedOutput output) {
 		inTime(() -> {
 			try (LockLease order = this.registry.acquire(ORDER); LockLease stock = this.registry.acquire(STOCK)) {
 				this.registry.close();
@@ -102,7 +102,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void otherHoldersHaveTheirTimeToFinish() {
+	void otherHoldersGetTheGracePeriod() {
 		LockLease other = Registries.granted(this.registry.acquireAsync(STOCK));
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> {
 			try (LockLease order = this.registry.acquire(ORDER)) {
@@ -117,7 +117,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void asynchronousWorkUnderItsLockHasItsTimeToFinish() {
+	void asynchronousWorkUnderItsLockGetsTheGracePeriod() {
 		CompletableFuture<LockLease> work = new CompletableFuture<>();
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(() -> {
 			try (LockLease order = this.registry.acquire(ORDER)) {
@@ -133,7 +133,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void asynchronousWorkUnderItsLockIsToldWhenThatTimeHasPassed() {
+	void asynchronousWorkUnderItsLockIsNotifiedWhenTheGracePeriodEnds() {
 		DefaultLockRegistry impatient = registry((builder) -> builder.shutdownTimeout(Duration.ofMillis(50)));
 		CompletableFuture<LockLostEvent> lost = new CompletableFuture<>();
 		inTime(() -> {
@@ -149,7 +149,7 @@ class ClosingFromWithinTests {
 		assertThat(lost).isCompleted();
 	}
 
-	/** Acquires the lock again as a nested method does that returns a future. */
+	/** Re-acquires the lock like a nested method that returns a future. */
 	private static LockLease nested(DefaultLockRegistry registry, LockLease outer) {
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			return Registries.granted(registry.acquireAsync(ORDER));
@@ -157,7 +157,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void codeThatRunsLongerThanItsLeaseAfterwardsIsToldThatItHasLostTheLock() {
+	void codeThatOutlivesItsLeaseAfterwardsDetectsTheLoss() {
 		inTime(() -> {
 			LockLease order = this.registry.acquire(ORDER.leaseTime(Duration.ofMillis(500)));
 			this.registry.close();
@@ -167,7 +167,7 @@ class ClosingFromWithinTests {
 	}
 
 	@Test
-	void storeThatIsClosedBeforeTheCodeEndsIsNoTrouble(CapturedOutput output) {
+	void storeClosedBeforeTheCodeFinishesIsNotAnOutage(CapturedOutput output) {
 		ClosedStore closed = new ClosedStore(this.store);
 		DefaultLockRegistry closing = DefaultLockRegistry.builder(closed)
 			.shutdownTimeout(Duration.ofMinutes(10))
@@ -189,7 +189,7 @@ class ClosingFromWithinTests {
 			.join() instanceof AcquireResult.Acquired;
 	}
 
-	/** A store whose client refuses all commands once it is closed. */
+	/** A store whose client rejects all commands once it is closed. */
 	private static final class ClosedStore extends DelegatingLockStore {
 
 		private volatile boolean closed;

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for the result of closing a lease, depending on when the release arrives, and for
- * closing without a thread.
+ * closing without blocking.
  */
 class ClosingTests {
 
@@ -68,7 +68,7 @@ class ClosingTests {
 		}));
 
 	@Test
-	void lockIsReleasedWithoutAThreadThatWaits() {
+	void lockIsReleasedWithoutBlockingAThread() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<Void> closed = lease.closeAsync().toCompletableFuture();
@@ -81,7 +81,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void whatFollowsRunsOnAThreadThatMayBlock() {
+	void continuationRunsOnAThreadThatMayBlock() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<Thread> next = lease.closeAsync()
@@ -92,7 +92,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void whatFollowsDoesNotRunUnderTheClosedLease() {
+	void continuationDoesNotRunUnderTheClosedLease() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.time.advance(Duration.ofSeconds(2));
 		CompletionStage<Boolean> attached;
@@ -103,7 +103,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void lossIsToldByTheStage() {
+	void lossIsReportedThroughTheStage() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.time.advance(Duration.ofSeconds(2));
 		assertThat(lease.closeAsync()).failsWithin(PATIENCE)
@@ -114,7 +114,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void lockThatTheStoreForgotIsALossAlsoIfItsLeaseGoesOn() {
+	void lockThatTheStoreForgotIsLostEvenIfItsLeaseHasNotExpired() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.store.clear();
 		assertThat(lease.closeAsync()).failsWithin(PATIENCE)
@@ -124,7 +124,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void silentStoreIsWaitedForAsLongAsOneCommandMayTake() {
+	void unresponsiveStoreIsAwaitedForOneCommandTimeout() {
 		LockLease lease = this.registry.acquire(BRIEF.leaseTime(Duration.ofSeconds(30)));
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<Void> closed = lease.closeAsync().toCompletableFuture();
@@ -148,7 +148,7 @@ class ClosingTests {
 	}
 
 	@Test
-	void lockThatWasClosedInTimeWithoutAThreadIsNotLostEither() {
+	void lockClosedAsynchronouslyInTimeIsNotLostEither() {
 		LockLease lease = this.registry.acquire(BRIEF);
 		this.time.advance(Duration.ofMillis(500));
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);

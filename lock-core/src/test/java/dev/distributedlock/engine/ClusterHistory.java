@@ -13,9 +13,9 @@ import dev.distributedlock.LockKey;
 final class ClusterHistory {
 
 	/*-
-	 * Nine seconds of chaos and twelve of calm, both under load, then time to come to
-	 * rest. Faults during the chaos: commands, answers and messages that are lost, late
-	 * or repeated; processes that are paused, or die and restart; a store that loses its
+	 * Nine seconds of chaos and twelve of calm, both under load, then time to settle.
+	 * Faults during the chaos: commands, responses and messages that are lost, late or
+	 * duplicated; processes that are paused, or die and restart; a store that loses its
 	 * data, ends the grants of an instance, or has a clock that jumps; and, if requested,
 	 * Errors wherever the engine allocates memory.
 	 */

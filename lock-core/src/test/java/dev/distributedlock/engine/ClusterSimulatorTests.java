@@ -36,23 +36,23 @@ class ClusterSimulatorTests {
 	}
 
 	@Test
-	void clusterKeepsItsPromises() {
+	void guaranteesHold() {
 		assertThat(simulate(1_000_000, 200)).isGreaterThan(5_000);
 	}
 
 	@Test
-	void errorsCostTheirCallsOnly() throws Exception {
+	void errorsAffectOnlyTheirOwnCalls() throws Exception {
 		simulateErrors(1_000_000, 60);
 	}
 
 	@Test
-	void promisesHoldWhileCommandsWaitForAdmission() throws Exception {
+	void guaranteesHoldWhileCommandsWaitForAdmission() throws Exception {
 		simulateAdmission(1_000_000, 60);
 	}
 
 	@Test
 	@Tag("proof")
-	void promisesHoldWhileCommandsWaitForAdmissionForLong() throws Exception {
+	void guaranteesHoldWhileCommandsWaitForAdmissionInALongRun() throws Exception {
 		simulateAdmission(0, 3_000);
 	}
 
@@ -68,13 +68,13 @@ class ClusterSimulatorTests {
 
 	@Test
 	@Tag("proof")
-	void clusterKeepsItsPromisesForLong() {
+	void guaranteesHoldInALongRun() {
 		assertThat(simulate(0, 20_000)).isGreaterThan(1_000_000);
 	}
 
 	@Test
 	@Tag("proof")
-	void errorsCostTheirCallsOnlyForLong() throws Exception {
+	void errorsAffectOnlyTheirOwnCallsInALongRun() throws Exception {
 		simulateErrors(0, 5_000);
 	}
 

@@ -33,7 +33,7 @@ class ContestedHandOverTests {
 	}
 
 	@Test
-	void aQuarterFewerPassesAreMadeIfOtherInstancesWait() {
+	void handOversAreReducedByAQuarterIfOtherInstancesWait() {
 		LockLease first = Registries.granted(acquire(this.elsewhere));
 		List<CompletableFuture<LockLease>> waiters = IntStream.range(0, 6).mapToObj((i) -> acquire(this.here)).toList();
 		CompletableFuture<LockLease> other = acquire(this.there);

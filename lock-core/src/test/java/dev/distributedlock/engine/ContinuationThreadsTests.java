@@ -42,7 +42,7 @@ class ContinuationThreadsTests {
 	}
 
 	@Test
-	void queueThatDoesNotMoveGetsOneThreadAtATimeWhichBeginsWithTheNewestTask() {
+	void stalledQueueGetsOneThreadAtATimeStartingWithTheNewestTask() {
 		submit(5);
 		this.started.clear();
 		this.time.advance(STALL.multipliedBy(3));
@@ -52,7 +52,7 @@ class ContinuationThreadsTests {
 	}
 
 	@Test
-	void queueThatMovesGetsNoFurtherThread() {
+	void queueThatMakesProgressGetsNoExtraThread() {
 		submit(1);
 		this.threads.execute(() -> {
 		});

@@ -50,8 +50,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Deadlocks between instances are found, and only those. All instances share a manual
- * clock.
+ * Tests that deadlocks between instances are detected, without false positives. All
+ * instances share a manual clock.
  */
 @Tag("merge")
 @ExtendWith(OutputCaptureExtension.class)
@@ -125,7 +125,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void callerThatOnlyWaitsBehindADeadlockIsNoVictim() {
+	void callerThatOnlyWaitsBehindADeadlockIsNotAVictim() {
 		DefaultLockRegistry one = instance();
 		DefaultLockRegistry two = instance();
 		List<Call> ring = ring(List.of(one, two), "ring", 2);
@@ -139,7 +139,7 @@ class DeadlockSearchTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 7, 8, 25, 40 })
-	void deadlockIsFoundSoonAlthoughOneCallerHasWaitedForLong(int seconds) {
+	void deadlockIsDetectedQuicklyEvenIfOneCallerHasWaitedLong(int seconds) {
 		Call first = call(instance(), lock("a"));
 		Call second = call(instance(), lock("b"));
 		first.wants(lock("b"));
@@ -150,7 +150,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void callsThatTryAgainWithoutReleasingAreInANewDeadlock() {
+	void callsThatRetryWithoutReleasingDeadlockAgain() {
 		List<Call> ring = ring(List.of(instance(), instance()), "ring", 2);
 		for (int round = 1; round <= 3; round++) {
 			this.time.advance(Duration.ofSeconds(4));
@@ -161,7 +161,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void cyclesThroughReadersFairLocksAndOuterLocksAreFound() {
+	void cyclesThroughReadersFairLocksAndOuterLocksAreDetected() {
 		DefaultLockRegistry one = instance();
 		DefaultLockRegistry two = instance();
 		Call reader = call(one, lock("a").shared());
@@ -198,7 +198,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void lockThatWasLostDuringTheWaitIsPartOfNoDeadlock() {
+	void lockThatWasLostDuringTheWaitIsNotPartOfADeadlock() {
 		Call first = call(instance(), lock("a"));
 		Call second = call(instance(), lock("b"));
 		first.wants(lock("b"));
@@ -214,7 +214,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void waitsThatNeverOverlapAreNoDeadlockWhateverHappensToTheirNotes() {
+	void waitsThatNeverOverlapAreNotADeadlockWhateverHappensToTheirNotes() {
 		for (int seed = 0; seed < Integer.getInteger("chaos.seeds", 30); seed++) {
 			waitInTurns(seed);
 			assertThat(this.reported).as("seed " + seed).isEmpty();
@@ -222,7 +222,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void thatTestFindsASearchThatTrustsNotesWithoutConfirmations() {
+	void searchThatTrustsUnconfirmedNotesIsCaught() {
 		this.network.forgesConfirmations = true;
 		IntStream.range(0, 10).forEach(this::waitInTurns);
 		assertThat(this.reported).hasSizeGreaterThan(5);
@@ -278,7 +278,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void notesAreRemovedAtAShutdown() {
+	void notesAreRemovedAtShutdown() {
 		DefaultLockRegistry one = instance();
 		call(instance(), lock("slow"));
 		Call call = call(one, lock("own")).wants(lock("slow"));
@@ -303,7 +303,7 @@ class DeadlockSearchTests {
 	/** Prints the numbers of decision 18. */
 	@ParameterizedTest(name = "{0} callers wait for {1} locks for {2}s")
 	@CsvSource({ "20, 20, 3", "20, 20, 10", "20, 20, 60", "20, 1, 10" })
-	void longWaitCostsTwoWritesAndAReadNowAndThen(int callers, int locks, int seconds) {
+	void longWaitCostsTwoWritesAndAnOccasionalRead(int callers, int locks, int seconds) {
 		DefaultLockRegistry holder = instance();
 		DefaultLockRegistry waiting = instance();
 		IntStream.range(0, locks).forEach((i) -> call(holder, lock("slow", i)));
@@ -320,7 +320,7 @@ class DeadlockSearchTests {
 	}
 
 	@Test
-	void silentStoreGetsALimitedNumberOfCommands() {
+	void unresponsiveStoreGetsALimitedNumberOfCommands() {
 		DefaultLockRegistry one = instance();
 		call(instance(), lock("slow"));
 		IntStream.range(0, 300).forEach((i) -> call(one, lock("own", i)).wants(lock("slow")));
@@ -331,7 +331,7 @@ class DeadlockSearchTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "orders", "two words 3", "订单" })
-	void noteSurvivesAnyNameAndACut(String name) {
+	void noteSurvivesAnyNameAndTruncation(String name) {
 		WaitNote note = new WaitNote("id-1", true, false, "digest", new Deadlock.Member(name, "sha256/01", "pod 1"));
 		assertThat(WaitNote.parse(note.text())).isEqualTo(note);
 		assertThat(WaitNote.parse(note.text().substring(0, note.text().length() - 6))).extracting("wanted")
@@ -428,7 +428,7 @@ class DeadlockSearchTests {
 
 	}
 
-	/** Counts commands, and disturbs those for notes. */
+	/** Counts commands, and injects faults into those for notes. */
 	private final class Network extends DelegatingLockStore {
 
 		private final List<AcquireCommand> written = new CopyOnWriteArrayList<>();

@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Callers that wait for each other are found, and only those.
+ * Tests that callers that wait for each other are detected, without false positives.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class DeadlockWatchTests {
@@ -63,7 +63,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void oneOfTheCallersFailsAndTheOthersGoOn(CapturedOutput output) {
+	void oneCallerFailsAndTheOthersContinue(CapturedOutput output) {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(first.instance, "b");
 		Call third = Call.holding(first.instance, "c");
@@ -95,7 +95,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void deadlockIsToldOnceAndWaitsGoOn(CapturedOutput output) {
+	void deadlockIsReportedOnceAndWaitsContinue(CapturedOutput output) {
 		Call first = Call.holding(instance(DeadlockDetection.REPORT), "a");
 		Call second = Call.holding(first.instance, "b");
 		CompletableFuture<LockLease> one = first.wants("b");
@@ -111,7 +111,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void deadlockIsToldBeforeTheDefaultWaitTimeIsOver() {
+	void deadlockIsReportedBeforeTheDefaultWaitTimeElapses() {
 		Call first = Call.holding(instance(DeadlockDetection.REPORT), "a");
 		Call second = Call.holding(first.instance, "b");
 		CompletableFuture<LockLease> one = first.wants("b");
@@ -152,7 +152,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void cycleThatEndsSoonIsNoDeadlock(CapturedOutput output) {
+	void cycleThatEndsSoonIsNotADeadlock(CapturedOutput output) {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(first.instance, "b");
 		CompletableFuture<LockLease> one = first.wants("b");
@@ -168,7 +168,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void longWaitsWithoutACycleAreNoDeadlock(CapturedOutput output) {
+	void longWaitsWithoutACycleAreNotADeadlock(CapturedOutput output) {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(first.instance, "b");
 		Call third = Call.holding(second.instance, "c");
@@ -184,7 +184,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void lockThatACallerHasLostIsPartOfNoDeadlock(CapturedOutput output) {
+	void lockThatACallerHasLostIsNotPartOfADeadlock(CapturedOutput output) {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(first.instance, "b");
 		assertThat(first.instance.revokeGrant(first.held.key(), first.held.token())).isTrue();
@@ -203,7 +203,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void deadlockIsFoundThoughManyOthersHaveWaitedForLonger() {
+	void deadlockIsDetectedThoughManyOthersHaveWaitedForLonger() {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(first.instance, "b");
 		List<CompletableFuture<LockLease>> others = pileUp(first.instance, "b");
@@ -221,7 +221,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void readersThatWaitForAnotherReasonAreNoDeadlock() {
+	void readersThatWaitForAnotherReasonAreNotADeadlock() {
 		DefaultLockRegistry instance = instance(DeadlockDetection.FAIL);
 		Call first = new Call(instance, Registries.granted(instance.acquireAsync(Call.request("a").shared())));
 		Call second = new Call(instance, Registries.granted(instance.acquireAsync(Call.request("b").shared())));
@@ -237,7 +237,7 @@ class DeadlockWatchTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "OFF", "REPORT" })
-	void deadlockWithAnInstanceThatDoesNotResolveDeadlocksEndsWithAWaitTime(DeadlockDetection mode) {
+	void deadlockWithAnInstanceThatDoesNotResolveDeadlocksEndsWithATimeout(DeadlockDetection mode) {
 		Call first = Call.holding(instance(DeadlockDetection.FAIL), "a");
 		Call second = Call.holding(instance(mode), "b");
 		CompletableFuture<LockLease> one = first.wants(Call.request("b").waitTime(Duration.ofSeconds(5)));
@@ -266,7 +266,7 @@ class DeadlockWatchTests {
 	}
 
 	@Test
-	void callThatOnlyStartsAFutureIsPartOfNoDeadlock(CapturedOutput output) {
+	void callThatOnlyStartsAFutureIsNotPartOfADeadlock(CapturedOutput output) {
 		DefaultLockRegistry one = instance(DeadlockDetection.FAIL);
 		Call second = Call.holding(one, "mailbox");
 		CompletableFuture<? extends LockLeases> mail;

@@ -113,7 +113,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void lostSignalIsMadeGoodByThePollWithinASecond() {
+	void pollingRecoversFromALostSignalWithinASecond() {
 		this.line.dropSignals();
 		LockLease lease = this.there.acquire(ORDER);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
@@ -208,7 +208,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void frequentReentryDoesNotPutOffTheRenewal() {
+	void frequentReentryDoesNotPostponeTheRenewal() {
 		try (LockLease outer = this.here.acquire(ORDER)) {
 			for (int second = 0; second < 60; second++) {
 				this.time.advance(Duration.ofSeconds(1));
@@ -231,7 +231,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void troubleThatIsOverIsNotToldToThoseWhoWaitBehindTheHolder() {
+	void pastStoreFailureIsNotReportedToWaitersBehindTheHolder() {
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_LOST);
 		CompletableFuture<LockLease> holder = async(this.here, ORDER);
 		this.time.advance(Duration.ofMillis(100));
@@ -254,7 +254,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void leaseWithoutRenewalIsLostOnTimeAndItsHolderIsTold() {
+	void leaseWithoutRenewalExpiresOnTimeAndItsHolderIsNotified() {
 		LockLease lease = this.here.acquire(ORDER.renew(false));
 		CompletableFuture<LockLostEvent> told = new CompletableFuture<>();
 		lease.onLost(told::complete);
@@ -296,7 +296,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void interruptThatAListenerThrowsIsKept() {
+	void interruptThrownByAListenerIsPreserved() {
 		LockListener interrupted = new LockListener() {
 
 			@Override
@@ -312,7 +312,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void renewalThatFailsIsRepeatedWhileTheLeaseLasts() {
+	void renewalThatFailsIsRetriedWhileTheLeaseLasts() {
 		try (LockLease lease = this.here.acquire(ORDER)) {
 			this.line.next(Operation.RENEW, Fault.REQUEST_LOST, Fault.REPLY_LOST, Fault.REQUEST_LOST);
 			this.time.advance(Duration.ofSeconds(16));
@@ -326,7 +326,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void hangingRenewalDoesNotHoldUpTheNextOne() {
+	void hangingRenewalDoesNotDelayTheNextOne() {
 		try (LockLease lease = this.here.acquire(ORDER)) {
 			this.line.next(Operation.RENEW, Fault.REQUEST_HELD_BACK);
 			this.time.advance(Duration.ofSeconds(60));
@@ -335,7 +335,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void unreachableStoreMeansLostByTheOwnClock() {
+	void leaseExpiresByTheLocalClockIfTheStoreIsUnreachable() {
 		LockLease lease = this.here.acquire(ORDER);
 		this.line.always(Operation.RENEW, Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofSeconds(29));
@@ -361,7 +361,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void holderIsToldThatAnOperatorHasTakenItsLockAway() {
+	void holderIsNotifiedWhenAnOperatorRevokesItsLock() {
 		LockLease lease = this.here.acquire(ORDER.renew(false));
 		this.time.advance(Duration.ofSeconds(2));
 		assertThat(this.there.revokeGrant(ORDER.key(), lease.token())).isTrue();
@@ -373,7 +373,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void storeThatForgotTheLockIsNoticedAtTheReleaseAtTheLatest() {
+	void lockThatTheStoreForgotIsDetectedOnReleaseAtTheLatest() {
 		LockLease lease = this.here.acquire(ORDER);
 		this.store.clear();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close)
@@ -382,7 +382,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void stoppedProcessFindsItsLeaseLostAndDoesNotCatchUp() {
+	void pausedProcessFindsItsLeaseLostAndDoesNotCatchUp() {
 		LockLease lease = this.here.acquire(ORDER);
 		this.time.stall(Duration.ofSeconds(60));
 		assertThat(lease.isValid()).isFalse();
@@ -395,7 +395,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void lateRenewalAnswerDoesNotBringALostLeaseBack() {
+	void lateRenewalResponseDoesNotReviveALostLease() {
 		LockLease lease = this.here.acquire(ORDER);
 		this.line.always(Operation.RENEW, Fault.REPLY_HELD_BACK);
 		this.time.advance(Duration.ofSeconds(30));
@@ -405,7 +405,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void lostReplyOfAnAttemptIsRepeatedUnderTheSameOwner() {
+	void attemptWithALostResponseIsRetriedUnderTheSameOwner() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_LOST);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		assertThat(this.store.size()).isOne();
@@ -414,7 +414,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void attemptWhoseOutcomeIsUnknownAtTheDeadlineIsGivenBack() {
+	void attemptWhoseOutcomeIsUnknownAtTheDeadlineIsReleased() {
 		this.line.always(Operation.ACQUIRE, Fault.REPLY_LOST);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(5));
@@ -424,7 +424,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void grantThatComesAfterTheDeadlineIsGivenBack() {
+	void grantThatComesAfterTheDeadlineIsReleased() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		this.time.advance(Duration.ofSeconds(6));
@@ -435,7 +435,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void commandThatReachesTheStoreAfterItsReleaseIsGivenBackBySecondLook() {
+	void commandThatArrivesAfterItsReleaseIsUndoneByASecondRelease() {
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER);
 		waiter.cancel(false);
@@ -444,7 +444,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void answerThatTakesLongerThanTheLeaseIsNoGrant() {
+	void responseThatTakesLongerThanTheLeaseIsNotAGrant() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> waiter = async(this.here, ORDER.waitTime(Duration.ofMinutes(2)));
 		this.time.advance(Duration.ofSeconds(31));
@@ -455,14 +455,14 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void refusalByTheStoreIsToldAtOnceAndNotAsBusy() {
+	void rejectionByTheStoreIsReportedImmediatelyAndNotAsBusy() {
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.here.tryAcquire(ORDER))
 			.withMessageContaining("refused by test");
 	}
 
 	@Test
-	void troubleOfTheFirstInLineIsToldToThoseBehindIt() {
+	void storeFailureOfTheFirstInLineIsReportedToThoseBehindIt() {
 		this.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
 		CompletableFuture<LockLease> first = async(this.here, ORDER.waitTime(Duration.ofSeconds(8)));
 		CompletableFuture<LockLease> second = async(this.here, ORDER);
@@ -473,7 +473,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void releaseThatIsNotConfirmedGoesOnInTheBackground() {
+	void unconfirmedReleaseContinuesInTheBackground() {
 		LockLease lease = this.here.acquire(ORDER);
 		this.line.next(Operation.RELEASE, Fault.REQUEST_LOST, Fault.REQUEST_LOST);
 		lease.close();
@@ -484,7 +484,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void extendMovesTheEndAndNeverShortens() {
+	void extendPostponesTheExpiryAndNeverShortensTheLease() {
 		try (LockLease lease = this.here.acquire(ORDER.renew(false))) {
 			lease.extend(Duration.ofMinutes(2));
 			lease.extend(Duration.ofSeconds(1));
@@ -548,7 +548,7 @@ class DefaultLockRegistryTests {
 	}
 
 	@Test
-	void closedLeaseIsClosedOnceAndRefusesUse() {
+	void leaseIsClosedOnceAndThenRejectsUse() {
 		LockLease lease = this.here.acquire(ORDER);
 		lease.close();
 		lease.close();

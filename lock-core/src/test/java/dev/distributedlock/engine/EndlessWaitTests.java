@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that wait times which exceed the nanoseconds of a long are unlimited.
+ * Tests that wait times that overflow a long in nanoseconds are unlimited.
  */
 class EndlessWaitTests {
 

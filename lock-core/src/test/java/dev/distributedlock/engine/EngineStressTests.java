@@ -45,9 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The real engine on three nodes with several threads each, and a store whose connection
- * loses, delays and repeats messages. There are readers, writers and permits, random
- * time-outs and interrupts. Each holder checks the guarantees at the resource. The
- * checker itself is tested with stores that have one planted bug each.
+ * loses, delays and duplicates messages. There are readers, writers and permits, random
+ * timeouts and interrupts. Each holder checks the guarantees at the resource. The checker
+ * itself is tested with stores that have one planted bug each.
  */
 @Tag("merge")
 class EngineStressTests {

@@ -25,8 +25,8 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store in memory behind an unreliable connection. A test plans whether the next
- * commands or their answers are lost, held back or refused.
+ * The in-memory store behind an unreliable connection. A test specifies whether the next
+ * commands or their responses are lost, held back or rejected.
  */
 final class FaultyStore extends DelegatingLockStore {
 
@@ -38,25 +38,27 @@ final class FaultyStore extends DelegatingLockStore {
 
 	enum Fault {
 
-		/** The command does not reach the store; the client reports a time-out. */
+		/** The command does not reach the store; the client reports a timeout. */
 		REQUEST_LOST,
 
-		/** The store executes the command, but the client reports a time-out. */
+		/** The store executes the command, but the client reports a timeout. */
 		REPLY_LOST,
 
-		/** The store executes the command; the answer waits until {@link #deliver()}. */
+		/**
+		 * The store executes the command; the response waits until {@link #deliver()}.
+		 */
 		REPLY_HELD_BACK,
 
 		/** The command waits until {@link #deliver()}, then the store executes it. */
 		REQUEST_HELD_BACK,
 
 		/**
-		 * The client reports a time-out; the store executes the command at
+		 * The client reports a timeout; the store executes the command at
 		 * {@link #deliver()}.
 		 */
 		REQUEST_LATE,
 
-		/** The store refuses the command permanently. */
+		/** The store rejects the command permanently. */
 		REFUSED
 
 	}
@@ -101,7 +103,7 @@ final class FaultyStore extends DelegatingLockStore {
 		this.dropSignals = true;
 	}
 
-	/** Holds back messages of grants until {@link #deliver()}. */
+	/** Holds back grant messages until {@link #deliver()}. */
 	synchronized void holdSignalsBack() {
 		this.holdSignalsBack = true;
 	}
@@ -250,7 +252,7 @@ final class FaultyStore extends DelegatingLockStore {
 		};
 	}
 
-	/** Returns an answer that arrives when the test delivers it. */
+	/** Returns a response that arrives when the test delivers it. */
 	private synchronized <T> CompletionStage<T> heldBack(Consumer<Consumer<T>> delivery) {
 		CompletableFuture<T> late = new CompletableFuture<>();
 		this.heldBack.add(() -> delivery.accept(late::complete));

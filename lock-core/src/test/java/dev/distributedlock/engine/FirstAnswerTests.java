@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that a wait time limits the wait for a holder, and not the time that the store
- * has for its first answer.
+ * has for its first response.
  */
 class FirstAnswerTests {
 
@@ -67,7 +67,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@EnumSource(Mode.class)
-	void freeLockIsGrantedHoweverShortTheWaitTimeIs(Mode mode) {
+	void uncontendedLockIsGrantedHoweverShortTheWaitTimeIs(Mode mode) {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> call = call(mode.of(ORDER));
 		this.time.advance(SLOW);
@@ -78,7 +78,7 @@ class FirstAnswerTests {
 	}
 
 	@Test
-	void blockingCallerAlsoWaitsForTheFirstAnswer() throws Exception {
+	void blockingCallerAlsoWaitsForTheFirstResponse() throws Exception {
 		CountDownLatch leaving = new CountDownLatch(1);
 		// A thread waits in real time, so the end of its wait time is planned here.
 		DefaultLockRegistry blocking = this.registries
@@ -118,7 +118,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@EnumSource(Mode.class)
-	void freeLockIsGrantedToACallerThatIsPausedBeforeItJoinsTheLine(Mode mode) {
+	void uncontendedLockIsGrantedToACallerThatIsPausedBeforeItJoinsTheLine(Mode mode) {
 		AtomicInteger readings = new AtomicInteger();
 		DefaultLockRegistry pausing = this.registries
 			.create((builder) -> builder.commandTimeout(TIMEOUT).ticker(this.time.with(() -> {
@@ -136,7 +136,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
-	void pauseAtTheEndOfTheWaitTimeDoesNotPutOffTheDeadline(int reading) {
+	void pauseAtTheEndOfTheWaitTimeDoesNotPostponeTheDeadline(int reading) {
 		AtomicInteger readings = new AtomicInteger(Integer.MIN_VALUE);
 		Ticker clock = () -> this.time.nanos() + ((readings.incrementAndGet() >= reading) ? TIMEOUT.toNanos() : 0);
 		DefaultLockRegistry pausing = this.registries
@@ -153,7 +153,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@EnumSource(Mode.class)
-	void lateAnswerThatTheLockIsHeldEndsTheCall(Mode mode) {
+	void lateDenialEndsTheCall(Mode mode) {
 		LockLease held = Registries.granted(this.elsewhere.acquireAsync(ORDER));
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> call = call(mode.of(ORDER));
@@ -169,7 +169,7 @@ class FirstAnswerTests {
 	void callerLeavesAtTheEndOfItsWaitTimeOnceItKnowsThatTheLockIsHeld() {
 		LockLease held = Registries.granted(this.elsewhere.acquireAsync(ORDER));
 		CompletableFuture<LockLease> call = call(ORDER);
-		// The answers to its next attempts do not matter any more.
+		// The responses to its next attempts do not matter anymore.
 		this.line.always(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		this.time.advance(Duration.ofMillis(4));
 		assertThat(call).isNotDone();
@@ -192,7 +192,7 @@ class FirstAnswerTests {
 	}
 
 	@Test
-	void lockThatIsBeingReleasedIsAsGoodAsFree() {
+	void lockThatIsBeingReleasedCountsAsAvailable() {
 		LockLease before = Registries.granted(call(ORDER));
 		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<Void> released = before.closeAsync().toCompletableFuture();
@@ -207,7 +207,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@EnumSource(Mode.class)
-	void silentStoreIsBlamedAfterTheCommandTimeout(Mode mode) {
+	void unresponsiveStoreIsReportedAfterTheCommandTimeout(Mode mode) {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> call = call(mode.of(ORDER));
 		this.time.advance(TIMEOUT.minusMillis(1));
@@ -221,7 +221,7 @@ class FirstAnswerTests {
 	}
 
 	@Test
-	void failureAfterTheWaitTimeIsToldWithItsCause() {
+	void failureAfterTheWaitTimeIsReportedWithItsCause() {
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> call(ORDER).orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join())
@@ -231,7 +231,7 @@ class FirstAnswerTests {
 	}
 
 	@Test
-	void callerThatCancelsBeforeTheFirstAnswerLeavesNothingLocked() {
+	void callerThatCancelsBeforeTheFirstResponseLeavesNothingLocked() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> call = call(ORDER);
 		this.time.advance(SLOW);
@@ -242,7 +242,7 @@ class FirstAnswerTests {
 
 	@ParameterizedTest
 	@CsvSource({ "5, 1", "0, 2" })
-	void eachOfSeveralLocksGetsItsFirstAnswer(int waitTime, int roundTrips) {
+	void eachOfSeveralLocksGetsItsFirstResponse(int waitTime, int roundTrips) {
 		List<LockRequest> requests = List.of(ORDER, LockRequest.of("stock", 1).waitTime(Duration.ofMillis(waitTime)));
 		this.line.always(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLeases> call = this.registry.acquireAllAsync(requests).toCompletableFuture();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Races of timers and late answers with a change of holder.
+ * Races of timers and late responses with a change of holder.
  */
 class HandOverRaceTests extends QueueOfRegistries {
 
@@ -20,7 +20,7 @@ class HandOverRaceTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void claimThatIsDueAfterTheGrantWasHandedOnIsMadeForTheNextHolder() {
+	void claimThatIsDueAfterTheGrantWasHandedOverIsMadeForTheNextHolder() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> ahead = acquire(this.there);
 		CompletableFuture<LockLease> behind = acquire(this.there);
@@ -35,7 +35,7 @@ class HandOverRaceTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void claimThatIsAnsweredAfterTheGrantWasHandedOnIsMadeForTheNextHolder() {
+	void claimConfirmedAfterAHandOverCountsForTheNextHolder() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> ahead = acquire(this.there);
 		CompletableFuture<LockLease> behind = acquire(this.there);
@@ -52,7 +52,7 @@ class HandOverRaceTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void lateAnswerDoesNotReleaseWhatAnExchangeIsAboutToRelease() {
+	void lateResponseDoesNotReleaseWhatAnExchangeIsAboutToRelease() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> ahead = acquire(this.strict);
 		CompletableFuture<LockLease> behind = acquire(this.strict);

@@ -85,7 +85,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void otherInstancesGetTheirTurnAfterSoManyPasses() {
+	void otherInstancesGetTheirTurnAfterTheMaximumNumberOfHandOvers() {
 		this.registry.close();
 		this.registry = registry(3, Duration.ofMillis(10));
 		LockLease first = acquire(ORDER);
@@ -111,7 +111,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void timeThatExceedsTheNanosecondsOfALongIsNoLimit() {
+	void timeThatOverflowsALongInNanosecondsIsUnlimited() {
 		this.registry.close();
 		this.registry = registry(32, ChronoUnit.FOREVER.getDuration());
 		LockLease first = acquire(ORDER);
@@ -123,7 +123,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void withoutPassesEachGrantComesFromTheStore() {
+	void withoutHandOversEachGrantComesFromTheStore() {
 		this.registry.close();
 		this.registry = registry(0, Duration.ofMillis(10));
 		LockLease first = acquire(ORDER);
@@ -134,7 +134,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void leaseThatIsMostlyUsedUpIsNotHandedOn() {
+	void leaseThatIsMostlyUsedUpIsNotHandedOver() {
 		this.registry.close();
 		this.registry = registry(32, Duration.ofHours(1));
 		LockLease first = acquire(ORDER.renew(false));
@@ -147,7 +147,7 @@ class HandOverTests {
 
 	/** Otherwise, others would wait for the longer lease if the next holder dies. */
 	@Test
-	void leaseThatIsLongerThanThatOfTheNextHolderIsNotHandedOn() {
+	void leaseThatIsLongerThanThatOfTheNextHolderIsNotHandedOver() {
 		Duration brief = Duration.ofSeconds(5);
 		LockLease first = acquire(ORDER);
 		CompletableFuture<LockLease> waiter = queue(ORDER.leaseTime(brief));
@@ -158,7 +158,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void holdWhoseRenewalFailsIsNotHandedOn() {
+	void holdWhoseRenewalFailsIsNotHandedOver() {
 		this.registry.close();
 		this.registry = registry(32, Duration.ofHours(1));
 		LockLease first = acquire(ORDER);
@@ -172,7 +172,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void expiredHoldIsNotHandedOn() {
+	void expiredHoldIsNotHandedOver() {
 		LockLease first = acquire(ORDER.renew(false));
 		CompletableFuture<LockLease> waiter = waiters(1).get(0);
 		this.time.stall(LEASE);
@@ -183,7 +183,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void waiterThatGaveUpIsPassedOver() {
+	void waiterThatGaveUpIsSkipped() {
 		LockLease first = acquire(ORDER);
 		List<CompletableFuture<LockLease>> waiters = waiters(3);
 		waiters.get(0).cancel(false);
@@ -197,7 +197,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void lossTellsTheNewHolderOnly() {
+	void onlyTheNewHolderIsNotifiedOfALoss() {
 		LockLease first = acquire(ORDER);
 		CompletableFuture<LockLease> waiter = waiters(1).get(0);
 		List<Reason> toldFirst = new CopyOnWriteArrayList<>();
@@ -216,7 +216,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void handedOnLeaseIsRenewedForItsNewHolder() {
+	void handedOverLeaseIsRenewedForItsNewHolder() {
 		LockLease first = acquire(ORDER.renew(false));
 		CompletableFuture<LockLease> waiter = waiters(1).get(0);
 		first.close();
@@ -238,7 +238,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void nestedLeaseIsHandedOnByTheLastCloseOnly() {
+	void nestedLeaseIsHandedOverByTheLastCloseOnly() {
 		LockLease outer = acquire(ORDER);
 		CompletableFuture<LockLease> waiter = queue(ORDER);
 		LockLease inner;
@@ -252,7 +252,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void registryThatIsClosingHandsNothingOn() {
+	void closingRegistryHandsNothingOver() {
 		LockLease first = acquire(ORDER);
 		List<CompletableFuture<LockLease>> waiters = waiters(2);
 		this.registry.engine().policy.closed = true;
@@ -290,7 +290,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void lossThatAnswersARenewalOfTheHolderBeforeIsToldToTheHolderOfNow() {
+	void lossDetectedByThePreviousHoldersRenewalIsReportedToTheCurrentHolder() {
 		this.registry.close();
 		this.registry = registry(32, Duration.ofMinutes(1));
 		LockLease first = acquire(ORDER);
@@ -306,7 +306,7 @@ class HandOverTests {
 	}
 
 	@Test
-	void impossibleBoundsAreRefused() {
+	void invalidBoundsAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> registry(-1, Duration.ofMillis(1)))
 			.withMessageContaining("'maxPasses' must be between 0 and 1000 but was -1");
 		assertThatIllegalArgumentException().isThrownBy(() -> registry(1, Duration.ZERO))

@@ -67,8 +67,8 @@ class HeartbeatTests {
 				(builder) -> builder.ticker(this.time.with(this.ticker)).commandTimeout(Duration.ofMillis(100)));
 	}
 
-	// A lease counts as closed before its lock learns of that, and a heartbeat may be
-	// under way.
+	// A lease counts as closed before its lock is notified, and a heartbeat may be in
+	// progress.
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void holderThatIsClosingItsLeaseHasNotEnded(CapturedOutput output) {
@@ -133,7 +133,7 @@ class HeartbeatTests {
 						}
 					});
 			}
-			// An answer that could not be processed is given up after a minute.
+			// A response that could not be processed is abandoned after a minute.
 			this.time.advance(Duration.ofSeconds(62));
 			int at = step;
 			assertThatNoException().as("step %d", at).isThrownBy(() -> assertNothingIsLeft(registry));
@@ -143,7 +143,7 @@ class HeartbeatTests {
 	}
 
 	@Test
-	void releaseThatIsNeverAnsweredIsForgottenAfterItsLease() {
+	void releaseWithoutAResponseIsDroppedAfterItsLease() {
 		DefaultLockRegistry registry = registry(new DelegatingLockStore(this.memory) {
 
 			@Override

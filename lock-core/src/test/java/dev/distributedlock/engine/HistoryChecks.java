@@ -19,7 +19,7 @@ final class HistoryChecks {
 	private static final long MS = VirtualTime.MS;
 
 	/**
-	 * The time after the last fault from which nothing may be lost or refused without a
+	 * The time after the last fault from which nothing may be lost or rejected without a
 	 * reason.
 	 */
 	private static final long CALM = 8000 * MS;
@@ -34,7 +34,7 @@ final class HistoryChecks {
 
 	private final List<OpenSection> open = new ArrayList<>();
 
-	/** Closed sections, with the time until which their locks must stay taken. */
+	/** Closed sections, with the time until which their locks must stay held. */
 	private final Map<OpenSection, Long> kept = new LinkedHashMap<>();
 
 	private final Map<LockKey, Long> lastTokens = new HashMap<>();
@@ -153,7 +153,7 @@ final class HistoryChecks {
 		this.open.removeIf((section) -> section.node() == node);
 	}
 
-	/** Called when the store has told a node that an owner does not hold a lock. */
+	/** Called when the store has notified a node that an owner does not hold a lock. */
 	void refused(SimulatedNode node, LockKey key, String owner) {
 		for (OpenSection section : this.open) {
 			if (section.node() == node && section.owner().equals(owner) && section.believes()
@@ -163,7 +163,7 @@ final class HistoryChecks {
 		}
 	}
 
-	/** Called when a caller was refused. */
+	/** Called when a caller was rejected. */
 	void refused(LockRequest request, long since) {
 		Long free = this.freeSince.get(request.key());
 		if (request.options().waitTime() != null && !request.options().waitTime().isZero() && free != null
@@ -256,8 +256,8 @@ final class HistoryChecks {
 
 	private void lockedForNobody(String owner, long since) {
 		this.nobodys.put(owner, since);
-		// A grant from the queue whose message was lost ends by itself after three
-		// seconds. After an Error, it may last until the end of the lease.
+		// A grant from the queue whose message was lost expires after three seconds.
+		// After an Error, it may last until the end of the lease.
 		if (this.time.now() - since > (this.errors ? 9000 : 3300) * MS) {
 			violation("locked for nobody: " + owner);
 		}

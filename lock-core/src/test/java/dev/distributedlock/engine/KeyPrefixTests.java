@@ -41,7 +41,7 @@ class KeyPrefixTests {
 		leases.forEach(LockLease::close);
 	}
 
-	/** No time passes, so the message of the store must have arrived. */
+	/** No time passes, so the store's message must have arrived. */
 	@Test
 	void waiterOfTheSameApplicationIsGrantedTheLock() {
 		LockLease first = this.billing.acquire(CLEANUP);
@@ -52,7 +52,7 @@ class KeyPrefixTests {
 	}
 
 	@Test
-	void prefixIsOnlySeenInTheStore() {
+	void prefixIsVisibleOnlyInTheStore() {
 		try (LockLease lease = this.billing.acquire(CLEANUP); LockLease other = this.shipping.acquire(CLEANUP)) {
 			assertThat(lease.key()).isEqualTo(other.key()).isEqualTo(LockKey.of("cleanup"));
 			assertThat(this.billing.findHolder(lease.key()))
@@ -69,7 +69,7 @@ class KeyPrefixTests {
 	}
 
 	@Test
-	void onlyTheHolderIsToldOfARevocation() {
+	void onlyTheHolderIsNotifiedOfARevocation() {
 		LockLease lease = this.billing.acquire(CLEANUP);
 		LockLease other = this.shipping.acquire(CLEANUP);
 		// From then on, the instances receive such messages.
@@ -82,7 +82,7 @@ class KeyPrefixTests {
 	}
 
 	@Test
-	void blankPrefixIsRefused() {
+	void blankPrefixIsRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> registry(" ")).withMessageContaining("must not be blank");
 	}
 

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Provokes all messages about locks, with a key that is easily found.
+ * Triggers all messages about locks, with a key that is easy to search for.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class KeysInMessagesTests {
@@ -52,7 +52,7 @@ class KeysInMessagesTests {
 	private final List<String> said = new ArrayList<>();
 
 	@Test
-	void fingerprintsStandForKeys(CapturedOutput output) {
+	void fingerprintsReplaceKeys(CapturedOutput output) {
 		String all = provoke(LockKeyDisplay.FINGERPRINT, output);
 		assertThat(all).doesNotContain(PERSON).doesNotContain("alice");
 		assertThat(this.said)
@@ -61,12 +61,12 @@ class KeysInMessagesTests {
 	}
 
 	@Test
-	void keysAreThereWhenAskedFor(CapturedOutput output) {
+	void keysAreShownWhenConfigured(CapturedOutput output) {
 		assertThat(provoke(LockKeyDisplay.PLAIN, output)).contains("Lock 'accounts' (key accounts:" + PERSON + ")");
 	}
 
 	@Test
-	void lockWithoutAKeyIsItsName() {
+	void lockWithoutAKeyIsShownByItsName() {
 		assertThat(LockKeyDisplay.FINGERPRINT.describe("report", LockKey.of("report"))).isEqualTo("'report'");
 	}
 

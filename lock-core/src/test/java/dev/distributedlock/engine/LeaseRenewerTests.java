@@ -65,7 +65,7 @@ class LeaseRenewerTests {
 	}
 
 	@Test
-	void holdsThatBeganAtDifferentTimesSoonTravelTogether() {
+	void renewalsOfLocksAcquiredAtDifferentTimesAreSoonBatched() {
 		for (int i = 0; i < 1000; i++) {
 			acquire("even", i, LEASE);
 			this.time.advance(Duration.ofMillis(10));
@@ -79,7 +79,7 @@ class LeaseRenewerTests {
 	}
 
 	@Test
-	void mostUrgentGoesFirst() {
+	void mostUrgentRenewalIsSentFirst() {
 		this.store.answering(false);
 		acquire("even", 1, Duration.ofSeconds(30));
 		this.time.advance(Duration.ofSeconds(1));
@@ -92,7 +92,7 @@ class LeaseRenewerTests {
 	}
 
 	@Test
-	void nodeThatHangsDelaysNoRenewalOfAnother() {
+	void hangingNodeDoesNotDelayRenewalsOnAnotherNode() {
 		for (int i = 0; i < 50; i++) {
 			acquire("even", i, LEASE);
 			acquire("odd", i, LEASE);
@@ -110,7 +110,7 @@ class LeaseRenewerTests {
 	}
 
 	@Test
-	void nodeThatFailsHasItsRenewalsRepeatedAndNoOthers() {
+	void onlyTheRenewalsOfAFailingNodeAreRetried() {
 		acquire("even", 1, LEASE);
 		acquire("odd", 1, LEASE);
 		this.store.fail("odd");
@@ -126,7 +126,7 @@ class LeaseRenewerTests {
 	}
 
 	@Test
-	void storeThatThrowsOrAnswersTooLittleIsAskedAgain() {
+	void renewalsAreRetriedIfTheStoreThrowsOrReturnsTooFewResults() {
 		acquire("even", 1, LEASE);
 		acquire("even", 2, LEASE);
 		this.store.broken(() -> {

@@ -28,8 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for the minimum hold time: the lock stays taken for that time, whatever its
- * holder does.
+ * Tests for the minimum hold time: the lock stays held for that time, whatever its holder
+ * does.
  */
 class LeastHoldTests {
 
@@ -57,7 +57,7 @@ class LeastHoldTests {
 	private final DefaultLockRegistry there = this.registries.create();
 
 	@Test
-	void lockStaysTakenForOthersAndForItsOwnInstanceUntilTheTimeIsOver() {
+	void lockStaysHeldForOthersAndForItsOwnInstanceUntilTheHoldTimeElapses() {
 		Registries.granted(acquire(this.here, MINUTE)).close();
 		assertThat(this.here.held()).as("held by nobody").isEmpty();
 		this.time.advance(Duration.ofSeconds(59));
@@ -69,7 +69,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void holderDoesNotWaitAndReleasesOnlyWhenTheTimeIsOver() {
+	void holderDoesNotWaitAndReleasesOnlyWhenTheHoldTimeElapses() {
 		LockLease lease = Registries.granted(acquire(this.here, MINUTE));
 		this.time.advance(Duration.ofSeconds(5));
 		lease.close();
@@ -81,7 +81,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void lockThatWasHeldForLongerIsFreeAtOnce() {
+	void lockThatWasHeldForLongerIsFreeImmediately() {
 		LockLease lease = Registries.granted(acquire(this.here, MINUTE));
 		this.time.advance(Duration.ofSeconds(70));
 		lease.close();
@@ -89,7 +89,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void waiterOfTheSameInstanceGetsItWhenTheTimeIsOver() {
+	void waiterOfTheSameInstanceGetsItWhenTheHoldTimeElapses() {
 		LockLease lease = Registries.granted(acquire(this.here, MINUTE));
 		CompletableFuture<LockLease> waiter = acquire(this.here, ORDER);
 		lease.close();
@@ -102,7 +102,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void waiterOfAnotherInstanceGetsItWhenTheTimeIsOver() {
+	void waiterOfAnotherInstanceGetsItWhenTheHoldTimeElapses() {
 		Registries.granted(acquire(this.here, MINUTE)).close();
 		CompletableFuture<LockLease> waiter = acquire(this.there, ORDER);
 		this.time.advance(Duration.ofSeconds(59));
@@ -112,7 +112,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void grantThatWouldNotLastIsNotHandedOnToOneWithALeastTime() {
+	void grantThatExpiresTooSoonIsNotHandedOverToACallerWithAMinimumHoldTime() {
 		LockLease lease = Registries.granted(acquire(this.here, ORDER));
 		CompletableFuture<LockLease> waiter = acquire(this.here, MINUTE);
 		lease.close();
@@ -123,7 +123,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void deadHolderKeepsItThatLongToo() {
+	void minimumHoldTimeAlsoAppliesToADeadHolder() {
 		LockLease dead = Registries.granted(acquire(this.here, MINUTE));
 		// A dead process renews nothing, so its commands are lost.
 		this.store.always(Operation.RENEW, FaultyStore.Fault.REQUEST_LOST);
@@ -135,7 +135,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void shutdownLeavesItToTheStore() {
+	void shutdownLeavesTheLockInTheStore() {
 		Registries.granted(acquire(this.here, MINUTE)).close();
 		CompletableFuture<LockLease> waiter = acquire(this.here, ORDER);
 		this.here.close();
@@ -148,7 +148,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void shutdownLeavesItForTheRestOfTheTimeAndNotOfTheLease() {
+	void shutdownKeepsTheLockForTheRemainingHoldTimeRatherThanTheLease() {
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(2)))).close();
 		this.time.advance(Duration.ofMillis(500));
 		this.here.close();
@@ -159,7 +159,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void shutdownWithoutAnAnswerLeavesItForTheRestOfTheLease() {
+	void shutdownWithoutAResponseKeepsTheLockForTheRemainingLease() {
 		this.store.always(Operation.SHORTEN, FaultyStore.Fault.REQUEST_LOST);
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(2)))).close();
 		this.here.close();
@@ -179,7 +179,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void storeIsAskedAgainToShortenTheLease() {
+	void shorteningTheLeaseIsRetried() {
 		this.store.next(Operation.SHORTEN, FaultyStore.Fault.REQUEST_LOST);
 		Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(5)))).close();
 		this.store.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
@@ -188,7 +188,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void waiterInTheQueueOfTheStoreDoesNotGetItDuringTheRest() {
+	void waiterInTheStoreQueueDoesNotGetTheLockDuringTheRemainingTime() {
 		LockLease lease = Registries.granted(acquire(this.here, ORDER.holdAtLeast(Duration.ofSeconds(5))));
 		CompletableFuture<LockLease> waiter = acquire(this.there, ORDER);
 		lease.close();
@@ -201,7 +201,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void repeatedMessageOfItsGrantDoesNotEndTheTime() {
+	void duplicateGrantMessageDoesNotEndTheHoldTime() {
 		AdjustableStore telling = new AdjustableStore(this.memory);
 		telling.traits(StoreTraits.of(StoreFeature.QUEUE, StoreFeature.LOSSES));
 		LockLease lease = Registries.granted(acquire(this.registries.create(telling, (builder) -> builder), MINUTE));
@@ -226,7 +226,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void shorterTimeThanTheLeaseNeedsNoRenewal() {
+	void holdTimeShorterThanTheLeaseNeedsNoRenewal() {
 		LockLease lease = Registries.granted(acquire(this.here, ORDER));
 		lease.holdAtLeast(Duration.ofSeconds(2));
 		lease.close();
@@ -236,7 +236,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void nestedAcquisitionMakesItStayLonger() {
+	void nestedAcquisitionExtendsTheHoldTime() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			Registries.granted(acquire(this.here, MINUTE)).close();
@@ -278,7 +278,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void nestedAcquisitionThatNobodyUsedDoesNotMakeItStayLonger() {
+	void unusedNestedAcquisitionDoesNotExtendTheHoldTime() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
@@ -288,7 +288,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void shutdownKeepsWhatANestedAcquisitionAskedFor() {
+	void shutdownKeepsWhatANestedAcquisitionRequested() {
 		LockLease outer = Registries.granted(acquire(this.here, ORDER));
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			Registries.granted(acquire(this.here, MINUTE)).close();
@@ -301,7 +301,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void grantThatNobodyUsedIsGivenBackAtOnce() {
+	void unusedGrantIsReleasedImmediately() {
 		LeaseHooks.of(Registries.granted(acquire(this.here, MINUTE))).releaseUnused();
 		assertThat(this.memory.size()).isZero();
 	}
@@ -356,7 +356,7 @@ class LeastHoldTests {
 	}
 
 	@Test
-	void contradictingTimesAreRefused() {
+	void conflictingTimesAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.here.acquire(MINUTE.maxHold(Duration.ofSeconds(59))))
 			.withMessage("'holdAtLeast' must not be longer than 'maxHold' but was 1m with a 'maxHold' of 59s");
 		assertThat(acquire(this.here, MINUTE.maxHold(Duration.ofSeconds(59)))).failsWithin(PATIENCE)

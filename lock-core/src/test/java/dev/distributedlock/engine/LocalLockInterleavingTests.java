@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class LocalLockInterleavingTests {
 
 	@Test
-	void grantIsNeverStrandedAndNeverInTwoHands() {
+	void grantIsNeverStrandedAndNeverHasTwoHolders() {
 		options(Gate.class).check(Gate.class);
 	}
 
@@ -191,7 +191,7 @@ class LocalLockInterleavingTests {
 
 	}
 
-	/** A time that stands still. */
+	/** A clock that never advances. */
 	private static final class Never implements Timeline {
 
 		@Override
@@ -206,7 +206,7 @@ class LocalLockInterleavingTests {
 
 	}
 
-	/** A store of one lock. */
+	/** A store with a single lock. */
 	private static final class OneLock implements LockStore {
 
 		private @Nullable String owner;

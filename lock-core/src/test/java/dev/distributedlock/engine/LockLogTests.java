@@ -64,7 +64,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void acquiredAndReleasedAreForDebugging(CapturedOutput output) {
+	void acquireAndReleaseAreLoggedAtDebug(CapturedOutput output) {
 		this.logging.setLogLevel(LOGGER, LogLevel.DEBUG);
 		LockLease lease = this.registry.acquire(ORDER);
 		this.time.advance(Duration.ofNanos(1_234_567_891));
@@ -75,7 +75,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void contentionIsForTracing(CapturedOutput output) {
+	void contentionIsLoggedAtTrace(CapturedOutput output) {
 		this.logging.setLogLevel(LOGGER, LogLevel.TRACE);
 		try (LockLease lease = this.registry.acquire(ORDER)) {
 			// Its wait ends by the clock of the test. A thread would wait in real time.
@@ -92,7 +92,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void nothingIsSaidOfUsualCalls(CapturedOutput output) {
+	void ordinaryCallsLogNothing(CapturedOutput output) {
 		this.registry.acquire(ORDER).close();
 		assertThat(output).isEmpty();
 	}
@@ -115,7 +115,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void troubleOfTheStoreAndOfRenewalsIsSaidWhenItBeginsAndWhenItIsOver(CapturedOutput output) {
+	void storeAndRenewalFailuresAreLoggedWhenTheyBeginAndEnd(CapturedOutput output) {
 		LockLease lease = this.registry.acquire(ORDER);
 		this.line.always(Operation.RENEW, Fault.REQUEST_LOST);
 		this.time.advance(Duration.ofSeconds(25));
@@ -130,7 +130,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void storeThatFailsNowAndThenDoesNotFillTheLog(CapturedOutput output) {
+	void intermittentlyFailingStoreDoesNotFloodTheLog(CapturedOutput output) {
 		for (int i = 0; i < 50; i++) {
 			this.line.next(Operation.RELEASE, Fault.REPLY_LOST);
 			this.registry.acquire(LockRequest.of("orders", i)).close();
@@ -140,7 +140,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void storeThatGrantsNothingDoesNotWorkAgainBecauseItReleases(CapturedOutput output) {
+	void successfulReleaseDoesNotEndAnOutageOfAcquisitions(CapturedOutput output) {
 		this.line.always(Operation.ACQUIRE, Fault.REFUSED);
 		for (int i = 0; i < 50; i++) {
 			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
@@ -155,7 +155,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void storeThatCannotRenewDoesNotWorkAgainBecauseItGrants(CapturedOutput output) {
+	void successfulAcquisitionDoesNotEndAnOutageOfRenewals(CapturedOutput output) {
 		LockLease lease = this.registry.acquire(ORDER);
 		this.line.always(Operation.RENEW, Fault.REQUEST_LOST);
 		for (int i = 0; i < 25; i++) {
@@ -170,7 +170,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void denialDoesNotShowThatTheStoreGrantsAgain(CapturedOutput output) {
+	void denialDoesNotEndAnOutageOfAcquisitions(CapturedOutput output) {
 		LockLease lease = this.registry.acquire(ORDER);
 		DefaultLockRegistry other = this.registries.create((builder) -> builder);
 		this.line.always(Operation.PROBE, Fault.REFUSED);
@@ -185,7 +185,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void probeShowsThatStoreWithoutCallsWorksAgain(CapturedOutput output) {
+	void probeDetectsTheRecoveryOfAnIdleStore(CapturedOutput output) {
 		this.line.always(Operation.PROBE, Fault.REFUSED);
 		this.line.next(Operation.ACQUIRE, Fault.REFUSED);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(ORDER));
@@ -213,7 +213,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void storeThatCannotListItsLocksNowIsNotInTrouble(CapturedOutput output) {
+	void failureToListLocksIsNotAnOutage(CapturedOutput output) {
 		LockStore large = new DelegatingLockStore(new InMemoryLockStore(this.time)) {
 
 			@Override
@@ -229,7 +229,7 @@ class LockLogTests {
 	}
 
 	@Test
-	void lossIsToldWithReasonThreadAndTime(CapturedOutput output) {
+	void lossIsLoggedWithReasonThreadAndTime(CapturedOutput output) {
 		LockLease lease = this.registry.acquire(ORDER.renew(false));
 		this.time.advance(Duration.ofSeconds(31));
 		assertThat(output).containsOnlyOnce("was lost")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests a line of thousands of waiters that are refused simultaneously.
+ * Tests a line of thousands of waiters that are rejected simultaneously.
  */
 class LongLineTests {
 
@@ -24,7 +24,7 @@ class LongLineTests {
 	private final Registries registries = new Registries();
 
 	@Test
-	void refusalIsToldToAllOfALongLine() {
+	void rejectionReachesEveryWaiterInALongLine() {
 		FaultyStore line = this.registries.line;
 		DefaultLockRegistry registry = this.registries.create((builder) -> builder.handOver(0, Duration.ofMillis(1)));
 		LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofSeconds(5));

@@ -78,7 +78,7 @@ class LongestHoldTests {
 	}
 
 	@Test
-	void whoTakesOverHasATimeOfItsOwn() {
+	void nextHolderGetsItsOwnMaximumHoldTime() {
 		LockRequest limited = ORDER.maxHold(Duration.ofSeconds(60));
 		LockLease first = Registries.granted(acquire(this.here, limited));
 		CompletableFuture<LockLease> waiter = acquire(this.here, limited);
@@ -91,7 +91,7 @@ class LongestHoldTests {
 	}
 
 	@Test
-	void impossibleTimesAreRefused() {
+	void invalidTimesAreRejected() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ORDER.maxHold(Duration.ofSeconds(-1)))
 			.withMessageContaining("'maxHold' must be between 0s and 8760h but was -1s");
 		assertThatIllegalArgumentException().isThrownBy(() -> ORDER.maxHold(Duration.ofDays(366)));

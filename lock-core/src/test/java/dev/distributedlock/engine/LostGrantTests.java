@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests the following sequence: the store loses its data, another caller holds the lock
- * for a while, and then a late attempt, whose answer is ignored, acquires the lock again
- * for the holder of the lost grant.
+ * for a while, and then a late attempt, whose response is ignored, acquires the lock
+ * again for the holder of the lost grant.
  */
 class LostGrantTests {
 
@@ -50,7 +50,7 @@ class LostGrantTests {
 	private final DefaultLockRegistry there = registry(this.memory);
 
 	@AfterEach
-	void nothingIsLockedForNobody() {
+	void noOrphanedLockRemains() {
 		this.time.advance(Duration.ofSeconds(5));
 		assertThat(this.memory.size()).as("locked for nobody").isZero();
 	}
@@ -61,7 +61,7 @@ class LostGrantTests {
 	}
 
 	@Test
-	void renewalOfOneWhoSharesTheLockIsRefused() {
+	void renewalOfASharedHolderIsRejected() {
 		renewalIsRefused((request) -> request.permits(2));
 	}
 
@@ -75,7 +75,7 @@ class LostGrantTests {
 	}
 
 	@Test
-	void attemptThatAStoreExecutesLongAfterItWasSilentIsUndone() {
+	void attemptExecutedLongAfterAnOutageIsUndone() {
 		this.line.next(Operation.ACQUIRE, FaultyStore.Fault.REQUEST_LATE);
 		this.line.always(Operation.RELEASE, FaultyStore.Fault.REQUEST_LOST);
 		assertThat(acquire(this.here, ALONE.waitTime(Duration.ZERO))).failsWithin(PATIENCE);
@@ -96,7 +96,7 @@ class LostGrantTests {
 	}
 
 	@Test
-	void extensionIsRefused() {
+	void extensionIsRejected() {
 		LockLease stale = granted((request) -> request, 26);
 		loseAndLockAnew((request) -> request);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> stale.extend(Duration.ofMinutes(1)));
@@ -104,7 +104,7 @@ class LostGrantTests {
 	}
 
 	@Test
-	void releaseSaysThatTheLockWasLostAndFreesIt() {
+	void releaseReportsTheLossAndFreesTheLock() {
 		LockLease stale = granted((request) -> request, 26);
 		loseAndLockAnew((request) -> request);
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(stale::close);
@@ -113,7 +113,7 @@ class LostGrantTests {
 	}
 
 	@Test
-	void exchangeSaysThatTheLockWasLostAndTheNextGetsIt() {
+	void exchangeReportsTheLossAndTheNextCallerGetsTheLock() {
 		LockLease stale = granted((request) -> request, 26);
 		CompletableFuture<LockLease> next = acquire(this.here, ALONE);
 		loseAndLockAnew((request) -> request);

@@ -48,7 +48,7 @@ final class ManualTime implements Timeline {
 		}
 	}
 
-	/** Advances the time as in a process that is stopped: tasks run only afterwards. */
+	/** Advances the time as in a process that is paused: tasks run only afterwards. */
 	void stall(Duration duration) {
 		synchronized (this) {
 			this.now += duration.toNanos();

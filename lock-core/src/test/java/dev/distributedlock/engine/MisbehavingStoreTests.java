@@ -47,7 +47,7 @@ class MisbehavingStoreTests {
 	}
 
 	@Test
-	void errorThrownByAnAttemptIsAFailureOfTheStore() {
+	void errorThrownByAnAttemptIsAStoreFailure() {
 		this.store.mood = Mood.ERROR;
 		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> this.registry.tryAcquire(ORDER.waitTime(Duration.ZERO)))
@@ -55,7 +55,7 @@ class MisbehavingStoreTests {
 	}
 
 	@Test
-	void checkedExceptionOfAnAttemptIsAFailureOfTheStore() {
+	void checkedExceptionOfAnAttemptIsAStoreFailure() {
 		this.store.mood = Mood.UNDECLARED;
 		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> this.registry.tryAcquire(ORDER.waitTime(Duration.ZERO)))
@@ -63,7 +63,7 @@ class MisbehavingStoreTests {
 	}
 
 	@Test
-	void attemptAnsweredByNothingIsAFailureOfTheStore() {
+	void attemptWithoutAResultIsAStoreFailure() {
 		this.store.mood = Mood.NULL;
 		assertThatExceptionOfType(LockStoreException.class)
 			.isThrownBy(() -> this.registry.tryAcquire(ORDER.waitTime(Duration.ZERO)))
@@ -71,7 +71,7 @@ class MisbehavingStoreTests {
 	}
 
 	@Test
-	void releaseThatIsCancelledIsNotConfirmed() {
+	void releaseThatIsCanceledIsNotConfirmed() {
 		LockLease lease = this.registry.acquire(ORDER);
 		this.store.mood = Mood.CANCELLED;
 		lease.close();
@@ -85,14 +85,14 @@ class MisbehavingStoreTests {
 	}
 
 	@Test
-	void releaseAnsweredByNothingIsNotConfirmed() {
+	void releaseWithoutAResultIsNotConfirmed() {
 		LockLease lease = this.registry.acquire(ORDER);
 		this.store.mood = Mood.NULL;
 		lease.close();
 	}
 
 	@Test
-	void renewalWithoutAnAnswerDoesNotStopTheOthers() {
+	void renewalWithoutAResponseDoesNotStopTheOthers() {
 		ManualTime time = new ManualTime();
 		LockStore forgetful = new DelegatingLockStore(new InMemoryLockStore(time)) {
 

@@ -204,7 +204,7 @@ final class MultiKeyHistory {
 		}
 	}
 
-	/** A call that waits, or may enter the store's queue, has nothing of a later lock. */
+	/** A call that waits, or may enter the store's queue, holds no later lock. */
 	private void checkOrder(SimulatedNode node) {
 		List<Waiter> waiters = node.engine().waiters();
 		List<Waiter> all = new ArrayList<>(waiters);

@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that overload ends when the load ends. The store is as unhelpful as possible: it
- * has one unbounded queue for all commands, and executes those that have timed out, too.
+ * has one unbounded queue for all commands, and also executes those that have timed out.
  */
 @Tag("merge")
 class OverloadTests {
@@ -103,7 +103,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void tenThousandCallsAtOnceCostNoHeldLock() {
+	void tenThousandConcurrentCallsLoseNoHeldLock() {
 		this.store.serve(80);
 		LockLease held = hold();
 		List<CompletableFuture<?>> calls = calls(10_000, Duration.ZERO);
@@ -137,7 +137,7 @@ class OverloadTests {
 		assertThat(this.store.memory.list(null, 100).toCompletableFuture().join()).hasSizeLessThan(5);
 	}
 
-	/** As the JDBC store does, whose workers take releases before attempts. */
+	/** Like the JDBC store, whose workers prioritize releases over attempts. */
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 30 })
 	void cleanupDoesNotStarveAttemptsInAStoreThatPrefersReleases(int silentSeconds) {
@@ -150,7 +150,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void storeThatRefusesConnectionsGetsFewRepeatedReleasesAndFillsNoMemory() {
+	void storeThatRefusesConnectionsGetsFewReleaseRetriesAndMemoryStaysBounded() {
 		this.store.refusing = true;
 		load("orders", 500, 30, Duration.ZERO);
 		this.store.commands = 0;
@@ -170,7 +170,7 @@ class OverloadTests {
 	}
 
 	@Test
-	void distantStoreWithSpareCapacityServesThousandsOfCallsAtOnce() {
+	void highLatencyStoreWithSpareCapacityServesThousandsOfConcurrentCalls() {
 		this.store.roundTrip = Duration.ofMillis(100);
 		assertThat(calls(5_000, Duration.ZERO)).allMatch(this::succeeds);
 	}

@@ -88,7 +88,7 @@ class PoolWatchTests {
 	}
 
 	@Test
-	void slowHolderIsNoDeadlockButATimeoutMentionsThePool() {
+	void slowHolderIsNotADeadlockButATimeoutMentionsThePool() {
 		hold(ORDER, this::work);
 		await(ORDER);
 		await(ORDER);
@@ -122,7 +122,7 @@ class PoolWatchTests {
 	}
 
 	@Test
-	void deadlockThroughASecondLockIsFound() {
+	void deadlockThroughASecondLockIsDetected() {
 		hold(ORDER, this::getConnection);
 		hold(STOCK, () -> this.registry.acquire(ORDER).close());
 		await(STOCK);
@@ -188,12 +188,12 @@ class PoolWatchTests {
 		this.resumed.join();
 	}
 
-	/** Blocks as the method of an exhausted data source does. */
+	/** Blocks like the method of an exhausted data source. */
 	private void getConnection() {
 		this.resumed.join();
 	}
 
-	/** Keeps the default wait time from passing in real time on a busy machine. */
+	/** Keeps the default wait time from elapsing in real time on a busy machine. */
 	private record PatientTime(Timeline time) implements Timeline {
 
 		@Override

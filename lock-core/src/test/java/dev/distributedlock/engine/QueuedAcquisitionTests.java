@@ -27,7 +27,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void grantOfTheQueueNeedsNoAttempt() {
+	void grantFromTheQueueNeedsNoAttempt() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		long commands = this.line.log().size();
@@ -40,7 +40,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void grantIsClaimedForTheFullLeaseIfItIsNotReleasedAtOnce() {
+	void grantIsClaimedForTheFullLeaseIfItIsNotReleasedImmediately() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		first.close();
@@ -55,7 +55,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void claimIsRepeatedUntilItIsAnswered() {
+	void claimIsRetriedUntilTheStoreResponds() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		first.close();
@@ -78,7 +78,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void lateAttemptThatLocksAnewAfterALossOfDataTellsTheStaleHolder() {
+	void lateAttemptThatReacquiresAfterDataLossNotifiesTheStaleHolder() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
@@ -94,7 +94,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void claimCountsForWhomTheGrantWasHandedTo() {
+	void claimCountsForTheReceiverOfAHandOver() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> ahead = acquire(this.there);
 		CompletableFuture<LockLease> behind = acquire(this.there);
@@ -123,7 +123,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void messageThatIsOlderThanTheLastDenialIsNotBelieved() {
+	void messageOlderThanTheLastDenialIsNotTrusted() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.holdSignalsBack();
@@ -159,7 +159,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void answersAndMessagesAfterTheGrantChangeNothing() {
+	void responsesAndMessagesAfterTheGrantChangeNothing() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
@@ -188,7 +188,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void attemptThatIsAnsweredBetweenTheReleaseAndItsAnswerIsUndone() {
+	void attemptThatCompletesWhileTheReleaseIsInFlightIsUndone() {
 		LockLease first = Registries.granted(acquire(this.here));
 		CompletableFuture<LockLease> waiter = acquire(this.there);
 		this.line.next(Operation.ACQUIRE, Fault.REQUEST_HELD_BACK);
@@ -198,7 +198,8 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 		this.line.next(Operation.RELEASE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<Void> closed = second.closeAsync().toCompletableFuture();
 		assertThat(this.store.size()).isZero();
-		// The attempt locks anew, and is answered before the release.
+		// The attempt acquires the lock again, and its response arrives before that of
+		// the release.
 		this.line.deliver();
 		assertThat(this.store.size()).as("locked for nobody").isZero();
 		assertThat(closed).succeedsWithin(PATIENCE);
@@ -218,7 +219,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void grantForNobodyIsGivenBack() {
+	void unwantedGrantIsReleased() {
 		LockLease first = Registries.granted(acquire(this.here));
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<LockLease> cancelled = acquire(this.there);
@@ -256,7 +257,7 @@ class QueuedAcquisitionTests extends QueueOfRegistries {
 	}
 
 	@Test
-	void exchangeWhoseAnswerIsLostIsRepairedForBoth() {
+	void exchangeWhoseResponseIsLostIsRepairedForBoth() {
 		LockLease first = Registries.granted(acquire(this.strict));
 		CompletableFuture<LockLease> waiter = acquire(this.strict);
 		this.line.next(Operation.EXCHANGE, Fault.REPLY_LOST);

@@ -32,7 +32,7 @@ class ReentryOfSharedLocksTests {
 	private final DefaultLockRegistry registry = this.registries.create();
 
 	@Test
-	void sharedLockThatWasLetGoElsewhereDoesNotKeepItsCallerFromWriting() {
+	void sharedLockReleasedElsewhereDoesNotPreventItsCallerFromWriting() {
 		LockLease reader = this.registry.acquireAsync(WRITE.shared()).toCompletableFuture().join();
 		// As in a propagated context: the stage that held the lock has ended.
 		try (LockContext.Scope scope = LockContext.attach(reader)) {
@@ -43,7 +43,7 @@ class ReentryOfSharedLocksTests {
 	}
 
 	@Test
-	void sharedLockThatWasLostIsToldAsLostToOneThatWantsToWrite() {
+	void lostSharedLockIsReportedAsLostToACallerThatWantsToWrite() {
 		LockLease reader = this.registry.acquire(WRITE.shared());
 		CallContext.section(reader);
 		this.time.advance(Duration.ofSeconds(31));

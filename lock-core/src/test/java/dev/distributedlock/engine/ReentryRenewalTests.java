@@ -29,7 +29,7 @@ class ReentryRenewalTests {
 	private final DefaultLockRegistry registry = this.registries.create();
 
 	@Test
-	void reentryAgainAndAgainDoesNotPutOffTheRenewal() {
+	void repeatedReentryDoesNotPostponeTheRenewal() {
 		try (LockLease outer = this.registry.acquire(ORDER)) {
 			for (int i = 0; i < 20; i++) {
 				this.time.advance(Duration.ofSeconds(6));
@@ -41,7 +41,7 @@ class ReentryRenewalTests {
 	}
 
 	@Test
-	void longerNestedLeaseIsAskedForBeforeTheOuterOneEnds() {
+	void longerNestedLeaseIsRequestedBeforeTheOuterOneExpires() {
 		try (LockLease outer = this.registry.acquire(ORDER.leaseTime(Duration.ofSeconds(3)))) {
 			try (LockLease inner = this.registry.acquire(ORDER.leaseTime(Duration.ofSeconds(60)))) {
 				this.time.advance(Duration.ofSeconds(1));

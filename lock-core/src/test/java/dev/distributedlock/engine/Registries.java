@@ -19,12 +19,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The registries of a test, which share a store and a time. Closes them after the test,
+ * The registries of a test, which share a store and a clock. Closes them after the test,
  * and asserts that nothing is left of their locks.
  */
 final class Registries implements AfterEachCallback {
 
-	/** By then, all leases have ended that nobody renews. */
+	/** By then, all leases that nobody renews have expired. */
 	private static final Duration REST = Duration.ofMinutes(10);
 
 	final ManualTime time = new ManualTime();
@@ -62,7 +62,7 @@ final class Registries implements AfterEachCallback {
 		this.line.heal();
 		this.line.deliver();
 		try {
-			// A thread that has completed a future may still have steps to do.
+			// A thread that has completed a future may still have steps to run.
 			Awaitility.await("nothing is left")
 				.pollInSameThread()
 				.pollDelay(Duration.ZERO)

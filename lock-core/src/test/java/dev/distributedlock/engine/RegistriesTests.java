@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests that it is found what a test leaves.
+ * Tests that anything a test leaves behind is detected.
  */
 class RegistriesTests {
 
@@ -22,14 +22,14 @@ class RegistriesTests {
 	private final Registries registries = new Registries();
 
 	@Test
-	void leaseThatIsLeftOpenIsNamedAndInNobodysWay() {
+	void leaseLeftOpenIsReportedAndBlocksNobody() {
 		this.registries.create().acquire(ORDER);
 		assertLeft("leases of this thread", "'orders'", "sections=1");
 		assertThat(LockContext.leases()).isEmpty();
 	}
 
 	@Test
-	void lockOfNoRegistryIsNamed() {
+	void lockWithoutARegistryIsReported() {
 		this.registries.store.acquire(new AcquireCommand(ORDER.key(), "owner", "stranger", Duration.ofHours(1), false));
 		assertLeft("store", "orders:42", "stranger");
 	}

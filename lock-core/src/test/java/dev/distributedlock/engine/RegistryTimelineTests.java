@@ -26,7 +26,7 @@ class RegistryTimelineTests {
 	private final LockRequest request = LockRequest.of("orders", 42).waitTime(Duration.ofHours(1));
 
 	@Test
-	void waitsByTheTimeline() {
+	void waitsUseTheTimeline() {
 		try (LockLease lease = registry().acquire(this.request)) {
 			long start = this.time.nanos();
 			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> registry().acquire(this.request));
@@ -36,7 +36,7 @@ class RegistryTimelineTests {
 	}
 
 	@Test
-	void renewsByTheTimeline() {
+	void renewalsUseTheTimeline() {
 		DefaultLockRegistry registry = registry();
 		LockLease lease = registry.acquire(this.request);
 		this.time.manual.advance(Duration.ofHours(1));

@@ -44,7 +44,7 @@ class ReleaseRaceTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void nobodyIsInsideTogetherAndNobodyWaitsForEver(boolean asynchronous) throws Exception {
+	void sectionsNeverOverlapAndNobodyWaitsForever(boolean asynchronous) throws Exception {
 		List<DefaultLockRegistry> nodes = List.of(node(asynchronous), node(asynchronous));
 		ExecutorService threads = Executors.newFixedThreadPool(2 * THREADS_PER_NODE);
 		try {

@@ -62,7 +62,7 @@ class SectionOrderTests {
 	}
 
 	@Test
-	void threadsSeeWhatTheSectionBeforeHasWritten() throws Exception {
+	void threadsSeeTheWritesOfThePreviousSection() throws Exception {
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		try {
 			count(new TaskExecutorAdapter(threads), 8);
@@ -74,7 +74,7 @@ class SectionOrderTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
-	void virtualThreadsSeeWhatTheSectionBeforeHasWritten() throws Exception {
+	void virtualThreadsSeeTheWritesOfThePreviousSection() throws Exception {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor();
 		threads.setVirtualThreads(true);
 		count(threads, 2_000);

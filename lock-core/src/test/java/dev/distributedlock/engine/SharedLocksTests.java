@@ -84,7 +84,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void writersOfOneInstanceHandTheLockOnOnlyForAWhileWhenReadersWait() {
+	void writersOfOneInstanceHandOverOnlyBrieflyWhenReadersWait() {
 		LockRequest patient = WRITE.withOptions(LockOptions.builder().maxWaiting(0).build().orElse(WRITE.options()));
 		LockLease first = Registries.granted(acquire(this.here, WRITE));
 		List<CompletableFuture<LockLease>> writers = new ArrayList<>();
@@ -122,7 +122,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void permitOfAnInstanceThatDiedIsGivenToWhoWaits() {
+	void permitOfADeadInstanceGoesToAWaiter() {
 		LockRequest two = WRITE.permits(2);
 		this.line.always(Operation.RELEASE, Fault.REQUEST_LOST);
 		LockLease lives = Registries.granted(acquire(this.here, two.leaseTime(Duration.ofMinutes(10))));
@@ -141,7 +141,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void readersLeaseIsRenewedOnItsOwn() {
+	void readerLeaseIsRenewedIndependently() {
 		LockLease renewed = Registries.granted(acquire(this.here, READ.renew(true)));
 		LockLease notRenewed = Registries.granted(acquire(this.here, READ));
 		this.time.advance(Duration.ofSeconds(31));
@@ -154,7 +154,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void reentryNeedsNoStoreAndWhoHoldsAloneMayRead() {
+	void reentryNeedsNoStoreAndAnExclusiveHolderMayRead() {
 		try (LockLease writer = this.here.acquire(WRITE)) {
 			int commands = this.line.log().size();
 			try (LockLease reader = this.here.acquire(READ); LockLease permit = this.here.acquire(WRITE.permits(3))) {
@@ -169,7 +169,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void readerThatWantsToWriteIsToldThatItWouldWaitForItself() {
+	void upgradeFromReadToWriteIsRejectedAsASelfDeadlock() {
 		try (LockLease reader = this.here.acquire(READ)) {
 			assertThatExceptionOfType(LockDeadlockException.class).isThrownBy(() -> this.here.acquire(WRITE))
 				.withMessageContaining("orders")
@@ -184,7 +184,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void fairCallersAreServedInTheOrderOfTheWholeCluster() {
+	void fairCallersAreServedInClusterWideOrder() {
 		List<CompletableFuture<LockLease>> order = new ArrayList<>();
 		LockLease first = Registries.granted(acquire(this.here, WRITE.fair(true)));
 		for (int i = 0; i < 12; i++) {
@@ -214,7 +214,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void denialTellsHowManyHold() {
+	void denialReportsTheNumberOfHolders() {
 		List<LockLease> readers = List.of(Registries.granted(acquire(this.here, READ)),
 				Registries.granted(acquire(this.here, READ)), Registries.granted(acquire(this.here, READ)));
 		assertThatExceptionOfType(LockBusyException.class)
@@ -224,7 +224,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void lostAnswerOfAReaderIsResolvedByAskingAgain() {
+	void lostResponseToAReaderIsResolvedByARetry() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_LOST);
 		CompletableFuture<LockLease> reader = acquire(this.here, READ);
 		this.time.advance(Duration.ofSeconds(1));
@@ -233,7 +233,7 @@ class SharedLocksTests {
 	}
 
 	@Test
-	void storeThatKnowsOneHolderOnlyIsNotAskedForMore() {
+	void storeThatSupportsOnlyOneHolderIsNotAskedForMore() {
 		LockStore simple = new LockStore() {
 
 			@Override

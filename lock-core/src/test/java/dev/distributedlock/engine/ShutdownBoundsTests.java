@@ -64,8 +64,8 @@ class ShutdownBoundsTests {
 			@Override
 			public void lost(LockLostEvent event) {
 				known.join().close();
-				// The shutdown takes the other lock away and tells of it before it is
-				// over.
+				// The shutdown revokes the other lock and publishes the loss before it
+				// completes.
 				if (event.name().equals(SHORT.name())) {
 					closed.complete(null);
 				}
@@ -90,7 +90,7 @@ class ShutdownBoundsTests {
 	}
 
 	@Test
-	void listenerThatBlocksWhenItIsToldOfTheShutdownDoesNotBlockIt(CapturedOutput output) {
+	void listenerThatBlocksOnAShutdownEventDoesNotBlockTheShutdown(CapturedOutput output) {
 		DefaultLockRegistry registry = registry(Duration.ZERO, blocking(new CountDownLatch(1)));
 		hold(registry, LockRequest.of("orders"));
 		assertThat(CompletableFuture.runAsync(registry::close)).succeedsWithin(BOUND);
@@ -99,7 +99,7 @@ class ShutdownBoundsTests {
 	}
 
 	@Test
-	void callersThatTheStoreHasAnsweredDoNotHoldUpTheShutdown() {
+	void callersThatGotAResponseDoNotDelayTheShutdown() {
 		DefaultLockRegistry other = registry(Duration.ZERO, new LockListener() {
 		});
 		LockLease held = other.acquire(LockRequest.of("orders"));
@@ -132,7 +132,7 @@ class ShutdownBoundsTests {
 	}
 
 	@Test
-	void locksThatAreTakenAwayAreNamedWithTheirThreads(CapturedOutput output) {
+	void revokedLocksAreLoggedWithTheirThreads(CapturedOutput output) {
 		DefaultLockRegistry registry = registry(Duration.ZERO, new LockListener() {
 		});
 		for (int i = 1; i <= 7; i++) {
@@ -164,7 +164,7 @@ class ShutdownBoundsTests {
 	}
 
 	@Test
-	void endOfAThreadIsToldOnceForEachHold(CapturedOutput output) throws InterruptedException {
+	void threadTerminationIsLoggedOncePerHold(CapturedOutput output) throws InterruptedException {
 		ManualTime time = new ManualTime();
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(new InMemoryLockStore(time)).ticker(time).build();
 		Thread thread = new Thread(() -> registry.acquire(LockRequest.of("orders").leaseTime(Duration.ofMillis(600))));

@@ -47,7 +47,7 @@ class ShutdownRaceTests {
 	}
 
 	@Test
-	void nextInLineIsNotGrantedWhenTheFirstIsSentAway() {
+	void nextInLineIsNotGrantedWhenTheFirstIsRejected() {
 		this.line.dropSignals();
 		LockLease elsewhere = this.other.acquireAsync(ORDER).toCompletableFuture().join();
 		CompletableFuture<LockLease> first = waiter();
@@ -62,7 +62,7 @@ class ShutdownRaceTests {
 	}
 
 	@Test
-	void holderThatHasJustFinishedIsNotToldOfALoss() {
+	void holderThatHasJustFinishedIsNotNotifiedOfALoss() {
 		LockLease lease = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
 		this.line.next(Operation.RELEASE, Fault.REQUEST_HELD_BACK);
 		CompletableFuture<Void> end = lease.closeAsync().toCompletableFuture();
@@ -75,7 +75,7 @@ class ShutdownRaceTests {
 	}
 
 	@Test
-	void grantThatArrivesAfterTheCloseBeganIsGivenBack() {
+	void grantThatArrivesAfterTheCloseBeganIsReleased() {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> first = waiter();
 		CompletableFuture<LockLease> second = waiter();

@@ -17,8 +17,8 @@ import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection between a node and the store. It loses, delays and repeats commands,
- * answers and messages.
+ * The connection between a node and the store. It loses, delays and duplicates commands,
+ * responses and messages.
  */
 final class SimulatedLine implements LockStore {
 
@@ -120,8 +120,8 @@ final class SimulatedLine implements LockStore {
 					});
 				}
 			});
-			// A client does not repeat an answered command: no engine could know of the
-			// copy. A log refuses copies.
+			// A client does not resend a command that got a response: no engine could
+			// detect the duplicate. A log rejects duplicates.
 			if (twice && replyLost && !this.store.isLog()) {
 				this.time.after(Math.min(LATEST, there + this.time.random.nextInt(400) * VirtualTime.MS),
 						() -> again(command));

@@ -61,7 +61,7 @@ final class SimulatedNode implements Timeline {
 
 	private int callers;
 
-	/** A process that fails while it starts is no subject of the simulation. */
+	/** A process that fails at startup is outside the scope of the simulation. */
 	private boolean booting;
 
 	SimulatedNode(VirtualTime time, SimulatedStore store, HistoryChecks checks, int number, List<LockKey> keys) {

@@ -19,7 +19,7 @@ import dev.distributedlock.store.log.SimulatedLog;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
- * The store of a simulated cluster: the store in memory, with a clock that can jump, or a
+ * The store of a simulated cluster: the in-memory store, with a clock that can jump, or a
  * log, whose leaders can change. Records all owners that were ever granted a lock.
  */
 final class SimulatedStore {
@@ -111,7 +111,7 @@ final class SimulatedStore {
 		return renew(key, owner, LockStore.ANY_GRANT, Duration.ofNanos(1));
 	}
 
-	/** Returns for how long the store keeps an exclusive lock, in nanoseconds. */
+	/** Returns how long the store keeps an exclusive lock, in nanoseconds. */
 	long remaining(LockKey key) {
 		return now(this.store.holder(key)).map(LockHolder::remaining).orElse(Duration.ZERO).toNanos();
 	}

@@ -51,7 +51,7 @@ class StoreTraitsInTheEngineTests {
 	private final AdjustableStore store = new AdjustableStore(this.line);
 
 	@Test
-	void lostGrantIsKnownBeforeTheNextRenewal() {
+	void lostGrantIsDetectedBeforeTheNextRenewal() {
 		this.store.traits(StoreTraits.of(StoreFeature.LOSSES));
 		DefaultLockRegistry registry = registry();
 		CompletableFuture<LockLostEvent> loss = new CompletableFuture<>();
@@ -126,7 +126,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void lockThatMayBeFreeIsAskedForBeforeTheNextPoll() {
+	void lockThatMayBeFreeIsRequestedBeforeTheNextPoll() {
 		this.store.traits(StoreTraits.of(StoreFeature.SIGNALS, StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		for (LockRequest request : List.of(ORDER, ORDER.shared())) {
@@ -143,7 +143,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void storeThatTellsNothingIsPolledAndNotSubscribedTo() {
+	void storeWithoutMessagesIsPolledAndNotSubscribedTo() {
 		this.store.traits(StoreTraits.PLAIN);
 		DefaultLockRegistry registry = registry();
 		stranger("stranger");
@@ -157,7 +157,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void leaseOfAPushedGrantCountsFromTheMomentThatItTells() {
+	void leaseOfAPushedGrantCountsFromItsTimestamp() {
 		this.store.traits(StoreTraits.of(StoreFeature.QUEUE));
 		DefaultLockRegistry registry = registry();
 		stranger("stranger");
@@ -165,7 +165,7 @@ class StoreTraitsInTheEngineTests {
 		this.time.advance(Duration.ofMillis(400));
 		List<StoreListener> listeners = List.copyOf(this.store.listeners());
 		String owner = owner();
-		// The store in memory sends no time with its grants.
+		// The in-memory store sends no timestamp with its grants.
 		StoreListener.Grant grant = new StoreListener.Grant(ORDER.key(), owner,
 				new Acquired(Long.MAX_VALUE / 2, Long.MAX_VALUE / 2), Duration.ofSeconds(20), this.time.nanos());
 		listeners.forEach((listener) -> listener.granted(grant));
@@ -179,7 +179,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void grantWithFewerTokensThanAskedForIsHandedOnAsLongAsTheyLast() {
+	void grantWithFewerTokensThanRequestedIsHandedOverWhileTheyLast() {
 		this.store.mostTokens(2);
 		DefaultLockRegistry registry = registry();
 		LockLease first = registry.acquire(ORDER);
@@ -194,7 +194,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void leaseThatTheStoreDoesNotGiveIsRefusedBeforeItIsAskedFor() {
+	void unsupportedLeaseIsRejectedWithoutACommand() {
 		this.store.traits(StoreTraits.builder().leases(Duration.ofSeconds(2), Duration.ofMinutes(1)).build());
 		DefaultLockRegistry registry = registry();
 		for (Duration lease : List.of(Duration.ofSeconds(1), Duration.ofMinutes(2))) {
@@ -214,7 +214,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void whatTheStoreCannotDoIsRefused() {
+	void unsupportedFeaturesAreRejected() {
 		this.store.traits(StoreTraits.of(StoreFeature.SHARED));
 		DefaultLockRegistry registry = registry();
 		registry.requireSupport(ORDER.shared());
@@ -225,7 +225,7 @@ class StoreTraitsInTheEngineTests {
 	}
 
 	@Test
-	void answerIsWaitedForAsLongAsTheStoreSaysUnlessTheApplicationSaysOtherwise() {
+	void commandTimeoutComesFromTheStoreUnlessTheApplicationOverridesIt() {
 		assertAnswerIsAwaitedFor(Duration.ofSeconds(2), silentStore());
 		this.store.traits(StoreTraits.builder().commandTimeout(Duration.ofSeconds(7)).build());
 		assertAnswerIsAwaitedFor(Duration.ofSeconds(7), silentStore());
@@ -243,7 +243,7 @@ class StoreTraitsInTheEngineTests {
 		});
 	}
 
-	/** Asserts how long a caller that does not wait for the lock waits for an answer. */
+	/** Asserts how long a caller that does not wait for the lock waits for a response. */
 	private void assertAnswerIsAwaitedFor(Duration time, LockRegistryBuilder builder) {
 		try (DefaultLockRegistry registry = builder.ticker(this.time).build()) {
 			CompletableFuture<LockLease> call = registry.acquireAsync(ORDER.waitTime(Duration.ZERO))

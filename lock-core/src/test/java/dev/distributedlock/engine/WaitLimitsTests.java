@@ -58,7 +58,7 @@ class WaitLimitsTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void callersBeyondTheLimitAreRefusedImmediately(Mode mode) {
+	void callersBeyondTheLimitAreRejectedImmediately(Mode mode) {
 		LockRequest request = mode.of(LockRequest.of("orders", 42));
 		LockLease held = this.elsewhere.acquire(LockRequest.of("orders", 42));
 		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, MOST).mapToObj((i) -> call(request)).toList();
@@ -76,7 +76,7 @@ class WaitLimitsTests {
 
 	/** Otherwise, a few busy keys occupy all threads of a web server. */
 	@Test
-	void callersCountForTheNameWhateverTheirKeyIs() {
+	void callersAreCountedPerNameRegardlessOfTheirKey() {
 		List<LockLease> held = IntStream.rangeClosed(0, MOST)
 			.mapToObj((key) -> this.elsewhere.acquire(LockRequest.of("orders", key)))
 			.toList();
@@ -101,7 +101,7 @@ class WaitLimitsTests {
 	}
 
 	@Test
-	void duringAnOutageTheyAreToldOfTheStore() {
+	void rejectionDuringAnOutageReportsTheStoreFailure() {
 		this.registries.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
 		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, MOST)
 			.mapToObj((i) -> call(LockRequest.of("orders", 42)))
@@ -113,7 +113,7 @@ class WaitLimitsTests {
 	}
 
 	@Test
-	void callersOfFreeLocksAreNotRefusedAfterAShortOutage() {
+	void callersOfUncontendedLocksAreNotRejectedAfterAShortOutage() {
 		this.registries.line.always(Operation.ACQUIRE, Fault.REQUEST_LOST);
 		List<CompletableFuture<LockLease>> waiting = IntStream.range(0, 2 * MOST)
 			.mapToObj((key) -> call(LockRequest.of("orders", key).waitTime(PATIENCE)))
