@@ -14,18 +14,18 @@ import org.jspecify.annotations.Nullable;
 final class Backoff {
 
 	/** The shortest delay, in nanoseconds. */
-	static final long SHORTEST = TimeUnit.MILLISECONDS.toNanos(5);
+	static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/** Returns random numbers from zero (inclusive) to a bound (exclusive). */
 	static final LongUnaryOperator RANDOM = (bound) -> ThreadLocalRandom.current().nextLong(bound);
 
-	private static final long LONGEST = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final boolean signals;
 
 	private final LongUnaryOperator random;
 
-	private long next = 2 * SHORTEST;
+	private long next = 2 * MIN_NANOS;
 
 	/**
 	 * Creates a backoff.
@@ -40,7 +40,7 @@ final class Backoff {
 
 	/** Returns the delay after a denial, in nanoseconds. */
 	long afterDenial(@Nullable LockHolder holder) {
-		long pause = jittered(this.signals ? LONGEST : doubled());
+		long pause = jittered(this.signals ? MAX_NANOS : doubled());
 		if (holder == null || holder.remaining() == null) {
 			return pause;
 		}
@@ -48,7 +48,7 @@ final class Backoff {
 		// A lease without an expiry, or one that should have expired already, may last
 		// longer.
 		long remaining = Deadline.nanos(holder.remaining());
-		return Math.min(pause, (remaining > 0) ? remaining + jittered(2 * SHORTEST) : jittered(doubled()));
+		return Math.min(pause, (remaining > 0) ? remaining + jittered(2 * MIN_NANOS) : jittered(doubled()));
 	}
 
 	/** Returns the delay after a failure, in nanoseconds. */
@@ -58,7 +58,7 @@ final class Backoff {
 
 	private long doubled() {
 		long current = this.next;
-		this.next = Math.min(2 * current, LONGEST);
+		this.next = Math.min(2 * current, MAX_NANOS);
 		return current;
 	}
 

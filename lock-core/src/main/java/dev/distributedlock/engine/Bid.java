@@ -177,7 +177,7 @@ final class Bid implements Admission.Turn {
 		if (admitted && this.denied) {
 			// The store is healthy and has denied the lock, so the lock is reported as
 			// busy.
-			this.dueAt = now + caller.remainingWait(now) + Backoff.SHORTEST;
+			this.dueAt = now + caller.remainingWait(now) + Backoff.MIN_NANOS;
 			return;
 		}
 		Rejections rejections = this.lock.policy.rejections;
@@ -286,7 +286,7 @@ final class Bid implements Admission.Turn {
 		}
 		// The next attempt is sent within half of the remaining wait time.
 		this.dueAt = now
-				+ (this.signalled ? 0 : Math.min(pause, Math.max(caller.remainingWait(now) / 2, Backoff.SHORTEST)));
+				+ (this.signalled ? 0 : Math.min(pause, Math.max(caller.remainingWait(now) / 2, Backoff.MIN_NANOS)));
 		boolean waited = caller.waiting;
 		this.lock.beginWaiting(caller, now, effects);
 		if (caller.waiting && !waited) {

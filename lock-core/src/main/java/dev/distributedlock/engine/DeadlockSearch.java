@@ -52,7 +52,7 @@ final class DeadlockSearch {
 	private static final long MAX_PAUSE = 8 * ROUND;
 
 	/** Limits the number of notes per caller, and the length of a cycle. */
-	private static final int MOST = 64;
+	private static final int LIMIT = 64;
 
 	private static final int COMMANDS = 64;
 
@@ -200,7 +200,7 @@ final class DeadlockSearch {
 			sections.stream()
 				.filter((section) -> section.isValid(this.dueAt))
 				.distinct()
-				.limit(MOST)
+				.limit(LIMIT)
 				.forEach((section) -> this.held.computeIfAbsent(LockKey.digest(section.key()),
 						(digest) -> hold(digest, section)));
 		}
@@ -235,7 +235,7 @@ final class DeadlockSearch {
 		private CompletableFuture<Cycle> follow(String lock, boolean alone, List<WaitNote> way) {
 			return DeadlockSearch.this.store.read(lock).thenCompose((text) -> {
 				WaitNote note = text.map(WaitNote::parse).orElse(null);
-				if (note == null || !(alone || note.holdsAlone()) || way.size() == MOST
+				if (note == null || !(alone || note.holdsAlone()) || way.size() == LIMIT
 						|| way.stream().anyMatch((earlier) -> earlier.id().equals(note.id()))) {
 					return CompletableFuture.completedFuture(Cycle.NONE);
 				}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * The race observes the method behind the bean's advice. A caller that enters stays for a
- * moment ({@link #lingering}), which gives a second caller time to enter if nothing
+ * moment ({@link #dwellTime}), which gives a second caller time to enter if nothing
  * prevents it. Without a lock, practically every run finds the overlap, even in methods
  * that take a microsecond. A call to a method that returns a {@code CompletionStage}
  * counts as inside until the stage completes. If the method returns a publisher, the call
@@ -68,7 +68,7 @@ public final class LockRace<T> {
 	 * holding the lock
 	 * @return the result
 	 */
-	public static LockRaceResult byHand(int callers, Call<Section> call) {
+	public static LockRaceResult manual(int callers, Call<Section> call) {
 		LockRace<Object> race = on(new Object());
 		Sections sections = new Sections(race.linger);
 		return race.run(callers, (caller) -> {
@@ -87,7 +87,7 @@ public final class LockRace<T> {
 	 * take time to reach the section
 	 * @return the race
 	 */
-	public LockRace<T> lingering(Duration linger) {
+	public LockRace<T> dwellTime(Duration linger) {
 		return new LockRace<>(this.bean, linger, this.timeout);
 	}
 
@@ -96,7 +96,7 @@ public final class LockRace<T> {
 	 * @param timeout the time after which an unfinished caller is an error; default 30 s
 	 * @return the race
 	 */
-	public LockRace<T> atMost(Duration timeout) {
+	public LockRace<T> timeout(Duration timeout) {
 		return new LockRace<>(this.bean, this.linger, timeout);
 	}
 

@@ -75,7 +75,7 @@ final class SectionProbe implements MethodInterceptor {
 		}
 		catch (AopConfigException ex) {
 			throw new IllegalArgumentException("Callers cannot be observed inside " + describe(bean)
-					+ ", which cannot be proxied: use LockRace.byHand and enter the section yourself", ex);
+					+ ", which cannot be proxied: use LockRace.manual and enter the section yourself", ex);
 		}
 	}
 

@@ -103,20 +103,20 @@ class LockRaceTests {
 
 	@Test
 	void programmaticLockIsObservedInTheMarkedSection() {
-		LockRace.byHand(4, (section) -> this.locks.operations().execute(LockRequest.of("by-hand"), (lease) -> {
+		LockRace.manual(4, (section) -> this.locks.operations().execute(LockRequest.of("by-hand"), (lease) -> {
 			try (LockRace.Inside inside = section.enter()) {
 				return inside;
 			}
 		})).assertAllReturned().assertNoOverlap();
 		CountDownLatch two = new CountDownLatch(2);
-		overlapIsFound(LockRace.byHand(4, (section) -> pass(section, two)), "The section");
+		overlapIsFound(LockRace.manual(4, (section) -> pass(section, two)), "The section");
 	}
 
 	@Test
 	void permitsAreCounted() {
 		LockRequest request = LockRequest.of("desks").permits(3);
 		CountDownLatch three = new CountDownLatch(3);
-		LockRaceResult result = LockRace.byHand(8,
+		LockRaceResult result = LockRace.manual(8,
 				(section) -> this.locks.operations().execute(request, (lease) -> pass(section, three)));
 		result.assertAllReturned().assertOverlap().assertAtMost(3);
 		assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> result.assertAtMost(2))
@@ -141,7 +141,7 @@ class LockRaceTests {
 	@Test
 	void callersThatNeverFinishAreAnError() {
 		CountDownLatch never = new CountDownLatch(1);
-		LockRace<Shop> race = LockRace.on(this.shop).atMost(Duration.ofMillis(100));
+		LockRace<Shop> race = LockRace.on(this.shop).timeout(Duration.ofMillis(100));
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> race.run(2, (shop) -> shop.payWhile("42", new CountDownLatch(1), never)))
 			.withMessageContaining("2 of 2 callers were still running");
@@ -169,7 +169,7 @@ class LockRaceTests {
 
 	/** For callers that must overlap even if the machine is busy. */
 	private static <T> LockRace<T> slowRace(T bean) {
-		return LockRace.on(bean).lingering(Duration.ofMillis(200));
+		return LockRace.on(bean).dwellTime(Duration.ofMillis(200));
 	}
 
 	private static void overlapIsFound(LockRaceResult result, String... message) {

@@ -28,7 +28,7 @@ final class ActiveTransactionNotice {
 			+ "the database of that transaction, add inTransaction = true.";
 
 	// Bounds memory use if the application generates lock names dynamically.
-	private static final int MOST = 1_000;
+	private static final int LIMIT = 1_000;
 
 	private final Set<String> told = ConcurrentHashMap.newKeySet();
 
@@ -72,7 +72,7 @@ final class ActiveTransactionNotice {
 	 * @param transaction the name of the active transaction, if it has one
 	 */
 	void tell(String call, List<String> locks, @Nullable String transaction) {
-		if (!locks.isEmpty() && this.told.size() < MOST && this.told.add(call)) {
+		if (!locks.isEmpty() && this.told.size() < LIMIT && this.told.add(call)) {
 			logger.warn("{}. The lock is held until the transaction ends. Data that the transaction has read may "
 					+ "be older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it "
 					+ "keeps its connection while it waits for the lock. {} Reported once for each method; see "

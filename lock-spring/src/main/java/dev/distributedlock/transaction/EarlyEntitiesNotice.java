@@ -24,7 +24,7 @@ final class EarlyEntitiesNotice {
 	private static final Logger logger = LoggerFactory.getLogger(EarlyEntitiesNotice.class);
 
 	// Bounds memory use if the application generates lock names dynamically.
-	private static final int MOST = 1_000;
+	private static final int LIMIT = 1_000;
 
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("org.hibernate.Session");
@@ -43,7 +43,7 @@ final class EarlyEntitiesNotice {
 	 * @param sameContext whether the call uses the caller's persistence context
 	 */
 	void tell(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
-		if (!JPA || this.told.contains(call) || this.told.size() >= MOST) {
+		if (!JPA || this.told.contains(call) || this.told.size() >= LIMIT) {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);

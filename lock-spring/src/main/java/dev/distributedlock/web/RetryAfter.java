@@ -15,7 +15,7 @@ import dev.distributedlock.LockHolder;
  */
 final class RetryAfter {
 
-	private static final Duration SHORTEST = Duration.ofSeconds(1);
+	private static final Duration MINIMUM = Duration.ofSeconds(1);
 
 	private RetryAfter() {
 	}
@@ -28,7 +28,7 @@ final class RetryAfter {
 		return busy.waitTime().map((waited) -> {
 			Duration remaining = busy.holder().map(LockHolder::remaining).orElse(waited);
 			Duration shorter = (remaining.compareTo(waited) < 0) ? remaining : waited;
-			return roundUp((shorter.compareTo(SHORTEST) < 0) ? SHORTEST : shorter);
+			return roundUp((shorter.compareTo(MINIMUM) < 0) ? MINIMUM : shorter);
 		});
 	}
 

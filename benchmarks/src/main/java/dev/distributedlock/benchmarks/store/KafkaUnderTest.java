@@ -115,7 +115,7 @@ final class KafkaUnderTest extends StoreUnderTest {
 	@Override
 	public LockStore open() {
 		return new KafkaLockStore(Map.of("bootstrap.servers", this.servers),
-				KafkaLockStoreOptions.defaults().creatingTopics(this.brokers).withAnswerTimeout(PATIENCE));
+				KafkaLockStoreOptions.defaults().creatingTopics(this.brokers).withResponseTimeout(PATIENCE));
 	}
 
 	/**

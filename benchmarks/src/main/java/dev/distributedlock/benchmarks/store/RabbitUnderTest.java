@@ -45,7 +45,7 @@ final class RabbitUnderTest extends StoreUnderTest {
 	@Override
 	public LockStore open() {
 		return new RabbitLockStore(Environment.builder().uri(this.server.urls().get(0)),
-				RabbitLockStoreOptions.defaults().withAnswerTimeout(PATIENCE));
+				RabbitLockStoreOptions.defaults().withResponseTimeout(PATIENCE));
 	}
 
 	/**

@@ -45,7 +45,7 @@ final class RaftUnderTest extends StoreUnderTest {
 				RaftLockStoreOptions.builder("n" + number, this.peers, this.folder.resolve("n" + number))
 					.bindAddress("127.0.0.1")
 					.volatileStorage(true)
-					.answerTimeout(PATIENCE)
+					.responseTimeout(PATIENCE)
 					.build());
 	}
 

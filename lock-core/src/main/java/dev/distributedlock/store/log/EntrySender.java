@@ -25,7 +25,7 @@ public final class EntrySender<T> implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(EntrySender.class);
 
-	private static final int MOST = 10_000;
+	private static final int LIMIT = 10_000;
 
 	private static final long POLL_MILLIS = 100;
 
@@ -39,7 +39,7 @@ public final class EntrySender<T> implements AutoCloseable {
 
 	private final long timeoutNanos;
 
-	private final BlockingQueue<Outgoing<T>> queue = new ArrayBlockingQueue<>(MOST);
+	private final BlockingQueue<Outgoing<T>> queue = new ArrayBlockingQueue<>(LIMIT);
 
 	private final Semaphore opened = new Semaphore(0);
 
@@ -56,14 +56,14 @@ public final class EntrySender<T> implements AutoCloseable {
 	 * @param log the name of the technology, for messages
 	 * @param client sends the entries; closed together with this sender
 	 * @param ticker the clock
-	 * @param answerTimeout how long callers wait for the response to an entry
+	 * @param responseTimeout how long callers wait for the response to an entry
 	 */
-	public EntrySender(String log, Client<T> client, Ticker ticker, Duration answerTimeout) {
+	public EntrySender(String log, Client<T> client, Ticker ticker, Duration responseTimeout) {
 		this.log = log;
 		this.client = client;
 		this.ticker = ticker;
 		// Shorter, because the failure of an unsent entry is more specific.
-		this.timeoutNanos = answerTimeout.multipliedBy(4).dividedBy(5).toNanos();
+		this.timeoutNanos = responseTimeout.multipliedBy(4).dividedBy(5).toNanos();
 		this.thread = new Thread(this::run, "distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-sender");
 		this.thread.setDaemon(true);
 		this.thread.start();
@@ -98,7 +98,7 @@ public final class EntrySender<T> implements AutoCloseable {
 		}
 		else if (this.closed || !this.queue.offer(new Outgoing<>(message, sent, this.ticker.nanos()))) {
 			sent.completeExceptionally(
-					failure(this.closed ? "The store was closed" : MOST + " entries are waiting for " + this.log));
+					failure(this.closed ? "The store was closed" : LIMIT + " entries are waiting for " + this.log));
 		}
 		return sent;
 	}

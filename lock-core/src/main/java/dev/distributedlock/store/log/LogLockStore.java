@@ -78,16 +78,16 @@ public class LogLockStore implements LockStore {
 	 * Creates a store and starts to follow the log.
 	 * @param name the name of this kind of store
 	 * @param log the log
-	 * @param answerTimeout how long to wait for a response
+	 * @param responseTimeout how long to wait for a response
 	 */
-	public LogLockStore(String name, ReplicatedLog log, Duration answerTimeout) {
+	public LogLockStore(String name, ReplicatedLog log, Duration responseTimeout) {
 		this.name = Objects.requireNonNull(name, "'name' must not be null");
 		this.log = Objects.requireNonNull(log, "'log' must not be null");
 		this.traits = StoreTraits.builder()
 			.with(StoreFeature.SHARED, StoreFeature.PERMITS, StoreFeature.QUEUE, StoreFeature.REVOCATION,
 					StoreFeature.LOSSES, StoreFeature.HOLDER, StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.leases(Duration.ofMillis(1), LogCodec.MAX_LEASE)
-			.commandTimeout(answerTimeout)
+			.commandTimeout(responseTimeout)
 			.build();
 		this.messages = new Messages("distributed-lock-" + name);
 		this.timer = new TimerThread("distributed-lock-" + name + "-timer");
@@ -97,7 +97,7 @@ public class LogLockStore implements LockStore {
 		this.greeting = new PartitionCountCheck(all);
 		for (int number = 0; number < log.partitions(); number++) {
 			all.add(new LogPartition(number, session, log, this.messages,
-					new PendingResponses(this.messages, this.timer, answerTimeout), this.greeting));
+					new PendingResponses(this.messages, this.timer, responseTimeout), this.greeting));
 		}
 		this.repeats = all.stream().map((partition) -> new RetryBatcher(partition, this.timer)).toList();
 		all.forEach((partition) -> log.follow(partition.number(), partition));

@@ -29,7 +29,7 @@ final class RetryBatcher {
 	/** How long an attempt waits for others. A takeover may be delayed by this time. */
 	static final Duration WINDOW = Duration.ofMillis(50);
 
-	private static final int MOST = 1_000;
+	private static final int LIMIT = 1_000;
 
 	private final LogPartition partition;
 
@@ -62,7 +62,7 @@ final class RetryBatcher {
 			}
 			this.collected.add(repeat);
 			// The timer of a closed store runs no more tasks.
-			if (this.collected.size() >= MOST || this.partition.isStopped()) {
+			if (this.collected.size() >= LIMIT || this.partition.isStopped()) {
 				send();
 			}
 		}

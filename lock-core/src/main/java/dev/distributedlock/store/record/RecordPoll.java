@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordPoll {
 
-	private static final long SHORTEST = TimeUnit.MILLISECONDS.toNanos(10);
+	private static final long MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
-	private static final long LONGEST = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private final Function<Set<String>, CompletionStage<Map<String, Stored>>> query;
 
@@ -66,7 +66,7 @@ public final class RecordPoll {
 	public synchronized Subscription watch(LockKey key, Consumer<Stored> changed) {
 		Watch watch = new Watch(changed);
 		this.watches.put(key.value(), watch);
-		this.pause = SHORTEST;
+		this.pause = MIN_NANOS;
 		if (!this.polling) {
 			plan();
 		}
@@ -92,13 +92,13 @@ public final class RecordPoll {
 	}
 
 	private synchronized void answered(Map<String, Watch> asked, @Nullable Map<String, Stored> found) {
-		this.pause = Math.min(LONGEST, this.pause * 5 / 4);
+		this.pause = Math.min(MAX_NANOS, this.pause * 5 / 4);
 		if (found != null) {
 			asked.forEach((key, watch) -> {
 				Stored stored = found.getOrDefault(key, Stored.NONE);
 				if (stored.version() != watch.version && this.watches.get(key) == watch) {
 					watch.version = stored.version();
-					this.pause = SHORTEST;
+					this.pause = MIN_NANOS;
 					watch.changed.accept(stored);
 				}
 			});

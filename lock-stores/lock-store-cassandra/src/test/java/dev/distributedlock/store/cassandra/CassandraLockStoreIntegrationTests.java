@@ -94,7 +94,7 @@ class CassandraLockStoreIntegrationTests extends RecordStoreContract {
 		session.execute("UPDATE distributed_lock SET version = ?, value = ? WHERE name = ? IF EXISTS",
 				backup.getLong("version"), backup.getString("value"), key.value());
 		AcquireResult next = Awaitility.await()
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
 		assertThat(((Acquired) next).token()).isGreaterThan(last);
 	}

@@ -22,7 +22,7 @@ public final class KafkaLockStore extends LogLockStore {
 	 * @param options the options
 	 */
 	public KafkaLockStore(Map<String, Object> clients, KafkaLockStoreOptions options) {
-		super(NAME, new KafkaLog(clients, options, Ticker.system()), options.answerTimeout());
+		super(NAME, new KafkaLog(clients, options, Ticker.system()), options.responseTimeout());
 	}
 
 }

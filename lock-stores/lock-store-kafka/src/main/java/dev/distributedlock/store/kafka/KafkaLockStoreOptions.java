@@ -11,10 +11,10 @@ import java.util.Objects;
  * @param partitions the number of partitions, which must be the same in all instances
  * @param createTopics whether to create topics that do not exist
  * @param replicationFactor the replication factor for created topics
- * @param answerTimeout how long to wait for a response
+ * @param responseTimeout how long to wait for a response
  */
 public record KafkaLockStoreOptions(String topic, int partitions, boolean createTopics, short replicationFactor,
-		Duration answerTimeout) {
+		Duration responseTimeout) {
 
 	public KafkaLockStoreOptions {
 		Objects.requireNonNull(topic, "'topic' must not be null");
@@ -27,8 +27,8 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 		if (replicationFactor < 1) {
 			throw new IllegalArgumentException("'replicationFactor' must be at least 1 but was " + replicationFactor);
 		}
-		if (answerTimeout.isNegative() || answerTimeout.isZero()) {
-			throw new IllegalArgumentException("'answerTimeout' must be positive but was " + answerTimeout);
+		if (responseTimeout.isNegative() || responseTimeout.isZero()) {
+			throw new IllegalArgumentException("'responseTimeout' must be positive but was " + responseTimeout);
 		}
 	}
 
@@ -49,7 +49,7 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	 */
 	public KafkaLockStoreOptions withTopic(String topic, int partitions) {
 		return new KafkaLockStoreOptions(topic, partitions, this.createTopics, this.replicationFactor,
-				this.answerTimeout);
+				this.responseTimeout);
 	}
 
 	/**
@@ -59,17 +59,17 @@ public record KafkaLockStoreOptions(String topic, int partitions, boolean create
 	 */
 	public KafkaLockStoreOptions creatingTopics(int replicationFactor) {
 		return new KafkaLockStoreOptions(this.topic, this.partitions, true, (short) replicationFactor,
-				this.answerTimeout);
+				this.responseTimeout);
 	}
 
 	/**
 	 * Returns a copy with the given response timeout.
-	 * @param answerTimeout how long to wait for a response
+	 * @param responseTimeout how long to wait for a response
 	 * @return the copy
 	 */
-	public KafkaLockStoreOptions withAnswerTimeout(Duration answerTimeout) {
+	public KafkaLockStoreOptions withResponseTimeout(Duration responseTimeout) {
 		return new KafkaLockStoreOptions(this.topic, this.partitions, this.createTopics, this.replicationFactor,
-				answerTimeout);
+				responseTimeout);
 	}
 
 	String snapshotTopic() {

@@ -45,9 +45,9 @@ final class KafkaLog implements ReplicatedLog {
 
 	KafkaLog(Map<String, Object> clients, KafkaLockStoreOptions options, Ticker ticker) {
 		this.options = options;
-		ClientSettings settings = new ClientSettings(clients, options.answerTimeout());
-		this.producer = new EntryProducer(settings::producer, options.answerTimeout());
-		this.sender = new EntrySender<>("Kafka", this.producer, ticker, options.answerTimeout());
+		ClientSettings settings = new ClientSettings(clients, options.responseTimeout());
+		this.producer = new EntryProducer(settings::producer, options.responseTimeout());
+		this.sender = new EntrySender<>("Kafka", this.producer, ticker, options.responseTimeout());
 		this.snapshots = new KafkaSnapshots(options.snapshotTopic(), this.sender);
 		this.reader = new EntryReader(this, settings, options, this.sender, this.snapshots, this.followers, ticker);
 	}

@@ -21,7 +21,7 @@ class KafkaLockStoreIntegrationTests extends LogLockStoreContract {
 	private static final KafkaLockStoreOptions OPTIONS = KafkaLockStoreOptions.defaults()
 		.withTopic("contract", 3)
 		.creatingTopics(1)
-		.withAnswerTimeout(Duration.ofSeconds(50));
+		.withResponseTimeout(Duration.ofSeconds(50));
 
 	private static final List<KafkaLockStore> INSTANCES = new ArrayList<>();
 
@@ -72,7 +72,7 @@ class KafkaLockStoreIntegrationTests extends LogLockStoreContract {
 	@Override
 	public LockStore unreachable() {
 		return new KafkaLockStore(Map.of("bootstrap.servers", "127.0.0.1:1"),
-				OPTIONS.withAnswerTimeout(Duration.ofSeconds(2)));
+				OPTIONS.withResponseTimeout(Duration.ofSeconds(2)));
 	}
 
 }

@@ -60,7 +60,7 @@ class KafkaLogIntegrationTests {
 	private KafkaLockStoreOptions options(int partitions) {
 		return KafkaLockStoreOptions.defaults()
 			.withTopic(this.topic, partitions)
-			.withAnswerTimeout(Duration.ofSeconds(30));
+			.withResponseTimeout(Duration.ofSeconds(30));
 	}
 
 	@AfterEach

@@ -33,13 +33,13 @@ class KubernetesLockStoreIntegrationTests extends RecordStoreContract {
 
 	/** Thousands of renewals are as many requests, which share one timeout. */
 	@Override
-	public Duration patience() {
+	public Duration awaitTimeout() {
 		return Duration.ofMinutes(5);
 	}
 
 	@Override
 	protected RecordStore open(int instance) {
-		return new KubernetesRecords(account.server(port, patience()), account.leases(this.prefix));
+		return new KubernetesRecords(account.server(port, awaitTimeout()), account.leases(this.prefix));
 	}
 
 	@Override

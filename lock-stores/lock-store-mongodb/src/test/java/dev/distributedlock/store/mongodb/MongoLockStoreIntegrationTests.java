@@ -78,7 +78,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 
 	@Override
 	protected RecordStore open(int instance) {
-		return new MongoRecords(this.database, COLLECTION, patience());
+		return new MongoRecords(this.database, COLLECTION, awaitTimeout());
 	}
 
 	@Override
@@ -87,7 +87,8 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 				new ServerAddress(new ConnectionString(MongoServer.SHARED.url()).getHosts().get(0)).getPort());
 		MongoClient retrying = MongoClients
 			.create("mongodb://127.0.0.1:" + proxy.port() + "/?directConnection=true&retryWrites=true");
-		return proxy.lossy(new MongoRecords(retrying.getDatabase("contract"), COLLECTION, patience()), retrying::close);
+		return proxy.lossy(new MongoRecords(retrying.getDatabase("contract"), COLLECTION, awaitTimeout()),
+				retrying::close);
 	}
 
 	@Override
@@ -97,7 +98,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 
 	@Test
 	void serverRemovesOnlyWhatWasFreeForADay() {
-		try (MongoLockStore store = new MongoLockStore(this.database, COLLECTION, patience())) {
+		try (MongoLockStore store = new MongoLockStore(this.database, COLLECTION, awaitTimeout())) {
 			store.createIndex();
 			store.createIndex();
 		}
@@ -127,7 +128,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 		await(store().release(key, "second"));
 		this.documents.replaceOne(Filters.eq(key.value()), backup);
 		AcquireResult next = Awaitility.await()
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.until(() -> attempt(key, "third", LONG), Acquired.class::isInstance);
 		assertThat(((Acquired) next).token()).isGreaterThan(last);
 	}
@@ -176,7 +177,7 @@ class MongoLockStoreIntegrationTests extends RecordStoreContract implements Wait
 	void standaloneServerCanBeRead() {
 		try (MongoServer.Standalone server = new MongoServer.Standalone();
 				MongoClient alone = MongoClients.create(server.url());
-				MongoRecords records = new MongoRecords(alone.getDatabase("alone"), COLLECTION, patience())) {
+				MongoRecords records = new MongoRecords(alone.getDatabase("alone"), COLLECTION, awaitTimeout())) {
 			LockKey key = newKey();
 			Stored written = await(records.swap(new Swap(key, Stored.NONE, "value"))).stored();
 			assertThat(await(records.read(key))).isEqualTo(written);

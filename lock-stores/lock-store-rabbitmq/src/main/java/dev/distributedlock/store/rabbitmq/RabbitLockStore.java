@@ -19,7 +19,7 @@ public final class RabbitLockStore extends LogLockStore {
 	 * @param options the options
 	 */
 	public RabbitLockStore(EnvironmentBuilder client, RabbitLockStoreOptions options) {
-		super(NAME, new StreamLog(client, options), options.answerTimeout());
+		super(NAME, new StreamLog(client, options), options.responseTimeout());
 	}
 
 }

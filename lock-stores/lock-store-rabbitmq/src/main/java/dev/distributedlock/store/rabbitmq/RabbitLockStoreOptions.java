@@ -9,17 +9,17 @@ import java.util.Objects;
  * @param stream the log stream, which all instances share; snapshots are stored under the
  * same name with the suffix {@code -snapshots}
  * @param createStreams whether to create streams that do not exist
- * @param answerTimeout how long to wait for a response
+ * @param responseTimeout how long to wait for a response
  */
-public record RabbitLockStoreOptions(String stream, boolean createStreams, Duration answerTimeout) {
+public record RabbitLockStoreOptions(String stream, boolean createStreams, Duration responseTimeout) {
 
 	public RabbitLockStoreOptions {
 		Objects.requireNonNull(stream, "'stream' must not be null");
 		if (stream.isBlank()) {
 			throw new IllegalArgumentException("'stream' must not be blank");
 		}
-		if (answerTimeout.isNegative() || answerTimeout.isZero()) {
-			throw new IllegalArgumentException("'answerTimeout' must be positive but was " + answerTimeout);
+		if (responseTimeout.isNegative() || responseTimeout.isZero()) {
+			throw new IllegalArgumentException("'responseTimeout' must be positive but was " + responseTimeout);
 		}
 	}
 
@@ -38,7 +38,7 @@ public record RabbitLockStoreOptions(String stream, boolean createStreams, Durat
 	 * @return the copy
 	 */
 	public RabbitLockStoreOptions withStream(String stream) {
-		return new RabbitLockStoreOptions(stream, this.createStreams, this.answerTimeout);
+		return new RabbitLockStoreOptions(stream, this.createStreams, this.responseTimeout);
 	}
 
 	/**
@@ -46,16 +46,16 @@ public record RabbitLockStoreOptions(String stream, boolean createStreams, Durat
 	 * @return the copy
 	 */
 	public RabbitLockStoreOptions withExistingStreams() {
-		return new RabbitLockStoreOptions(this.stream, false, this.answerTimeout);
+		return new RabbitLockStoreOptions(this.stream, false, this.responseTimeout);
 	}
 
 	/**
 	 * Returns a copy with the given response timeout.
-	 * @param answerTimeout how long to wait for a response
+	 * @param responseTimeout how long to wait for a response
 	 * @return the copy
 	 */
-	public RabbitLockStoreOptions withAnswerTimeout(Duration answerTimeout) {
-		return new RabbitLockStoreOptions(this.stream, this.createStreams, answerTimeout);
+	public RabbitLockStoreOptions withResponseTimeout(Duration responseTimeout) {
+		return new RabbitLockStoreOptions(this.stream, this.createStreams, responseTimeout);
 	}
 
 	String snapshotStream() {

@@ -88,7 +88,7 @@ final class StreamLog implements ReplicatedLog {
 
 	StreamLog(EnvironmentBuilder client, RabbitLockStoreOptions options) {
 		this.options = options;
-		Duration timeout = options.answerTimeout();
+		Duration timeout = options.responseTimeout();
 		this.environment = client.lazyInitialization(true)
 			.chunkChecksum(this.epochs)
 			.requestedHeartbeat(HEARTBEAT)

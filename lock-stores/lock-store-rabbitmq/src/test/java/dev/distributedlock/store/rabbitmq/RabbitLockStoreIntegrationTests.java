@@ -22,7 +22,7 @@ class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
 
 	private static final RabbitLockStoreOptions OPTIONS = RabbitLockStoreOptions.defaults()
 		.withStream("contract-" + UUID.randomUUID())
-		.withAnswerTimeout(Duration.ofSeconds(50));
+		.withResponseTimeout(Duration.ofSeconds(50));
 
 	private static final List<RabbitLockStore> INSTANCES = new ArrayList<>();
 
@@ -74,7 +74,7 @@ class RabbitLockStoreIntegrationTests extends LogLockStoreContract {
 	@Override
 	public LockStore unreachable() {
 		RabbitLockStore store = new RabbitLockStore(Environment.builder().host("127.0.0.1").port(1),
-				OPTIONS.withAnswerTimeout(Duration.ofSeconds(2)));
+				OPTIONS.withResponseTimeout(Duration.ofSeconds(2)));
 		INSTANCES.add(store);
 		return store;
 	}

@@ -55,7 +55,7 @@ class StreamLogIntegrationTests {
 
 	private final RabbitLockStoreOptions options = RabbitLockStoreOptions.defaults()
 		.withStream(this.stream)
-		.withAnswerTimeout(Duration.ofSeconds(20));
+		.withResponseTimeout(Duration.ofSeconds(20));
 
 	private final List<RabbitLockStore> opened = new ArrayList<>();
 
@@ -98,7 +98,7 @@ class StreamLogIntegrationTests {
 
 	private void assertRefused(RabbitLockStoreOptions options, String... texts) {
 		// A gap in the log is reported only after it has been detected twice.
-		RabbitLockStore refused = open(options.withAnswerTimeout(PATIENCE));
+		RabbitLockStore refused = open(options.withResponseTimeout(PATIENCE));
 		assertThatThrownBy(() -> await(refused.probe())).isInstanceOfSatisfying(LockStoreException.class, (ex) -> {
 			assertThat(ex.isRetryable()).isFalse();
 			assertThat(ex.getMessage()).contains(texts);
@@ -186,7 +186,7 @@ class StreamLogIntegrationTests {
 		// The first entry of a log is followed by a snapshot.
 		environment().deleteStream(this.stream);
 		// It reads the log twice before it responds.
-		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
+		RabbitLockStore second = open(this.options.withResponseTimeout(PATIENCE));
 		assertThat(await(second.holder(key))).isEmpty();
 		acquired(second, key, "two");
 	}
@@ -209,7 +209,7 @@ class StreamLogIntegrationTests {
 			await(sender.send(new StreamPublisher.Outgoing(this.options.snapshotStream(), new byte[0])));
 		}
 		environment().deleteStream(this.stream);
-		RabbitLockStore second = open(this.options.withAnswerTimeout(PATIENCE));
+		RabbitLockStore second = open(this.options.withResponseTimeout(PATIENCE));
 		assertThat(await(second.holder(LockKey.of("a")))).isEmpty();
 		assertThat(output).contains("locks are lost");
 	}

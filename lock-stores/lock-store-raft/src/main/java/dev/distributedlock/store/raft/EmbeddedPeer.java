@@ -53,10 +53,10 @@ final class EmbeddedPeer implements AutoCloseable {
 	/**
 	 * Prepares the peer.
 	 * @param options the options
-	 * @param snapshotRecords the number of entries after which a snapshot is taken
+	 * @param snapshotEntries the number of entries after which a snapshot is taken
 	 * @param replica applies the entries
 	 */
-	EmbeddedPeer(RaftLockStoreOptions options, long snapshotRecords, LockReplica replica) throws IOException {
+	EmbeddedPeer(RaftLockStoreOptions options, long snapshotEntries, LockReplica replica) throws IOException {
 		this.replica = replica;
 		this.probe = options.storage().resolve("probe").toFile();
 		this.electionTimeout = options.electionTimeout();
@@ -69,7 +69,7 @@ final class EmbeddedPeer implements AutoCloseable {
 		this.server = RaftServer.newBuilder()
 			.setServerId(RaftPeerId.valueOf(options.id()))
 			.setGroup(options.group().group())
-			.setProperties(settings.server(snapshotRecords))
+			.setProperties(settings.server(snapshotEntries))
 			.setParameters(settings.security())
 			.setStateMachine(replica)
 			.setOption(RaftStorage.StartupOption.RECOVER)

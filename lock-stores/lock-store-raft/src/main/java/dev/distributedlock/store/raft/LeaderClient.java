@@ -35,7 +35,7 @@ final class LeaderClient implements AutoCloseable {
 	/**
 	 * The maximum number of entries in flight; beyond that, a client blocks its caller.
 	 */
-	private static final int MOST = 4_000;
+	private static final int LIMIT = 4_000;
 
 	private final RaftLockStoreOptions options;
 
@@ -64,7 +64,7 @@ final class LeaderClient implements AutoCloseable {
 		return RaftClient.newBuilder()
 			.setRaftGroup(this.peers.group())
 			.setLeaderId(RaftPeerId.valueOf(this.options.id()))
-			.setProperties(this.settings.client(2 * MOST))
+			.setProperties(this.settings.client(2 * LIMIT))
 			.setParameters(this.settings.security())
 			.setRetryPolicy(this.settings.retries())
 			.build();
@@ -72,9 +72,9 @@ final class LeaderClient implements AutoCloseable {
 
 	CompletionStage<?> send(byte[] record) {
 		CompletableFuture<Object> taken = new CompletableFuture<>();
-		if (this.outstanding.incrementAndGet() > MOST) {
+		if (this.outstanding.incrementAndGet() > LIMIT) {
 			this.outstanding.decrementAndGet();
-			taken.completeExceptionally(new LockStoreException(MOST + " entries are waiting for the other instances",
+			taken.completeExceptionally(new LockStoreException(LIMIT + " entries are waiting for the other instances",
 					null, /* retryable= */ true));
 			return taken;
 		}

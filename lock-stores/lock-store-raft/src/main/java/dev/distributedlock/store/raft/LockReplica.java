@@ -150,7 +150,7 @@ final class LockReplica extends BaseStateMachine {
 		catch (OutOfMemoryError ex) {
 			// Ratis stops the peer after an Error, and after an IOException it retries on
 			// every entry, which would leave no memory for anything else.
-			this.nextSnapshot = last.getIndex() + RatisSettings.SNAPSHOT_RECORDS;
+			this.nextSnapshot = last.getIndex() + RatisSettings.SNAPSHOT_ENTRIES;
 			throw new IOException("Not enough memory to take a snapshot", ex);
 		}
 		File file = this.storage.getSnapshotFile(last.getTerm(), last.getIndex());

@@ -18,11 +18,11 @@ public final class RaftLockStore extends LogLockStore {
 	 * @param options the options
 	 */
 	public RaftLockStore(RaftLockStoreOptions options) {
-		this(new RaftLog(options), options.answerTimeout());
+		this(new RaftLog(options), options.responseTimeout());
 	}
 
-	RaftLockStore(RaftLog log, Duration answerTimeout) {
-		super(NAME, log, answerTimeout);
+	RaftLockStore(RaftLog log, Duration responseTimeout) {
+		super(NAME, log, responseTimeout);
 	}
 
 }

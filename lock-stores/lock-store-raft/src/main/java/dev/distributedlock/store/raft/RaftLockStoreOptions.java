@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * interface
  * @param electionTimeout how long the leader may be unresponsive before a new one is
  * elected
- * @param answerTimeout how long to wait for a response
+ * @param responseTimeout how long to wait for a response
  * @param tls secures the connections between the instances; {@code null} for none, in
  * which case anyone who can reach the port can take part
  */
 public record RaftLockStoreOptions(String id, List<String> peers, Path storage, int voters, boolean volatileStorage,
-		@Nullable String bindAddress, Duration electionTimeout, Duration answerTimeout, @Nullable Tls tls) {
+		@Nullable String bindAddress, Duration electionTimeout, Duration responseTimeout, @Nullable Tls tls) {
 
 	private static final Duration MIN_ELECTION = Duration.ofMillis(100);
 
@@ -43,8 +43,8 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		if (electionTimeout.compareTo(MIN_ELECTION) < 0) {
 			throw new IllegalArgumentException("'electionTimeout' must be at least 100ms but was " + electionTimeout);
 		}
-		if (answerTimeout.isNegative() || answerTimeout.isZero()) {
-			throw new IllegalArgumentException("'answerTimeout' must be positive but was " + answerTimeout);
+		if (responseTimeout.isNegative() || responseTimeout.isZero()) {
+			throw new IllegalArgumentException("'responseTimeout' must be positive but was " + responseTimeout);
 		}
 	}
 
@@ -96,7 +96,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		private Duration electionTimeout = Duration.ofSeconds(1);
 
-		private Duration answerTimeout = Duration.ofSeconds(5);
+		private Duration responseTimeout = Duration.ofSeconds(5);
 
 		private @Nullable Tls tls;
 
@@ -149,11 +149,11 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 
 		/**
 		 * Sets how long to wait for a response.
-		 * @param answerTimeout the response timeout
+		 * @param responseTimeout the response timeout
 		 * @return this builder
 		 */
-		public Builder answerTimeout(Duration answerTimeout) {
-			this.answerTimeout = answerTimeout;
+		public Builder responseTimeout(Duration responseTimeout) {
+			this.responseTimeout = responseTimeout;
 			return this;
 		}
 
@@ -173,7 +173,7 @@ public record RaftLockStoreOptions(String id, List<String> peers, Path storage, 
 		 */
 		public RaftLockStoreOptions build() {
 			return new RaftLockStoreOptions(this.id, this.peers, this.storage, this.voters, this.volatileStorage,
-					this.bindAddress, this.electionTimeout, this.answerTimeout, this.tls);
+					this.bindAddress, this.electionTimeout, this.responseTimeout, this.tls);
 		}
 
 	}

@@ -33,7 +33,7 @@ final class RaftLog implements ReplicatedLog {
 
 	private final InstantSource clock;
 
-	private final long snapshotRecords;
+	private final long snapshotEntries;
 
 	/** Starts and stops the peer, because both operations block. */
 	private final ThreadPoolExecutor lifecycle = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS,
@@ -52,13 +52,13 @@ final class RaftLog implements ReplicatedLog {
 	private final AtomicLong lookedAt = new AtomicLong(this.ticker.nanos());
 
 	RaftLog(RaftLockStoreOptions options) {
-		this(options, steadyClock(InstantSource.system(), Ticker.system()), RatisSettings.SNAPSHOT_RECORDS);
+		this(options, steadyClock(InstantSource.system(), Ticker.system()), RatisSettings.SNAPSHOT_ENTRIES);
 	}
 
-	RaftLog(RaftLockStoreOptions options, InstantSource clock, long snapshotRecords) {
+	RaftLog(RaftLockStoreOptions options, InstantSource clock, long snapshotEntries) {
 		this.options = options;
 		this.clock = clock;
-		this.snapshotRecords = snapshotRecords;
+		this.snapshotEntries = snapshotEntries;
 		this.lifecycle.allowCoreThreadTimeOut(true);
 		this.client = new LeaderClient(options);
 	}
@@ -113,7 +113,7 @@ final class RaftLog implements ReplicatedLog {
 	public void follow(int partition, Follower follower) {
 		this.lifecycle.execute(() -> {
 			try {
-				EmbeddedPeer created = new EmbeddedPeer(this.options, this.snapshotRecords,
+				EmbeddedPeer created = new EmbeddedPeer(this.options, this.snapshotEntries,
 						new LockReplica(follower, this.clock));
 				this.peer = created;
 				created.start();

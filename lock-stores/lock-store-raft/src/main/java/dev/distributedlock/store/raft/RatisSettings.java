@@ -26,7 +26,7 @@ final class RatisSettings {
 	 * A snapshot is taken after this number of entries, and the entries before it are
 	 * deleted.
 	 */
-	static final long SNAPSHOT_RECORDS = 10_000;
+	static final long SNAPSHOT_ENTRIES = 10_000;
 
 	private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("1MB");
 
@@ -44,9 +44,9 @@ final class RatisSettings {
 
 	/**
 	 * Returns the settings for the peer of this instance.
-	 * @param snapshotRecords the number of entries after which a snapshot is taken
+	 * @param snapshotEntries the number of entries after which a snapshot is taken
 	 */
-	RaftProperties server(long snapshotRecords) {
+	RaftProperties server(long snapshotEntries) {
 		RaftProperties settings = new RaftProperties();
 		String address = this.options.listenAddress();
 		if (address != null) {
@@ -62,7 +62,7 @@ final class RatisSettings {
 		RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(settings, time(election.dividedBy(5)));
 		RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(settings, time(election.dividedBy(2)));
 		RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(settings, true);
-		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, snapshotRecords);
+		RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(settings, snapshotEntries);
 		RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(settings, false);
 		RaftServerConfigKeys.Snapshot.setRetentionFileNum(settings, SNAPSHOTS);
 		RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(settings, true);
@@ -91,7 +91,7 @@ final class RatisSettings {
 		RaftClientConfigKeys.Async.setOutstandingRequestsMax(settings, outstanding);
 		// It would be the first entry in the window, and not one of this library.
 		RaftClientConfigKeys.Async.Experimental.setSendDummyRequest(settings, false);
-		RaftClientConfigKeys.Rpc.setRequestTimeout(settings, time(this.options.answerTimeout().dividedBy(3)));
+		RaftClientConfigKeys.Rpc.setRequestTimeout(settings, time(this.options.responseTimeout().dividedBy(3)));
 		return settings;
 	}
 
@@ -102,7 +102,7 @@ final class RatisSettings {
 	RetryPolicy retries() {
 		return RequestTypeDependentRetryPolicy.newBuilder()
 			.setRetryPolicy(TypeCase.WRITE, RetryPolicies.retryForeverWithSleep(time(RETRY)))
-			.setTimeout(TypeCase.WRITE, time(this.options.answerTimeout().multipliedBy(4).dividedBy(5)))
+			.setTimeout(TypeCase.WRITE, time(this.options.responseTimeout().multipliedBy(4).dividedBy(5)))
 			.build();
 	}
 

@@ -18,7 +18,7 @@ final class WriterWatch {
 	 */
 
 	/** More checks than a temporarily slow disk needs. */
-	private static final int LOOKS = 12;
+	private static final int POLLS = 12;
 
 	private long flushed = Long.MIN_VALUE;
 
@@ -39,7 +39,7 @@ final class WriterWatch {
 		if (this.looks > 0 || last.getAsLong() > flushed) {
 			this.looks++;
 		}
-		return this.looks >= LOOKS;
+		return this.looks >= POLLS;
 	}
 
 	/** Returns whether an entry was waiting at the last check. */

@@ -20,7 +20,7 @@ class LeaderClientTests {
 	@Test
 	@Timeout(value = 300, threadMode = ThreadMode.SEPARATE_THREAD)
 	void entriesFailWhileOthersAreSent() {
-		RaftLockStoreOptions options = RaftPeers.create(1).options(0).answerTimeout(Duration.ofMillis(50)).build();
+		RaftLockStoreOptions options = RaftPeers.create(1).options(0).responseTimeout(Duration.ofMillis(50)).build();
 		AtomicInteger failures = new AtomicInteger();
 		try (LeaderClient client = new LeaderClient(options)) {
 			while (failures.get() < 20_000) {

@@ -118,7 +118,7 @@ final class PeerProcess implements AutoCloseable {
 	public static void main(String[] args) throws IOException {
 		RaftPeers peers = new RaftPeers(List.of(args[1].split(",")), Path.of(args[2]));
 		RaftLockStore store = new RaftLockStore(
-				peers.options(Integer.parseInt(args[0])).answerTimeout(Duration.ofSeconds(5)).build());
+				peers.options(Integer.parseInt(args[0])).responseTimeout(Duration.ofSeconds(5)).build());
 		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).instance("n" + args[0]).build();
 		Runtime.getRuntime().addShutdownHook(new Thread(() -> {
 			registry.close();

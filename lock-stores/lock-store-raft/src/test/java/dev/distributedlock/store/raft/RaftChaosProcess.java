@@ -21,7 +21,7 @@ final class RaftChaosProcess {
 	}
 
 	static RaftLockStore open(RaftPeers peers, int number) {
-		return new RaftLockStore(peers.options(number).answerTimeout(Duration.ofSeconds(5)).build());
+		return new RaftLockStore(peers.options(number).responseTimeout(Duration.ofSeconds(5)).build());
 	}
 
 }

@@ -82,7 +82,7 @@ class RaftLockStoreIntegrationTests extends LogLockStoreContract {
 	/** {@inheritDoc} One peer of three is no majority. */
 	@Override
 	public LockStore unreachable() {
-		return new RaftLockStore(RaftPeers.create(3).options(0).answerTimeout(Duration.ofSeconds(2)).build());
+		return new RaftLockStore(RaftPeers.create(3).options(0).responseTimeout(Duration.ofSeconds(2)).build());
 	}
 
 }

@@ -169,8 +169,8 @@ class RaftLogIntegrationTests {
 	private void awaitLeader(RaftLockStore first, String leader, RaftPeers peers, InstantSource clock) {
 		for (int i = 1; i < 3; i++) {
 			RaftLockStoreOptions patient = peers.options(i).electionTimeout(Duration.ofSeconds(120)).build();
-			opened(new RaftLockStore(new RaftLog(patient, clock, RatisSettings.SNAPSHOT_RECORDS),
-					patient.answerTimeout()));
+			opened(new RaftLockStore(new RaftLog(patient, clock, RatisSettings.SNAPSHOT_ENTRIES),
+					patient.responseTimeout()));
 		}
 		assertThat(await(first.probe())).containsEntry("leader", leader).containsEntry("role", "leader");
 	}
@@ -182,7 +182,7 @@ class RaftLogIntegrationTests {
 		RaftLockStore first = opened(peers.open(0));
 		RaftLockStore second = opened(peers.open(1));
 		RaftLockStore listener = opened(
-				new RaftLockStore(peers.options(3).answerTimeout(Duration.ofSeconds(15)).build()));
+				new RaftLockStore(peers.options(3).responseTimeout(Duration.ofSeconds(15)).build()));
 		Awaitility.await("an answer")
 			.atMost(PATIENCE)
 			.ignoreExceptions()

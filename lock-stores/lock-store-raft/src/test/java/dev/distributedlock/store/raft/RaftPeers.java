@@ -43,7 +43,7 @@ record RaftPeers(List<String> addresses, Path folder) {
 		return RaftLockStoreOptions.builder("n" + number, this.addresses, this.folder.resolve("n" + number))
 			.bindAddress("127.0.0.1")
 			.volatileStorage(true)
-			.answerTimeout(Duration.ofSeconds(30));
+			.responseTimeout(Duration.ofSeconds(30));
 	}
 
 	/** Returns the certificate of a client, and those that it trusts. */
@@ -62,9 +62,9 @@ record RaftPeers(List<String> addresses, Path folder) {
 	}
 
 	/** Opens an instance with another clock, and with snapshots after fewer entries. */
-	RaftLockStore open(int number, InstantSource clock, long snapshotRecords) {
+	RaftLockStore open(int number, InstantSource clock, long snapshotEntries) {
 		RaftLockStoreOptions options = options(number).build();
-		return new RaftLockStore(new RaftLog(options, clock, snapshotRecords), options.answerTimeout());
+		return new RaftLockStore(new RaftLog(options, clock, snapshotEntries), options.responseTimeout());
 	}
 
 	RaftLockStore open(int number) {

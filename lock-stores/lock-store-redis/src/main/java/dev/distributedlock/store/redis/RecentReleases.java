@@ -56,7 +56,7 @@ final class RecentReleases implements StoreListener {
 	private static final Duration SUSPICIOUS_AGE = Duration.ofSeconds(1);
 
 	/** Limits memory usage. */
-	private static final int MOST = 10_000;
+	private static final int LIMIT = 10_000;
 
 	/** An overloaded server also makes clients reconnect, and must not be flooded. */
 	private static final int MAX_IN_FLIGHT = 32;
@@ -105,7 +105,7 @@ final class RecentReleases implements StoreListener {
 			if (previous != null) {
 				this.activeNanos += Math.min(now - previous.answeredAt, MAX_GAP_NANOS);
 			}
-			if (this.latest.size() == MOST) {
+			if (this.latest.size() == LIMIT) {
 				this.latest.removeLast();
 			}
 			Release release = new Release(key, token, repetition, now, this.activeNanos);
@@ -182,7 +182,7 @@ final class RecentReleases implements StoreListener {
 		}
 		if (this.allDue) {
 			this.allDue = false;
-			List<Release> earlier = this.due.stream().limit(MOST).toList();
+			List<Release> earlier = this.due.stream().limit(LIMIT).toList();
 			this.due.clear();
 			this.latest.stream().takeWhile(this::isRecent).forEach(this.due::add);
 			this.due.addAll(earlier);

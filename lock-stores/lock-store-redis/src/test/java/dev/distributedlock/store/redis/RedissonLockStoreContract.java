@@ -59,7 +59,7 @@ abstract class RedissonLockStoreContract extends LockStoreContract
 		this.first.close();
 		this.second.close();
 		Awaitility.await("no subscription is left")
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.untilAsserted(() -> assertThat(subscriptions()).isEmpty());
 	}
 

@@ -53,14 +53,14 @@ class RedissonLockStoreIntegrationTests extends RedissonLockStoreContract implem
 			}
 
 		}, Ticker.system())) {
-			Awaitility.await("the subscription").atMost(patience()).untilTrue(subscribed);
+			Awaitility.await("the subscription").atMost(awaitTimeout()).untilTrue(subscribed);
 			for (int maxHolders : new int[] { 1, 2 }) {
 				LockKey key = newKey();
 				String owner = newOwner();
 				Acquired grant = (Acquired) await(store().acquire(
 						new AcquireCommand(key, owner, "instance", LONG, /* waiting= */ false, 1, maxHolders)));
 				assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
-				Awaitility.await("the message").atMost(patience()).until(() -> told.contains(owner));
+				Awaitility.await("the message").atMost(awaitTimeout()).until(() -> told.contains(owner));
 			}
 		}
 	}

@@ -120,7 +120,7 @@ public interface AdministrationContract extends StoreSubject {
 			Acquired grant = (Acquired) await(store()
 				.acquire(new AcquireCommand(key, owner, "instance-1", LONG, /* waiting= */ false, 1, 1)));
 			assertThat(await(otherInstance().revoke(key, grant.token()))).isTrue();
-			Awaitility.await("the message").atMost(patience()).until(() -> !recorder.ended.isEmpty());
+			Awaitility.await("the message").atMost(awaitTimeout()).until(() -> !recorder.ended.isEmpty());
 			assertThat(recorder.ended).containsOnly(key.value() + " of " + owner + " revoked");
 			assertThat(await(store().release(key, owner))).isFalse();
 		}

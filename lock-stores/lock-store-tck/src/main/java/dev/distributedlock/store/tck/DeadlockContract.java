@@ -71,7 +71,7 @@ public interface DeadlockContract extends StoreSubject {
 	private DefaultLockRegistry registry(LockStore store, String instance) {
 		return DefaultLockRegistry.builder(store)
 			.instance(instance)
-			.commandTimeout(patience())
+			.commandTimeout(awaitTimeout())
 			.deadlockDetection(DeadlockDetection.FAIL)
 			.build();
 	}
@@ -81,7 +81,7 @@ public interface DeadlockContract extends StoreSubject {
 		List<List<CompletionStage<LockLease>>> grants = IntStream.range(0, 20).mapToObj((cycle) -> {
 			boolean readers = cycle % 4 == 3 && store().traits().has(StoreFeature.SHARED);
 			return IntStream.range(0, 2 + cycle % 4 % 3).mapToObj((call) -> {
-				LockRequest request = LockRequest.of("cycle", newOwner()).leaseTime(LONG).waitTime(patience());
+				LockRequest request = LockRequest.of("cycle", newOwner()).leaseTime(LONG).waitTime(awaitTimeout());
 				return instances.get(call % 2).acquireAsync(readers ? request.shared() : request);
 			}).toList();
 		}).toList();
@@ -100,7 +100,7 @@ public interface DeadlockContract extends StoreSubject {
 	 */
 	private CompletableFuture<Boolean> cross(DefaultLockRegistry instance, LockLease held, LockLease next) {
 		// On a loaded machine, the last cycle may have to wait for all others.
-		Duration waitTime = patience().multipliedBy(10);
+		Duration waitTime = awaitTimeout().multipliedBy(10);
 		LockRequest wanted = new LockRequest("cycle", next.key(), LockRequest.of("cycle").waitTime(waitTime).options());
 		CompletionStage<LockLease> wait;
 		try (LockContext.Scope scope = CallContext.holdWhileWaiting(List.of(held))) {

@@ -239,7 +239,7 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 		acquire(key, owner, shortLease());
 		Awaitility.await("three times the lease, renewed all along")
 			.pollInterval(shortLease().dividedBy(5))
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.until(() -> {
 				long now = System.nanoTime();
 				if (!await(store().renew(key, owner, LockStore.ANY_GRANT, shortLease()))) {

@@ -44,7 +44,7 @@ public interface LossContract extends StoreSubject {
 			acquire(released, other, LONG);
 			await(store().release(released, other));
 			evict(key);
-			Awaitility.await("the message").atMost(patience()).until(() -> !lost.isEmpty());
+			Awaitility.await("the message").atMost(awaitTimeout()).until(() -> !lost.isEmpty());
 			assertThat(lost).as("and none that were released").containsOnly(key.value() + " of " + owner);
 			assertThat(await(store().release(key, owner))).isFalse();
 		}

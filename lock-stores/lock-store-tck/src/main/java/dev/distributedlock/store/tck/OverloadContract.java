@@ -42,7 +42,7 @@ public interface OverloadContract extends StoreSubject {
 			.commandTimeout(Duration.ofSeconds(2))
 			.build()) {
 			LockLease held = await(registry.acquireAsync(
-					LockRequest.of("held", newOwner()).leaseTime(Duration.ofSeconds(10)).waitTime(patience())));
+					LockRequest.of("held", newOwner()).leaseTime(Duration.ofSeconds(10)).waitTime(awaitTimeout())));
 
 			CompletableFuture<?>[] calls = IntStream.range(0, burst())
 				.mapToObj((i) -> registry.acquireAsync(tryOnce()).thenCompose(LockLease::closeAsync))

@@ -82,15 +82,15 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 	@Override
 	public final LossyConnection<LockStore> openLossyStore() {
 		LossyConnection<RecordStore> lossy = openLossy();
-		return new LossyConnection<>(store(lossy.store(), patience()), lossy.dropReplies(), lossy.cleanup());
+		return new LossyConnection<>(store(lossy.store(), awaitTimeout()), lossy.dropReplies(), lossy.cleanup());
 	}
 
 	@BeforeEach
 	final void openStores() {
-		this.first = store(open(0), patience());
-		this.second = store(open(1), patience());
+		this.first = store(open(0), awaitTimeout());
+		this.second = store(open(1), awaitTimeout());
 		this.records = open(1);
-		this.observer = store(this.records, patience());
+		this.observer = store(this.records, awaitTimeout());
 	}
 
 	private static LockStore store(RecordStore store, Duration timeout) {

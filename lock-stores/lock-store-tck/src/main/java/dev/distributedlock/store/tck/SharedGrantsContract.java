@@ -133,7 +133,7 @@ public interface SharedGrantsContract extends StoreSubject {
 		granted(store(), dies);
 		// The responses of several servers may differ at the moment when a lease ends.
 		Awaitility.await("a renewal in time")
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(() -> {
 				long askedAt = System.nanoTime();
@@ -145,7 +145,7 @@ public interface SharedGrantsContract extends StoreSubject {
 				return renewed;
 			});
 		Awaitility.await("the end of the lease")
-			.atMost(patience())
+			.atMost(awaitTimeout())
 			.ignoreExceptionsInstanceOf(LockStoreException.class)
 			.until(() -> !await(store().renew(key, dies.owner(), LockStore.ANY_GRANT, Duration.ofMillis(1))));
 		assertThat(await(store().release(key, dies.owner()))).as("over").isFalse();

@@ -33,7 +33,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			AcquireCommand late = tries(key, LockRequest.SHARED);
 			denied(store(), late);
 			await(store().release(key, reader.owner()));
-			assertThat(recorder.awaitGrant(writer.owner(), patience()).acquired().contested()).isFalse();
+			assertThat(recorder.awaitGrant(writer.owner(), awaitTimeout()).acquired().contested()).isFalse();
 			denied(store(), late);
 			await(otherInstance().release(key, writer.owner()));
 			granted(store(), late);
@@ -59,7 +59,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			AcquireCommand behind = waits(key, LockRequest.SHARED);
 			denied(otherInstance(), behind);
 			await(store().release(key, writer.owner()));
-			readers.forEach((reader) -> recorder.awaitGrant(reader.owner(), patience()));
+			readers.forEach((reader) -> recorder.awaitGrant(reader.owner(), awaitTimeout()));
 			// Done together, because otherwise all of their grants expire within seconds.
 			otherInstance()
 				.renewAll(readers.stream()
@@ -73,10 +73,10 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 				assertThat(recorder.isGranted(next.owner())).isFalse();
 				assertThat(await(otherInstance().release(key, reader.owner()))).isTrue();
 			}
-			recorder.awaitGrant(next.owner(), patience());
+			recorder.awaitGrant(next.owner(), awaitTimeout());
 			assertThat(recorder.isGranted(behind.owner())).isFalse();
 			await(otherInstance().release(key, next.owner()));
-			recorder.awaitGrant(behind.owner(), patience());
+			recorder.awaitGrant(behind.owner(), awaitTimeout());
 			await(otherInstance().release(key, behind.owner()));
 			assertThat(storeView().entries()).isEmpty();
 		}
@@ -96,7 +96,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 				LockStore instance = (i < 2) ? store() : otherInstance();
 				String releases = (i < 2) ? holders.get(i).owner() : waiters.get(0).owner();
 				assertThat(await(instance.release(key, releases))).isTrue();
-				recorder.awaitGrant(waiters.get(i).owner(), patience());
+				recorder.awaitGrant(waiters.get(i).owner(), awaitTimeout());
 			}
 			waiters.subList(1, 3).forEach((waiter) -> await(otherInstance().release(key, waiter.owner())));
 			assertThat(storeView().entries()).isEmpty();
@@ -115,7 +115,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			AcquireCommand late = waits(key, LockRequest.SHARED);
 			denied(otherInstance(), late);
 			assertThat(await(otherInstance().release(key, writer.owner()))).isFalse();
-			recorder.awaitGrant(late.owner(), patience());
+			recorder.awaitGrant(late.owner(), awaitTimeout());
 			await(store().release(key, reader.owner()));
 			await(otherInstance().release(key, late.owner()));
 			assertThat(storeView().entries()).isEmpty();
@@ -135,7 +135,7 @@ public interface SharedQueueContract extends SharedGrantsContract, WaitQueueCont
 			Exchange exchange = await(store().exchange(writer.owner(), LockStore.ANY_GRANT, next));
 			assertThat(exchange.released()).isTrue();
 			assertThat(exchange.next()).isInstanceOf(Acquired.class);
-			recorder.awaitGrant(behind.owner(), patience());
+			recorder.awaitGrant(behind.owner(), awaitTimeout());
 			await(store().release(key, next.owner()));
 			await(otherInstance().release(key, behind.owner()));
 			assertThat(storeView().entries()).isEmpty();

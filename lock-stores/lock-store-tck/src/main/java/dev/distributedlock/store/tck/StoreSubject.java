@@ -89,18 +89,18 @@ public interface StoreSubject {
 	 * Returns how long to wait for responses and expected events on a loaded machine.
 	 * @return the timeout
 	 */
-	default Duration patience() {
+	default Duration awaitTimeout() {
 		return Duration.ofSeconds(60);
 	}
 
 	/**
-	 * Waits up to {@link #patience()} for something that must happen soon. Polls
+	 * Waits up to {@link #awaitTimeout()} for something that must happen soon. Polls
 	 * frequently, because a contract waits about a hundred times.
 	 * @param condition what to wait for
 	 * @return the wait, to be given the condition
 	 */
 	default ConditionFactory eventually(String condition) {
-		return Awaitility.await(condition).atMost(patience()).pollInterval(Duration.ofMillis(10));
+		return Awaitility.await(condition).atMost(awaitTimeout()).pollInterval(Duration.ofMillis(10));
 	}
 
 	/**
@@ -166,7 +166,7 @@ public interface StoreSubject {
 	 */
 	default <T> T await(CompletionStage<T> stage) {
 		try {
-			return stage.toCompletableFuture().get(patience().toMillis(), TimeUnit.MILLISECONDS);
+			return stage.toCompletableFuture().get(awaitTimeout().toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof RuntimeException cause) {

@@ -55,7 +55,7 @@ public interface WaitQueueContract extends StoreSubject {
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			assertThat(recorder.grants).isEmpty();
 			await(store().release(key, owner));
-			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			assertThat(grant.key()).isEqualTo(key);
 			assertThat(grant.acquired().token()).isGreaterThan(token);
 			assertThat(grant.acquired().lastToken() - grant.acquired().token()).isBetween(0L, waiter.tokens() - 1L);
@@ -74,7 +74,7 @@ public interface WaitQueueContract extends StoreSubject {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			isKeptForAtMost(key, grant.lease());
 			assertThat(await(otherInstance().renew(key, waiter.owner(), LockStore.ANY_GRANT, LONG))).isTrue();
 			isKeptForMoreThan(key, LONG.dividedBy(2));
@@ -91,7 +91,7 @@ public interface WaitQueueContract extends StoreSubject {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			assertThat(grant.lease()).isLessThan(Duration.ofSeconds(10));
 			isKeptForAtMost(key, Duration.ofSeconds(10));
 			await(otherInstance().release(key, waiter.owner()));
@@ -108,7 +108,7 @@ public interface WaitQueueContract extends StoreSubject {
 			long before = Ticker.system().nanos();
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			Grant grant = recorder.awaitGrant(waiter.owner(), patience());
+			Grant grant = recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			if (grant.since() != null) {
 				assertThat(grant.since() - before).isPositive();
 				assertThat(Ticker.system().nanos() - grant.since()).isNotNegative();
@@ -157,7 +157,7 @@ public interface WaitQueueContract extends StoreSubject {
 			}
 			await(store().release(key, owner));
 			for (int i = 0; i < 6; i++) {
-				Grant grant = recorder.awaitGrant(waiters.get(i).owner(), patience());
+				Grant grant = recorder.awaitGrant(waiters.get(i).owner(), awaitTimeout());
 				assertThat(recorder.grants).hasSize(i + 1);
 				assertThat(grant.acquired().contested()).isEqualTo(i < 5);
 				await(instance(i).release(key, waiters.get(i).owner()));
@@ -201,7 +201,7 @@ public interface WaitQueueContract extends StoreSubject {
 			AcquireCommand stays = enlist(otherInstance(), key);
 			assertThat(await(otherInstance().release(key, leaves.owner()))).isFalse();
 			await(store().release(key, owner));
-			recorder.awaitGrant(stays.owner(), patience());
+			recorder.awaitGrant(stays.owner(), awaitTimeout());
 			assertThat(recorder.isGranted(leaves.owner())).isFalse();
 			await(otherInstance().release(key, stays.owner()));
 			assertThat(storeView().entries()).isEmpty();
@@ -221,9 +221,9 @@ public interface WaitQueueContract extends StoreSubject {
 			Exchange exchange = await(store().exchange(owner, LockStore.ANY_GRANT, next));
 			assertThat(exchange.released()).isTrue();
 			assertThat(exchange.next()).isInstanceOf(Denied.class);
-			recorder.awaitGrant(waiter.owner(), patience());
+			recorder.awaitGrant(waiter.owner(), awaitTimeout());
 			await(otherInstance().release(key, waiter.owner()));
-			recorder.awaitGrant(next.owner(), patience());
+			recorder.awaitGrant(next.owner(), awaitTimeout());
 			await(store().release(key, next.owner()));
 			assertThat(storeView().entries()).isEmpty();
 		}
@@ -285,8 +285,8 @@ public interface WaitQueueContract extends StoreSubject {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			one.awaitGrant(waiter.owner(), patience());
-			two.awaitGrant(waiter.owner(), patience());
+			one.awaitGrant(waiter.owner(), awaitTimeout());
+			two.awaitGrant(waiter.owner(), awaitTimeout());
 			await(otherInstance().release(key, waiter.owner()));
 		}
 	}
@@ -324,7 +324,7 @@ public interface WaitQueueContract extends StoreSubject {
 			acquire(key, owner, LONG);
 			AcquireCommand waiter = enlist(otherInstance(), key);
 			await(store().release(key, owner));
-			open.awaitGrant(waiter.owner(), patience());
+			open.awaitGrant(waiter.owner(), awaitTimeout());
 			assertThat(closed.grants).isEmpty();
 			await(otherInstance().release(key, waiter.owner()));
 		}

@@ -128,9 +128,9 @@ class ContractFindsBugsTests {
 		}
 
 		@Override
-		public Duration patience() {
+		public Duration awaitTimeout() {
 			// With a bug, it never happens.
-			return (this.bug == Bug.NONE) ? super.patience() : Duration.ofSeconds(2);
+			return (this.bug == Bug.NONE) ? super.awaitTimeout() : Duration.ofSeconds(2);
 		}
 
 		@Override

@@ -152,9 +152,10 @@ class SharedGrantsContractFindsBugsTests {
 		}
 
 		@Override
-		public Duration patience() {
+		public Duration awaitTimeout() {
 			// With a bug, it never happens.
-			return (this.spoilt.bug() == Bug.NONE) ? SharedQueueContract.super.patience() : shortLease().plusSeconds(2);
+			return (this.spoilt.bug() == Bug.NONE) ? SharedQueueContract.super.awaitTimeout()
+					: shortLease().plusSeconds(2);
 		}
 
 		@Override

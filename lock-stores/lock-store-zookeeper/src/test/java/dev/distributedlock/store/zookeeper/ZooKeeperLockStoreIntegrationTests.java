@@ -75,7 +75,9 @@ class ZooKeeperLockStoreIntegrationTests extends RecordStoreContract implements 
 		LockKey key = newKey();
 		try (CuratorFramework client = ZooKeeperServers.client(server.getConnectString(), 10_000);
 				LockStore store = new ZooKeeperLockStore(client,
-						ZooKeeperLockStoreOptions.defaults().withRoot(this.prefix).withCommandTimeout(patience()))) {
+						ZooKeeperLockStoreOptions.defaults()
+							.withRoot(this.prefix)
+							.withCommandTimeout(awaitTimeout()))) {
 			await(store
 				.acquire(new AcquireCommand(key, "owner", "instance", LONG, /* waiting= */ false)));
 			client.getZookeeperClient().getZooKeeper().getTestable().injectSessionExpiration();

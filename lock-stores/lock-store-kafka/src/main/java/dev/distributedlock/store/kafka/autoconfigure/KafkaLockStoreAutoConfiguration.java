@@ -69,7 +69,7 @@ public final class KafkaLockStoreAutoConfiguration {
 		KafkaLockStoreOptions options = options(properties, kafkaProperties);
 		KafkaLockStore store = new KafkaLockStore(target.clients(), options);
 		StoreProbe.check(store, target.description(), kafkaProperties.failFast(),
-				options.answerTimeout().multipliedBy(2), StoreProbe.REPLAY_ATTEMPTS, KafkaDiagnosis::unavailable);
+				options.responseTimeout().multipliedBy(2), StoreProbe.REPLAY_ATTEMPTS, KafkaDiagnosis::unavailable);
 		return store;
 	}
 

@@ -75,7 +75,7 @@ public final class RabbitLockStoreAutoConfiguration {
 		RabbitLockStoreOptions options = options(properties, rabbitProperties);
 		RabbitLockStore store = new RabbitLockStore(target.client(), options);
 		StoreProbe.check(store, target.description(), rabbitProperties.failFast(),
-				options.answerTimeout().multipliedBy(2), StoreProbe.REPLAY_ATTEMPTS, RabbitDiagnosis::unavailable);
+				options.responseTimeout().multipliedBy(2), StoreProbe.REPLAY_ATTEMPTS, RabbitDiagnosis::unavailable);
 		// Without fail-fast, the store may not have created its stream yet.
 		if (rabbitProperties.uris().isEmpty() && rabbitProperties.failFast()
 				&& allLackStream(application, rabbitProperties.stream())) {

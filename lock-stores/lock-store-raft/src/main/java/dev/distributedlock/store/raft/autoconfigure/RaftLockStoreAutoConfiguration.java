@@ -74,7 +74,7 @@ public final class RaftLockStoreAutoConfiguration {
 					.volatileStorage(raftProperties.volatileStorage())
 					.bindAddress(raftProperties.bindAddress())
 					.electionTimeout(raftProperties.electionTimeout())
-					.answerTimeout((timeout != null) ? timeout : LogLockStore.ANSWER_TIMEOUT)
+					.responseTimeout((timeout != null) ? timeout : LogLockStore.ANSWER_TIMEOUT)
 					.tls(tls(raftProperties.sslBundle(), bundles))
 					.build());
 	}
@@ -97,7 +97,7 @@ public final class RaftLockStoreAutoConfiguration {
 	@Lazy
 	RaftLockStore distributedLockStore(RaftLockStoreOptions options, RaftLockStoreProperties raftProperties) {
 		RaftLockStore store = new RaftLockStore(options);
-		Duration budget = options.answerTimeout().multipliedBy(2);
+		Duration budget = options.responseTimeout().multipliedBy(2);
 		// A configuration error always fails startup.
 		boolean failFast = raftProperties.failFast() || StoreProbe.isPermanent(StoreProbe.problem(store, budget));
 		StoreProbe.check(store, describe(options), failFast, budget, START_ATTEMPTS, RaftDiagnosis::unavailable);
