@@ -10,13 +10,13 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore;
@@ -180,11 +180,7 @@ final class Gateway {
 	}
 
 	private LockStoreException failure(Throwable thrown) {
-		Throwable cause = thrown;
-		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-				&& cause.getCause() != null) {
-			cause = cause.getCause();
-		}
+		Throwable cause = Futures.unwrap(thrown);
 		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
 				"The store '" + this.name + "' failed: " + cause, cause, /* retryable= */ true);
 	}

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,6 +18,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.internal.CallContext;
 import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -275,8 +275,7 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	private void failed(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = Futures.unwrap(failure);
 		if (cause instanceof LockShutdownException) {
 			this.candidate = false;
 		}

@@ -10,6 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -64,8 +65,8 @@ public final class EntrySender<T> implements AutoCloseable {
 		this.ticker = ticker;
 		// Shorter, because the failure of an unsent entry is more specific.
 		this.timeoutNanos = responseTimeout.multipliedBy(4).dividedBy(5).toNanos();
-		this.thread = new Thread(this::run, "distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-sender");
-		this.thread.setDaemon(true);
+		this.thread = new DaemonThreads("distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-sender")
+			.newThread(this::run);
 		this.thread.start();
 	}
 

@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreListener.Grant;
@@ -147,8 +147,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	private static LockStoreException notTaken(Throwable failed) {
-		Throwable cause = (failed instanceof CompletionException && failed.getCause() != null) ? failed.getCause()
-				: failed;
+		Throwable cause = Futures.unwrap(failed);
 		return (cause instanceof LockStoreException known) ? known
 				: new LockStoreException("The log did not confirm an entry: " + cause.getMessage(), cause,
 						/* retryable= */ true);

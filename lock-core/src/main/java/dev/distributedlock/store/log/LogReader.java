@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,8 +49,8 @@ public final class LogReader implements AutoCloseable {
 		this.log = log;
 		this.sender = sender;
 		this.source = source;
-		this.thread = new Thread(this::run, "distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-reader");
-		this.thread.setDaemon(true);
+		this.thread = new DaemonThreads("distributed-lock-" + log.toLowerCase(Locale.ROOT) + "-reader")
+			.newThread(this::run);
 	}
 
 	/** Starts to read the log. */

@@ -6,6 +6,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
@@ -34,16 +35,10 @@ final class Messages implements AutoCloseable {
 	private final ThreadPoolExecutor thread;
 
 	Messages(String name) {
-		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), (task) -> {
-			// Listeners must not run with the thread-locals of the user whose call
-			// created the store.
-			Thread thread = new Thread(null, task, name, /* stackSize= */ 0,
-					/* inheritThreadLocals= */ false);
-			// Otherwise, newer JDKs set the system class loader.
-			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-			thread.setDaemon(true);
-			return thread;
-		});
+		// The thread inherits no thread-locals, so listeners do not run as the user whose
+		// call created the store.
+		this.thread = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				new DaemonThreads(name));
 	}
 
 	Subscription subscribe(StoreListener listener, Ticker clock) {

@@ -6,6 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.internal.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,11 +78,10 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 	 */
 	public static void closeInTime(Runnable end) {
 		List<LockLease> held = LockContext.leases();
-		Thread closing = new Thread(() -> {
+		Thread closing = new DaemonThreads("distributed-lock-client-close").newThread(() -> {
 			awaitRelease(held);
 			end.run();
-		}, "distributed-lock-client-close");
-		closing.setDaemon(true);
+		});
 		closing.start();
 		if (!held.isEmpty()) {
 			return;

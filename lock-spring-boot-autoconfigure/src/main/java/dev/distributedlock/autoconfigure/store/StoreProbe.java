@@ -3,7 +3,6 @@ package dev.distributedlock.autoconfigure.store;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -172,7 +172,7 @@ public final class StoreProbe {
 
 	private static void warn(LockStore store, String target) {
 		CompletionStage<?> ignored = probe(store).exceptionally((ex) -> {
-			Throwable cause = (ex instanceof CompletionException && ex.getCause() != null) ? ex.getCause() : ex;
+			Throwable cause = Futures.unwrap(ex);
 			logger.warn("{}. Locks cannot be acquired until this store is available: {}", cause.getMessage(), target);
 			return Map.of();
 		});

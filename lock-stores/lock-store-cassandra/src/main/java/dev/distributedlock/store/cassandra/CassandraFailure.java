@@ -1,8 +1,6 @@
 package dev.distributedlock.store.cassandra;
 
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
@@ -14,6 +12,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 
 /**
@@ -78,12 +77,7 @@ final class CassandraFailure {
 	}
 
 	private static Throwable cause(Throwable failure) {
-		Throwable cause = failure;
-		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-				&& cause.getCause() != null) {
-			cause = cause.getCause();
-		}
-		return cause;
+		return Futures.unwrap(failure);
 	}
 
 }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 
@@ -165,8 +165,7 @@ final class ConsulCalls {
 	}
 
 	private static LockStoreException failure(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
-				: failure;
+		Throwable cause = Futures.unwrap(failure);
 		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
 				"Consul cannot be reached (" + cause + ')', cause, /* retryable= */ true);
 	}

@@ -2,10 +2,9 @@ package dev.distributedlock.store.etcd;
 
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;
@@ -25,11 +24,7 @@ final class EtcdFailure {
 	}
 
 	static LockStoreException of(Throwable failure) {
-		Throwable cause = failure;
-		while ((cause instanceof CompletionException || cause instanceof ExecutionException)
-				&& cause.getCause() != null) {
-			cause = cause.getCause();
-		}
+		Throwable cause = Futures.unwrap(failure);
 		if (cause instanceof LockStoreException known) {
 			return known;
 		}

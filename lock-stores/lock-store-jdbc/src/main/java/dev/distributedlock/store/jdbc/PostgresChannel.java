@@ -10,6 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.record.Subscribers;
@@ -101,11 +102,9 @@ final class PostgresChannel implements AutoCloseable {
 	/** Starts listening, unless it has already started. */
 	synchronized void open() {
 		if (this.thread == null && !this.closed) {
-			// As with the workers: it must listen on the database that holds the locks.
-			Thread started = new Thread(null, this::run, "distributed-lock-jdbc-listener",
-					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
-			started.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-			started.setDaemon(true);
+			// Inherits no thread-locals, or a routing DataSource would choose the
+			// caller's tenant.
+			Thread started = new DaemonThreads("distributed-lock-jdbc-listener").newThread(this::run);
 			started.start();
 			this.thread = started;
 		}

@@ -21,6 +21,7 @@ import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -171,13 +172,9 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private void start() {
 		if (this.opening == null && !this.closed) {
-			// A data source may select its database by a tenant in an inheritable
-			// thread-local.
-			Thread thread = new Thread(null, this::run, "distributed-lock-jdbc",
-					/* stackSize= */ 0, /* inheritThreadLocals= */ false);
-			// Otherwise, newer JDKs set the system class loader.
-			thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
-			thread.setDaemon(true);
+			// Inherits no thread-locals, or a routing DataSource would choose the
+			// caller's tenant.
+			Thread thread = new DaemonThreads("distributed-lock-jdbc").newThread(this::run);
 			thread.start();
 			this.opening = thread;
 		}

@@ -1,9 +1,7 @@
 package dev.distributedlock.store.kafka;
 
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
@@ -18,8 +16,7 @@ final class KafkaFailure {
 	}
 
 	static LockStoreException of(String what, Throwable thrown) {
-		boolean wrapper = thrown instanceof ExecutionException || thrown instanceof CompletionException;
-		Throwable cause = (wrapper && thrown.getCause() != null) ? thrown.getCause() : thrown;
+		Throwable cause = Futures.unwrap(thrown);
 		if (cause instanceof LockStoreException known) {
 			return known;
 		}

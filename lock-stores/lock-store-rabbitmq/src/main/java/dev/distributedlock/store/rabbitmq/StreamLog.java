@@ -16,6 +16,7 @@ import com.rabbitmq.stream.EnvironmentBuilder;
 import com.rabbitmq.stream.StreamDoesNotExistException;
 import com.rabbitmq.stream.StreamException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.LogReader;
@@ -268,8 +269,7 @@ final class StreamLog implements ReplicatedLog {
 	public void close() {
 		this.sender.close();
 		this.reader.close();
-		Thread ending = new Thread(this.environment::close, "distributed-lock-rabbitmq-close");
-		ending.setDaemon(true);
+		Thread ending = new DaemonThreads("distributed-lock-rabbitmq-close").newThread(this.environment::close);
 		ending.start();
 		try {
 			ending.join(CLOSE_MILLIS);

@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.DaemonThreads;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -137,9 +138,7 @@ final class LeaderClient implements AutoCloseable {
 	 * wait for it.
 	 */
 	private static void closeAside(RaftClient client) {
-		Thread thread = new Thread(() -> close(client), "distributed-lock-raft-client");
-		thread.setDaemon(true);
-		thread.start();
+		new DaemonThreads("distributed-lock-raft-client").newThread(() -> close(client)).start();
 	}
 
 	/** Closes the client; entries in flight and later ones fail. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +38,7 @@ final class RaftLog implements ReplicatedLog {
 
 	/** Starts and stops the peer, because both operations block. */
 	private final ThreadPoolExecutor lifecycle = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS,
-			new LinkedBlockingQueue<>(), (task) -> {
-				Thread thread = new Thread(task, "distributed-lock-raft");
-				thread.setDaemon(true);
-				return thread;
-			});
+			new LinkedBlockingQueue<>(), new DaemonThreads("distributed-lock-raft"));
 
 	private final LeaderClient client;
 

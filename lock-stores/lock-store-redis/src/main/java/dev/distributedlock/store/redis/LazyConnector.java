@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
+import dev.distributedlock.internal.DaemonThreads;
 import org.redisson.api.RScript.Mode;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
@@ -46,9 +47,7 @@ final class LazyConnector {
 			return running;
 		}
 		try {
-			Thread thread = new Thread(() -> connect(mine), "distributed-lock-redis-connect");
-			thread.setDaemon(true);
-			thread.start();
+			new DaemonThreads("distributed-lock-redis-connect").newThread(() -> connect(mine)).start();
 		}
 		catch (RuntimeException | Error ex) {
 			this.attempt.set(null);

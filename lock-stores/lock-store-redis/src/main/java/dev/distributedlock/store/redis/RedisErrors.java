@@ -2,11 +2,11 @@ package dev.distributedlock.store.redis;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,11 +66,7 @@ final class RedisErrors {
 	 * Returns the failure of a stage, which may be wrapped.
 	 */
 	static Throwable unwrapped(Throwable failure) {
-		Throwable cause = failure;
-		while (cause instanceof CompletionException && cause.getCause() != null) {
-			cause = cause.getCause();
-		}
-		return cause;
+		return Futures.unwrap(failure);
 	}
 
 	/**

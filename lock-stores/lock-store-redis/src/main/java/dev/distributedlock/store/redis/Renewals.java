@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.redis.Colocation.Scope;
 import org.jspecify.annotations.Nullable;
@@ -134,7 +134,7 @@ final class Renewals {
 		}
 
 		private void fail(@Nullable Throwable failure) {
-			Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+			Throwable cause = (failure != null) ? Futures.unwrap(failure) : null;
 			this.outcome
 				.completeExceptionally((cause != null) ? cause : new LockStoreException("Redis returned no result",
 						null, /* retryable= */ true));

@@ -2,11 +2,11 @@ package dev.distributedlock.store.redis.autoconfigure;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +45,7 @@ final class LocationCheck {
 					logger.warn(
 							"Could not verify that distributed locks at {} use the same server and database as the "
 									+ "application's {}: {}",
-							locks.target(), peer.name(), RedisDiagnosis.reason(
-									(ex instanceof CompletionException && ex.getCause() != null) ? ex.getCause() : ex));
+							locks.target(), peer.name(), RedisDiagnosis.reason(Futures.unwrap(ex)));
 					return false;
 				});
 			if (!failFast) {

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.ManagedStore;
 import org.jspecify.annotations.Nullable;
@@ -76,13 +77,12 @@ final class RedisClientLifecycle implements SmartLifecycle {
 		while (isUnused(monitors) && !managed.disconnect() && clock.nanos() - end < 0) {
 			LockSupport.parkNanos(DRAIN_NANOS);
 		}
-		Thread thread = new Thread(() -> {
+		Thread thread = new DaemonThreads("distributed-lock-redis-stopped").newThread(() -> {
 			do {
 				LockSupport.parkNanos(CHECK_NANOS);
 			}
 			while (disconnectIfStopped(managed, monitors));
-		}, "distributed-lock-redis-stopped");
-		thread.setDaemon(true);
+		});
 		this.watcher = thread;
 		thread.start();
 	}

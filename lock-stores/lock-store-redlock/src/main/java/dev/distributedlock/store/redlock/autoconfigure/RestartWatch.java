@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
+import dev.distributedlock.internal.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.redisson.api.RedissonClient;
 import org.redisson.api.redisnode.RedisNode.InfoSection;
@@ -79,9 +80,7 @@ final class RestartWatch implements BooleanSupplier, ConnectionListener {
 		try {
 			// Not on this thread: Redisson blocks while it connects, and the other
 			// servers would be asked too late.
-			Thread thread = new Thread(() -> ask(asked), "distributed-lock-redlock-uptime");
-			thread.setDaemon(true);
-			thread.start();
+			new DaemonThreads("distributed-lock-redlock-uptime").newThread(() -> ask(asked)).start();
 		}
 		catch (RuntimeException | Error ex) {
 			this.asking = false;
