@@ -36,6 +36,45 @@ public class LockStoreException extends DistributedLockException {
 	}
 
 	/**
+	 * Creates an exception for a failure that may be transient, such as a timeout.
+	 * @param message what failed
+	 * @param cause the cause, if there is one
+	 * @return the exception
+	 */
+	public static LockStoreException retryable(String message, @Nullable Throwable cause) {
+		return new LockStoreException(message, cause, true);
+	}
+
+	/**
+	 * Creates an exception for a failure that may be transient and has no cause.
+	 * @param message what failed
+	 * @return the exception
+	 */
+	public static LockStoreException retryable(String message) {
+		return retryable(message, null);
+	}
+
+	/**
+	 * Creates an exception for a failure that a retry does not fix, such as a missing
+	 * permission.
+	 * @param message what failed
+	 * @param cause the cause, if there is one
+	 * @return the exception
+	 */
+	public static LockStoreException nonRetryable(String message, @Nullable Throwable cause) {
+		return new LockStoreException(message, cause, false);
+	}
+
+	/**
+	 * Creates an exception for a failure that a retry does not fix and that has no cause.
+	 * @param message what failed
+	 * @return the exception
+	 */
+	public static LockStoreException nonRetryable(String message) {
+		return nonRetryable(message, null);
+	}
+
+	/**
 	 * Returns whether the same command can succeed a moment later.
 	 * @return whether to retry
 	 */

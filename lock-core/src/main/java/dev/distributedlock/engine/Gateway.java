@@ -181,8 +181,8 @@ final class Gateway {
 
 	private LockStoreException failure(Throwable thrown) {
 		Throwable cause = Futures.unwrap(thrown);
-		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
-				"The store '" + this.name + "' failed: " + cause, cause, /* retryable= */ true);
+		return (cause instanceof LockStoreException known) ? known
+				: LockStoreException.retryable("The store '" + this.name + "' failed: " + cause, cause);
 	}
 
 	boolean isSubscribed() {

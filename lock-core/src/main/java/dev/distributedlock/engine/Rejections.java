@@ -153,17 +153,15 @@ final class Rejections {
 
 	/** Returns the failure for a command that timed out. */
 	LockStoreException noAnswer() {
-		return new LockStoreException(
-				"The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout), null,
-				/* retryable= */ true);
+		return LockStoreException
+			.retryable("The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout));
 	}
 
 	/** Returns the failure of an attempt that could not be sent in time. */
 	LockStoreException overloaded() {
-		return new LockStoreException(
-				"The store '" + this.store + "' is overloaded: it responds more slowly than "
-						+ "locks are requested, so the request was not sent",
-				null, /* retryable= */ true);
+		return LockStoreException
+			.retryable("The store '" + this.store + "' is overloaded: it responds more slowly than "
+					+ "locks are requested, so the request was not sent");
 	}
 
 	/** Returns the description of a lock for use in a sentence. */

@@ -57,11 +57,12 @@ public final class BlockingCalls implements AutoCloseable {
 			this.threads.execute(new Call<>(call, CommandDeadline.current(), answer, this.failures));
 		}
 		catch (RejectedExecutionException ex) {
-			answer.completeExceptionally(new LockStoreException(
-					this.threads.isShutdown() ? "The store's threads '" + this.name + "' are stopped"
-							: "All " + this.threads.getMaximumPoolSize() + " threads '" + this.name + "' are busy, and "
-									+ this.threads.getQueue().size() + " calls are waiting",
-					ex, /* retryable= */ true));
+			answer
+				.completeExceptionally(LockStoreException.retryable(
+						this.threads.isShutdown() ? "The store's threads '" + this.name + "' are stopped"
+								: "All " + this.threads.getMaximumPoolSize() + " threads '" + this.name
+										+ "' are busy, and " + this.threads.getQueue().size() + " calls are waiting",
+						ex));
 		}
 		return answer;
 	}
@@ -95,14 +96,13 @@ public final class BlockingCalls implements AutoCloseable {
 			finally {
 				// An Error is passed on to the thread, but callers must not be left
 				// waiting.
-				this.answer.completeExceptionally(new LockStoreException("The call to the store ended with an error",
-						null, /* retryable= */ true));
+				this.answer
+					.completeExceptionally(LockStoreException.retryable("The call to the store ended with an error"));
 			}
 		}
 
 		private void cancel() {
-			this.answer.completeExceptionally(
-					new LockStoreException("The store was closed", null, /* retryable= */ true));
+			this.answer.completeExceptionally(LockStoreException.retryable("The store was closed"));
 		}
 
 	}

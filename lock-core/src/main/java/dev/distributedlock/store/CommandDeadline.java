@@ -47,8 +47,8 @@ public abstract class CommandDeadline {
 	 * @return a retryable exception
 	 */
 	public static LockStoreException exceeded() {
-		return new LockStoreException("The command was dropped because it waited too long behind earlier commands",
-				null, /* retryable= */ true);
+		return LockStoreException
+			.retryable("The command was dropped because it waited too long behind earlier commands");
 	}
 
 	/**

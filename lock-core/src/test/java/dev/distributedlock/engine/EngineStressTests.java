@@ -424,8 +424,7 @@ class EngineStressTests {
 		}
 
 		private static void fail(CompletableFuture<?> answer) {
-			answer.completeExceptionally(
-					new LockStoreException("lost", null, /* retryable= */ true));
+			answer.completeExceptionally(LockStoreException.retryable("lost"));
 		}
 
 		private synchronized int chance() {

@@ -240,8 +240,7 @@ final class FaultyStore extends DelegatingLockStore {
 		}
 		return switch (fault) {
 			case REQUEST_LOST -> CompletableFuture.failedStage(timeout());
-			case REFUSED -> CompletableFuture.failedStage(
-					new LockStoreException("refused by test", null, /* retryable= */ false));
+			case REFUSED -> CompletableFuture.failedStage(LockStoreException.nonRetryable("refused by test"));
 			case REQUEST_LATE -> {
 				heldBack((answer) -> command.get().thenAccept(answer));
 				yield CompletableFuture.failedStage(timeout());
@@ -260,8 +259,7 @@ final class FaultyStore extends DelegatingLockStore {
 	}
 
 	private static LockStoreException timeout() {
-		return new LockStoreException("no answer (planned by test)", null,
-				/* retryable= */ true);
+		return LockStoreException.retryable("no answer (planned by test)");
 	}
 
 }

@@ -233,8 +233,7 @@ class LeaseRenewerTests {
 				return new CompletableFuture<>();
 			}
 			if (key.contains(this.failing)) {
-				return CompletableFuture.failedStage(
-						new LockStoreException("failed by test", null, /* retryable= */ true));
+				return CompletableFuture.failedStage(LockStoreException.retryable("failed by test"));
 			}
 			return this.memory.renew(command.key(), command.owner(), command.token(), command.lease());
 		}

@@ -127,8 +127,8 @@ final class SimulatedLine implements LockStore {
 						() -> again(command));
 			}
 		}
-		this.time.after(this.node, TIMEOUT, () -> answer.completeExceptionally(
-				new LockStoreException("no answer", null, /* retryable= */ true)));
+		this.time.after(this.node, TIMEOUT,
+				() -> answer.completeExceptionally(LockStoreException.retryable("no answer")));
 		return answer;
 	}
 

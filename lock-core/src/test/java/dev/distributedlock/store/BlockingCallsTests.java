@@ -16,8 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class BlockingCallsTests {
 
 	private final BlockingCalls calls = new BlockingCalls("store-test", 2, 3,
-			(failure) -> new LockStoreException("The driver failed: " + failure.getMessage(), failure,
-					/* retryable= */ false));
+			(failure) -> LockStoreException.nonRetryable("The driver failed: " + failure.getMessage(), failure));
 
 	private final CountDownLatch driver = new CountDownLatch(1);
 
@@ -73,7 +72,7 @@ class BlockingCallsTests {
 		assertThatThrownBy(() -> get(this.calls.call(() -> {
 			throw new SQLException("no such table");
 		}))).cause().isInstanceOf(LockStoreException.class).hasMessage("The driver failed: no such table");
-		LockStoreException own = new LockStoreException("known", null, /* retryable= */ true);
+		LockStoreException own = LockStoreException.retryable("known");
 		assertThatThrownBy(() -> get(this.calls.call(() -> {
 			throw own;
 		}))).cause().isSameAs(own);

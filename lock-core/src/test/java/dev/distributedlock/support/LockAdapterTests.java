@@ -190,8 +190,8 @@ class LockAdapterTests {
 
 			@Override
 			public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-				return (failures.getAndDecrement() > 0) ? CompletableFuture
-					.failedStage(new LockStoreException("away", null, /* retryable= */ true)) : super.acquire(command);
+				return (failures.getAndDecrement() > 0)
+						? CompletableFuture.failedStage(LockStoreException.retryable("away")) : super.acquire(command);
 			}
 
 		};

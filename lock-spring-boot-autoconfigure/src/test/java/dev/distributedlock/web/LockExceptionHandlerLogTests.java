@@ -24,8 +24,8 @@ class LockExceptionHandlerLogTests {
 	/** While the store is unavailable, all requests end like this. */
 	@Test
 	void unavailableStoreLogsOneLinePerRequestWithoutStackTrace(CapturedOutput output) throws Exception {
-		LockStoreException failure = new LockStoreException("Lock 'orders' not acquired: the store is away",
-				new IllegalStateException("Connection refused"), /* retryable= */ true);
+		LockStoreException failure = LockStoreException.retryable("Lock 'orders' not acquired: the store is away",
+				new IllegalStateException("Connection refused"));
 		new LockExceptionHandler(false, Stream.empty()).answer(failure);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
 			.asString()

@@ -277,8 +277,7 @@ class BlockedCodeTests {
 		public CompletionStage<Boolean> renew(LockKey key, String owner, long token, Duration lease) {
 			return send(() -> {
 				if (key.equals(LockRequest.of(UNRENEWABLE).key())) {
-					return CompletableFuture.failedFuture(new LockStoreException("planned by test", null,
-							/* retryable= */ true));
+					return CompletableFuture.failedFuture(LockStoreException.retryable("planned by test"));
 				}
 				this.renewals.computeIfAbsent(key, (first) -> new AtomicInteger()).incrementAndGet();
 				return super.renew(key, owner, token, lease);

@@ -178,7 +178,7 @@ public final class EntrySender<T> implements AutoCloseable {
 	}
 
 	private static LockStoreException failure(String message) {
-		return new LockStoreException(message, null, /* retryable= */ true);
+		return LockStoreException.retryable(message);
 	}
 
 	/** Sends the remaining entries, if this does not take long, and closes the client. */

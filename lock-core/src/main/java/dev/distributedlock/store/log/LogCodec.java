@@ -148,11 +148,10 @@ final class LogCodec {
 	}
 
 	static LockStoreException laterVersion(String what, int version) {
-		return new LockStoreException("The log contains a " + what + " of version " + version
+		return LockStoreException.nonRetryable("The log contains a " + what + " of version " + version
 				+ ", but this instance only supports version " + VERSION
 				+ ". Upgrade this instance to the version that wrote the log. To return to this version everywhere, stop "
-				+ "all instances and delete the log with its snapshots", null,
-				/* retryable= */ false);
+				+ "all instances and delete the log with its snapshots");
 	}
 
 	private static @Nullable LogCommand command(BytesIn in) {

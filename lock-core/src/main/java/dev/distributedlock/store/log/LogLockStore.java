@@ -241,8 +241,7 @@ public class LogLockStore implements LockStore {
 			if (this.greeting.isAccepted()) {
 				sayBye();
 			}
-			LockStoreException failure = new LockStoreException("The store was closed", null,
-					/* retryable= */ true);
+			LockStoreException failure = LockStoreException.retryable("The store was closed");
 			this.partitions.forEach((partition) -> partition.stop(failure));
 			this.repeats.forEach(RetryBatcher::send);
 			this.log.close();

@@ -149,8 +149,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 	private static LockStoreException notTaken(Throwable failed) {
 		Throwable cause = Futures.unwrap(failed);
 		return (cause instanceof LockStoreException known) ? known
-				: new LockStoreException("The log did not confirm an entry: " + cause.getMessage(), cause,
-						/* retryable= */ true);
+				: LockStoreException.retryable("The log did not confirm an entry: " + cause.getMessage(), cause);
 	}
 
 	/**
@@ -252,8 +251,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 
 	private void stopIfTorn() {
 		if (this.torn != null && this.failure == null) {
-			stop(new LockStoreException("The replica of this instance could not apply an entry of partition "
-					+ this.number + ". Restart the instance", this.torn, /* retryable= */ false));
+			stop(LockStoreException.nonRetryable("The replica of this instance could not apply an entry of partition "
+					+ this.number + ". Restart the instance", this.torn));
 		}
 	}
 

@@ -87,10 +87,10 @@ final class PartitionCountCheck {
 		int expected = this.partitions.size();
 		return partition.send(new Hello(expected)).thenAccept((answers) -> {
 			if (!answers.get(0).done()) {
-				LockStoreException refusal = new LockStoreException("This instance is configured for " + expected
-						+ " partitions of the lock log, but the others use a different number. The number is fixed "
-						+ "as long as the log exists. Configure the same number everywhere", null,
-						/* retryable= */ false);
+				LockStoreException refusal = LockStoreException
+					.nonRetryable("This instance is configured for " + expected
+							+ " partitions of the lock log, but the others use a different number. The number is fixed "
+							+ "as long as the log exists. Configure the same number everywhere");
 				this.partitions.forEach((each) -> each.stop(refusal));
 				throw refusal;
 			}

@@ -73,14 +73,12 @@ final class PendingResponses {
 	}
 
 	private LockStoreException noAnswer() {
-		return new LockStoreException(
-				"A sent entry did not appear in the log within " + this.timeout.toMillis() + " ms", null,
-				/* retryable= */ true);
+		return LockStoreException
+			.retryable("A sent entry did not appear in the log within " + this.timeout.toMillis() + " ms");
 	}
 
 	private static LockStoreException overtaken() {
-		return new LockStoreException("A sent entry was lost: the log contains a later one", null,
-				/* retryable= */ true);
+		return LockStoreException.retryable("A sent entry was lost: the log contains a later one");
 	}
 
 	private record Pending(CompletableFuture<List<Answer>> answer, Runnable timer) {

@@ -25,9 +25,8 @@ final class SnapshotFormat {
 	static BytesIn open(byte[] snapshot) {
 		int version = Frame.SNAPSHOT.version(snapshot);
 		if (version == Frame.NONE) {
-			throw new LockStoreException(
-					"The snapshots of the log contain other data. Check that nothing else writes to them", null,
-					/* retryable= */ false);
+			throw LockStoreException
+				.nonRetryable("The snapshots of the log contain other data. Check that nothing else writes to them");
 		}
 		if (version != VERSION) {
 			throw LogCodec.laterVersion("snapshot", version);

@@ -83,7 +83,7 @@ final class KnownLocks {
 	}
 
 	private static LockStoreException closed() {
-		return new LockStoreException("The store was closed", null, /* retryable= */ true);
+		return LockStoreException.retryable("The store was closed");
 	}
 
 	/** Runs a call on a lock, and evicts the lock afterwards if it is free. */

@@ -50,10 +50,11 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 
 	<T> CompletionStage<T> send(Function<RecordStore, CompletionStage<T>> request) {
 		CompletableFuture<T> answer = new CompletableFuture<>();
-		Runnable endOfLimit = this.timeline.after(this.timeout.toNanos(),
-				() -> answer.completeExceptionally(
-						new LockStoreException("The store did not answer within " + this.timeout.toMillis() + "ms",
-								new TimeoutException(), /* retryable= */ true)));
+		Runnable endOfLimit = this.timeline
+			.after(this.timeout.toNanos(),
+					() -> answer.completeExceptionally(LockStoreException.retryable(
+							"The store did not answer within " + this.timeout.toMillis() + "ms",
+							new TimeoutException())));
 		CommandDeadline deadline = new CommandDeadline() {
 
 			@Override

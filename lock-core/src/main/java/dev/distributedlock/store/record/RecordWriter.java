@@ -332,7 +332,7 @@ final class RecordWriter {
 
 		private void requireTime() {
 			if (nanos() - this.deadline > 0) {
-				throw new LockStoreException(describeTimeout(), null, /* retryable= */ true);
+				throw LockStoreException.retryable(describeTimeout());
 			}
 		}
 

@@ -195,10 +195,8 @@ final class SeenRecord {
 		}
 		catch (IllegalArgumentException | IndexOutOfBoundsException ex) {
 			// Without the cause, which may quote data that another client has stored.
-			throw new LockStoreException(
-					"The record of the lock does not have the format " + FORMAT
-							+ ": it was written by a later version of this library, or by another program",
-					null, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("The record of the lock does not have the format " + FORMAT
+					+ ": it was written by a later version of this library, or by another program");
 		}
 	}
 

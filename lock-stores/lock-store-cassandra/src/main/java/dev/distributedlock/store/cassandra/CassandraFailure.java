@@ -36,8 +36,7 @@ final class CassandraFailure {
 	}
 
 	static LockStoreException late(Duration timeout) {
-		return new LockStoreException("Cassandra was busy with other requests for " + timeout.toMillis() + "ms", null,
-				/* retryable= */ true);
+		return LockStoreException.retryable("Cassandra was busy with other requests for " + timeout.toMillis() + "ms");
 	}
 
 	static Problem problem(Throwable failure) {

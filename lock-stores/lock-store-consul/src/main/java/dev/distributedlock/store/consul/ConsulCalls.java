@@ -135,8 +135,7 @@ final class ConsulCalls {
 	private CompletableFuture<ConsulResponse> limited(Duration limit) {
 		CompletableFuture<ConsulResponse> answer = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),
-				() -> answer.completeExceptionally(new LockStoreException("Consul did not respond in time", null,
-						/* retryable= */ true)));
+				() -> answer.completeExceptionally(LockStoreException.retryable("Consul did not respond in time")));
 		CompletionStage<?> ignored = answer.whenComplete((done, failure) -> cancel.run());
 		return answer;
 	}
@@ -166,8 +165,8 @@ final class ConsulCalls {
 
 	private static LockStoreException failure(Throwable failure) {
 		Throwable cause = Futures.unwrap(failure);
-		return (cause instanceof LockStoreException known) ? known : new LockStoreException(
-				"Consul cannot be reached (" + cause + ')', cause, /* retryable= */ true);
+		return (cause instanceof LockStoreException known) ? known
+				: LockStoreException.retryable("Consul cannot be reached (" + cause + ')', cause);
 	}
 
 }

@@ -30,8 +30,7 @@ final class EtcdFailure {
 		}
 		EtcdException answered = find(cause);
 		if (answered == null) {
-			return new LockStoreException("etcd cannot be reached" + root(cause), cause,
-					/* retryable= */ true);
+			return LockStoreException.retryable("etcd cannot be reached" + root(cause), cause);
 		}
 		return new LockStoreException("etcd responded with " + answered.getErrorCode() + hint(answered), cause,
 				isRetryable(answered));

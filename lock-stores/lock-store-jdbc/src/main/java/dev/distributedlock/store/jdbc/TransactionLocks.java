@@ -301,9 +301,8 @@ public final class TransactionLocks {
 			case NO_TABLE -> ". Next step: create the table in this database, as docs/transactions.md shows";
 			default -> "";
 		};
-		return new LockStoreException(
-				"A lock could not be acquired in the transaction: " + failure.getMessage() + nextStep, failure,
-				/* retryable= */ false);
+		return LockStoreException.nonRetryable(
+				"A lock could not be acquired in the transaction: " + failure.getMessage() + nextStep, failure);
 	}
 
 	private long number(LockKey key) {

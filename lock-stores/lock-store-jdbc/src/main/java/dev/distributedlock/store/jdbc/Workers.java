@@ -321,8 +321,7 @@ final class Workers implements AutoCloseable {
 			CompletableFuture<T> answer) {
 
 		private void fail(String reason) {
-			this.answer.completeExceptionally(
-					new LockStoreException(reason, null, /* retryable= */ true));
+			this.answer.completeExceptionally(LockStoreException.retryable(reason));
 		}
 
 	}

@@ -104,16 +104,16 @@ final class EntryReader implements AutoCloseable {
 			long next = (snapshot != null) ? snapshot.position() + 1 : 0;
 			long beginning = beginnings.getOrDefault(partition, 0L);
 			if (beginning > next) {
-				throw new LockStoreException("The lock log begins at offset " + beginning + " of " + partition
+				throw LockStoreException.nonRetryable("The lock log begins at offset " + beginning + " of " + partition
 						+ ", but the newest snapshot ends before " + next + ": records in between were deleted. Stop "
 						+ "all instances, delete the log topic and the snapshot topic, and check that "
-						+ "retention.ms=-1", null, /* retryable= */ false);
+						+ "retention.ms=-1");
 			}
 			long end = ends.getOrDefault(partition, next);
 			if (end < next) {
-				throw new LockStoreException("The lock log ends at offset " + end + " of " + partition
+				throw LockStoreException.nonRetryable("The lock log ends at offset " + end + " of " + partition
 						+ ", but its newest snapshot is later: Kafka has lost records. Stop all instances, and delete "
-						+ "the log topic and the snapshot topic", null, /* retryable= */ false);
+						+ "the log topic and the snapshot topic");
 			}
 			follower(partition.partition()).restore((snapshot != null) ? snapshot.state() : null);
 			reading.seek(partition, next);
@@ -139,10 +139,8 @@ final class EntryReader implements AutoCloseable {
 
 	private void show(ConsumerRecord<byte[], byte[]> message) {
 		if (message.timestampType() != TimestampType.LOG_APPEND_TIME) {
-			throw new LockStoreException(
-					"A record of '" + message.topic() + "' has a producer timestamp: set "
-							+ "message.timestamp.type=LogAppendTime again, stop all instances, and delete the topic",
-					null, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("A record of '" + message.topic() + "' has a producer timestamp: set "
+					+ "message.timestamp.type=LogAppendTime again, stop all instances, and delete the topic");
 		}
 		byte[] value = (message.value() != null) ? message.value() : new byte[0];
 		follower(message.partition()).apply(message.offset(), message.leaderEpoch().orElse(0), message.timestamp(),
@@ -152,8 +150,7 @@ final class EntryReader implements AutoCloseable {
 	private static void checkSame(Uuid topic, CompletableFuture<Uuid> current) {
 		// A failed check is no evidence of a change.
 		if (!current.isCompletedExceptionally() && !topic.equals(current.join())) {
-			throw new LockStoreException("The topic of the lock log was deleted and recreated", null,
-					/* retryable= */ true);
+			throw LockStoreException.retryable("The topic of the lock log was deleted and recreated");
 		}
 	}
 

@@ -73,11 +73,9 @@ final class KafkaTopics implements AutoCloseable {
 		settings(snapshotTopic, configs.get(resource(snapshots)), snapshotConfig(), mistakes);
 		warnOnce(logTopic);
 		if (!mistakes.isEmpty()) {
-			throw new LockStoreException(
-					"Locks cannot be stored in Kafka with its current settings: " + String.join("; ", mistakes)
-							+ ". Change that with kafka-configs, or delete the topics and set "
-							+ "distributed-lock.kafka.create-topics=true",
-					null, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("Locks cannot be stored in Kafka with its current settings: "
+					+ String.join("; ", mistakes) + ". Change that with kafka-configs, or delete the topics and set "
+					+ "distributed-lock.kafka.create-topics=true");
 		}
 		return logTopic.topicId();
 	}
@@ -92,10 +90,10 @@ final class KafkaTopics implements AutoCloseable {
 				throw ex;
 			}
 			if (!this.options.createTopics()) {
-				throw new LockStoreException(
+				throw LockStoreException.nonRetryable(
 						"The topic '" + topic + "' does not exist. Create it with " + partitions + " partition(s) and "
 								+ new TreeMap<>(config) + ", or set distributed-lock.kafka.create-topics=true",
-						ex.getCause(), /* retryable= */ false);
+						ex.getCause());
 			}
 		}
 		NewTopic created = new NewTopic(topic, partitions, this.options.replicationFactor()).configs(config);

@@ -124,8 +124,8 @@ final class ApiServer {
 		String token = this.token.get().strip();
 		// The client would quote an invalid header in its exception.
 		if (!token.chars().allMatch((c) -> c > ' ' && c <= '~')) {
-			throw new LockStoreException("The bearer token must be one line of ASCII characters without spaces", null,
-					/* retryable= */ false);
+			throw LockStoreException
+				.nonRetryable("The bearer token must be one line of ASCII characters without spaces");
 		}
 		return (token.isEmpty() ? request : request.header("Authorization", "Bearer " + token)).build();
 	}
@@ -137,8 +137,7 @@ final class ApiServer {
 	}
 
 	private static LockStoreException failure(Throwable cause) {
-		return new LockStoreException("The Kubernetes API server cannot be reached (" + cause + ')', cause,
-				/* retryable= */ true);
+		return LockStoreException.retryable("The Kubernetes API server cannot be reached (" + cause + ')', cause);
 	}
 
 	/** The requests of one command. */
@@ -176,7 +175,7 @@ final class ApiServer {
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();
-				throw new LockStoreException("The store was closed", ex, /* retryable= */ true);
+				throw LockStoreException.retryable("The store was closed", ex);
 			}
 		}
 
@@ -187,9 +186,10 @@ final class ApiServer {
 		private void awaitThrottle() throws InterruptedException {
 			for (long pause = throttle().remainingNanos(); pause > 0; pause = throttle().remainingNanos()) {
 				if (pause >= remainingNanos() || ApiServer.this.closed.await(pause, TimeUnit.NANOSECONDS)) {
-					throw new LockStoreException("The Kubernetes API server is throttling requests, and has asked "
-							+ "for a pause (Retry-After) that ends in " + TimeUnit.NANOSECONDS.toMillis(pause) + "ms",
-							null, /* retryable= */ true);
+					throw LockStoreException
+						.retryable("The Kubernetes API server is throttling requests, and has asked "
+								+ "for a pause (Retry-After) that ends in " + TimeUnit.NANOSECONDS.toMillis(pause)
+								+ "ms");
 				}
 			}
 		}
@@ -218,9 +218,9 @@ final class ApiServer {
 		}
 
 		private LockStoreException timedOut() {
-			return new LockStoreException(
+			return LockStoreException.retryable(
 					"The Kubernetes API server did not respond within " + ApiServer.this.timeout.toMillis() + "ms",
-					new TimeoutException(), /* retryable= */ true);
+					new TimeoutException());
 		}
 
 		private long remainingNanos() {

@@ -64,8 +64,7 @@ final class KubernetesRecords implements RecordStore {
 	 */
 	private static Stored written(Json lease) {
 		if (!lease.text("metadata", "deletionTimestamp").isEmpty()) {
-			throw new LockStoreException("The lock's Lease was being deleted", null,
-					/* retryable= */ true);
+			throw LockStoreException.retryable("The lock's Lease was being deleted");
 		}
 		return Leases.stored(lease);
 	}
@@ -126,9 +125,8 @@ final class KubernetesRecords implements RecordStore {
 	private void requireVerbs(Call call) {
 		List<String> missing = VERBS.stream().filter((verb) -> isDenied(call, verb)).toList();
 		if (!missing.isEmpty()) {
-			throw new LockStoreException("The account lacks the verbs " + missing
-					+ " for leases.coordination.k8s.io in the namespace '" + this.leases.namespace() + "'", null,
-					/* retryable= */ false);
+			throw LockStoreException.nonRetryable("The account lacks the verbs " + missing
+					+ " for leases.coordination.k8s.io in the namespace '" + this.leases.namespace() + "'");
 		}
 	}
 

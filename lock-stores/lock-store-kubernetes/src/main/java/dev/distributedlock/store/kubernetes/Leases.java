@@ -133,10 +133,8 @@ record Leases(String namespace, String prefix) {
 		String version = lease.text("metadata", "resourceVersion");
 		String uid = lease.text("metadata", "uid");
 		if (!version.matches("[1-9]\\d{0,14}") || uid.isEmpty()) {
-			throw new LockStoreException(
-					"The Kubernetes API server returned no Lease with a uid and a "
-							+ "resourceVersion of up to 15 digits, from which fencing tokens are derived",
-					null, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("The Kubernetes API server returned no Lease with a uid and a "
+					+ "resourceVersion of up to 15 digits, from which fencing tokens are derived");
 		}
 		return new Stored(Long.parseLong(version), lease.text("metadata", "annotations", RECORD),
 				uid + ' ' + lease.text("metadata", "annotations", NAME));

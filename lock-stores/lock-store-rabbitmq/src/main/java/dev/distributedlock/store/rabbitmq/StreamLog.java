@@ -127,11 +127,9 @@ final class StreamLog implements ReplicatedLog {
 			follow(start, resumed != null);
 		}
 		catch (StreamDoesNotExistException ex) {
-			throw new LockStoreException(
-					"The stream '" + this.options.stream() + "' or '" + this.options.snapshotStream()
-							+ "' does not exist. Create both with " + SETTINGS
-							+ ", or set distributed-lock.rabbitmq.create-streams=true",
-					ex, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("The stream '" + this.options.stream() + "' or '"
+					+ this.options.snapshotStream() + "' does not exist. Create both with " + SETTINGS
+					+ ", or set distributed-lock.rabbitmq.create-streams=true", ex);
 		}
 		catch (InterruptedException ex) {
 			throw ex;
@@ -162,11 +160,9 @@ final class StreamLog implements ReplicatedLog {
 			if (ex.getCode() != Constants.RESPONSE_CODE_PRECONDITION_FAILED) {
 				throw ex;
 			}
-			throw new LockStoreException(
-					"The stream '" + stream + "' exists with settings other than " + SETTINGS
-							+ ". Delete it while no instance is running, or set "
-							+ "distributed-lock.rabbitmq.create-streams=false if it never deletes entries by age",
-					ex, /* retryable= */ false);
+			throw LockStoreException.nonRetryable("The stream '" + stream + "' exists with settings other than "
+					+ SETTINGS + ". Delete it while no instance is running, or set "
+					+ "distributed-lock.rabbitmq.create-streams=false if it never deletes entries by age", ex);
 		}
 	}
 
@@ -202,8 +198,7 @@ final class StreamLog implements ReplicatedLog {
 			Mark unexpected = current.unexpected();
 			this.last = (unexpected != null) ? null : current.last();
 			if (unexpected == null && !begun) {
-				throw new LockStoreException("The connection to RabbitMQ was lost", null,
-						/* retryable= */ true);
+				throw LockStoreException.retryable("The connection to RabbitMQ was lost");
 			}
 			if (unexpected != null && !resumed) {
 				if (!begun && start != null && unexpected.position() <= start.position()) {
@@ -229,17 +224,15 @@ final class StreamLog implements ReplicatedLog {
 				return;
 			}
 		}
-		throw new LockStoreException(
-				"The stream '" + this.options.stream()
-						+ "' returns no entries, not even those just written. The stream client's log may show why",
-				null, /* retryable= */ true);
+		throw LockStoreException.retryable("The stream '" + this.options.stream()
+				+ "' returns no entries, not even those just written. The stream client's log may show why");
 	}
 
 	private LockStoreException missing(Mark next) {
-		return new LockStoreException("Entries before offset " + next.position() + " of the stream '"
+		return LockStoreException.nonRetryable("Entries before offset " + next.position() + " of the stream '"
 				+ this.options.stream() + "' were deleted, and no snapshot covers them. Stop all instances, delete the "
 				+ "streams '" + this.options.stream() + "' and '" + this.options.snapshotStream()
-				+ "', and let the store create them", null, /* retryable= */ false);
+				+ "', and let the store create them");
 	}
 
 	private Follower follower() {

@@ -77,8 +77,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			sent.completeExceptionally(
-					new LockStoreException("The store was closed", ex, /* retryable= */ true));
+			sent.completeExceptionally(LockStoreException.retryable("The store was closed", ex));
 		}
 		// Also catches undeclared checked exceptions, for example from an AddressResolver
 		// written in Kotlin.
@@ -157,8 +156,7 @@ final class StreamPublisher implements EntrySender.Client<Outgoing> {
 				if (this.waits.incrementAndGet() >= MAX_WAITS) {
 					this.useless = true;
 				}
-				throw new LockStoreException("No leader was found for the stream", null,
-						/* retryable= */ true);
+				throw LockStoreException.retryable("No leader was found for the stream");
 			}
 		}
 

@@ -103,8 +103,7 @@ final class StreamSnapshots {
 				// When reading from the end, only this instance's marker counts, and it
 				// may not have been written.
 				if (read.get() == before || start.equals(OffsetSpecification.next())) {
-					throw new LockStoreException("The end of the stream '" + this.stream + "' was not reached", null,
-							/* retryable= */ true);
+					throw LockStoreException.retryable("The end of the stream '" + this.stream + "' was not reached");
 				}
 			}
 			return last[0];

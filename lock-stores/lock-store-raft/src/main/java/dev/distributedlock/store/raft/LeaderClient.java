@@ -75,8 +75,8 @@ final class LeaderClient implements AutoCloseable {
 		CompletableFuture<Object> taken = new CompletableFuture<>();
 		if (this.outstanding.incrementAndGet() > LIMIT) {
 			this.outstanding.decrementAndGet();
-			taken.completeExceptionally(new LockStoreException(LIMIT + " entries are waiting for the other instances",
-					null, /* retryable= */ true));
+			taken.completeExceptionally(
+					LockStoreException.retryable(LIMIT + " entries are waiting for the other instances"));
 			return taken;
 		}
 		RaftClient used = this.client;

@@ -182,9 +182,8 @@ final class LockReplica extends BaseStateMachine {
 	 * closed.
 	 */
 	void stop(String reason) {
-		this.follower.stop(new LockStoreException(
-				"The Raft peer of this instance has stopped: " + reason + ". Restart the instance", null,
-				/* retryable= */ false));
+		this.follower.stop(LockStoreException
+			.nonRetryable("The Raft peer of this instance has stopped: " + reason + ". Restart the instance"));
 	}
 
 	@Override

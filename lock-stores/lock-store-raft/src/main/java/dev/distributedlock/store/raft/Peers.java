@@ -74,10 +74,9 @@ record Peers(List<Peer> all, int voters) {
 		Peer own = get(id);
 		if (own.isElsewhere()) {
 			this.all.stream().filter(Peer::isHere).findFirst().ifPresent((here) -> {
-				throw new LockStoreException("This instance is configured as " + own + ", but that is the address of "
-						+ "another machine, and this one has the address of " + here + ". Set the id of this instance: "
-						+ "if two have the same one, a lock can be granted twice", null,
-						/* retryable= */ false);
+				throw LockStoreException.nonRetryable("This instance is configured as " + own
+						+ ", but that is the address of " + "another machine, and this one has the address of " + here
+						+ ". Set the id of this instance: " + "if two have the same one, a lock can be granted twice");
 			});
 		}
 	}
@@ -88,11 +87,10 @@ record Peers(List<Peer> all, int voters) {
 	 */
 	void requireLoopback() {
 		this.all.stream().filter((peer) -> !peer.isLoopback()).findFirst().ifPresent((other) -> {
-			throw new LockStoreException(
-					"The peer " + other + " is not on the loopback interface, on which this "
-							+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If only the "
-							+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses",
-					null, /* retryable= */ false);
+			throw LockStoreException
+				.nonRetryable("The peer " + other + " is not on the loopback interface, on which this "
+						+ "instance listens because its connections have no TLS. Set 'ssl-bundle'. If only the "
+						+ "instances can reach the port, 'bind-address' is enough, as in 0.0.0.0 for all addresses");
 		});
 	}
 

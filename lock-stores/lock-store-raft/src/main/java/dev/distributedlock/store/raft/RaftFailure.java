@@ -15,13 +15,11 @@ final class RaftFailure {
 	/** Returns the exception for an entry that was not confirmed. */
 	static LockStoreException of(RaftLockStoreOptions options, Throwable thrown) {
 		if (find(thrown, GroupMismatchException.class) != null) {
-			return new LockStoreException(
-					"This instance is configured for the peers " + options.group()
-							+ ", but another one has a different list. Configure the same list everywhere",
-					thrown, /* retryable= */ false);
+			return LockStoreException.nonRetryable("This instance is configured for the peers " + options.group()
+					+ ", but another one has a different list. Configure the same list everywhere", thrown);
 		}
-		return new LockStoreException("No majority of the instances accepted an entry in time (" + reason(thrown) + ')',
-				thrown, /* retryable= */ true);
+		return LockStoreException
+			.retryable("No majority of the instances accepted an entry in time (" + reason(thrown) + ')', thrown);
 	}
 
 	/** Returns the exception for a peer that did not start. */
@@ -29,10 +27,8 @@ final class RaftFailure {
 		if (thrown instanceof LockStoreException known) {
 			return known;
 		}
-		return new LockStoreException(
-				"The peer " + options.group().get(options.id()) + " did not start with its storage in "
-						+ options.storage() + ": " + reason(thrown),
-				thrown, /* retryable= */ false);
+		return LockStoreException.nonRetryable("The peer " + options.group().get(options.id())
+				+ " did not start with its storage in " + options.storage() + ": " + reason(thrown), thrown);
 	}
 
 	private static String reason(Throwable thrown) {

@@ -69,7 +69,7 @@ final class Storage {
 	}
 
 	private static LockStoreException refusal(String message) {
-		return new LockStoreException(message, null, /* retryable= */ false);
+		return LockStoreException.nonRetryable(message);
 	}
 
 	private static String oneLine(String text) {

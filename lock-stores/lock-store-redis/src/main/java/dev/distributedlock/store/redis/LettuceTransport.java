@@ -199,9 +199,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		ScanArgs step = new ScanArgs().match(pattern).limit(SEARCH_STEP);
 		if (this.searches.incrementAndGet() > MAX_SEARCHES) {
 			this.searches.decrementAndGet();
-			return CompletableFuture.failedStage(new LockStoreException(
-					MAX_SEARCHES + " other searches for locks in Redis are in progress: try again later", null,
-					/* retryable= */ true));
+			return CompletableFuture.failedStage(LockStoreException
+				.retryable(MAX_SEARCHES + " other searches for locks in Redis are in progress: try again later"));
 		}
 		CompletionStage<Set<String>> names = this.commands.get()
 			.thenCompose((connection) -> search(this.async.apply(connection), ScanCursor.INITIAL, step,

@@ -57,10 +57,9 @@ final class NameMapping {
 
 	private <T> T checked(Supplier<T> action) {
 		if (!isNeutralThread()) {
-			throw new LockStoreException(
-					"The NameMapper " + this.mapper.name() + " no longer maps '" + this.sample + "' to '"
-							+ this.expected + "'. Next step: give the store a RedissonClient with a constant mapping",
-					null, /* retryable= */ false);
+			throw LockStoreException
+				.nonRetryable("The NameMapper " + this.mapper.name() + " no longer maps '" + this.sample + "' to '"
+						+ this.expected + "'. Next step: give the store a RedissonClient with a constant mapping");
 		}
 		return action.get();
 	}

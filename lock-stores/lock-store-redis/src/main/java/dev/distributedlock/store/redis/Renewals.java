@@ -135,9 +135,8 @@ final class Renewals {
 
 		private void fail(@Nullable Throwable failure) {
 			Throwable cause = (failure != null) ? Futures.unwrap(failure) : null;
-			this.outcome
-				.completeExceptionally((cause != null) ? cause : new LockStoreException("Redis returned no result",
-						null, /* retryable= */ true));
+			this.outcome.completeExceptionally(
+					(cause != null) ? cause : LockStoreException.retryable("Redis returned no result"));
 		}
 
 	}

@@ -77,10 +77,9 @@ final class ReplicatedScripts {
 		return written.thenCompose((result) -> {
 			int synced = result.getSyncedSlaves();
 			return (synced >= this.replicas) ? reply
-					: CompletableFuture.failedStage(new LockStoreException(
-							"Redis could not " + call.script().action() + ": only " + synced + " of " + this.replicas
-									+ " replicas confirmed it in time",
-							null, /* retryable= */ true));
+					: CompletableFuture
+						.failedStage(LockStoreException.retryable("Redis could not " + call.script().action()
+								+ ": only " + synced + " of " + this.replicas + " replicas confirmed it in time"));
 		});
 	}
 

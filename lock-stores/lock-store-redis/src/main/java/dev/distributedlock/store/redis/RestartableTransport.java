@@ -156,8 +156,7 @@ final class RestartableTransport<C> implements RedisTransport {
 		}
 		catch (RuntimeException | Error ex) {
 			counted.answer()
-				.fail(new LockStoreException("Redis could not " + call.script().action() + ": no client", ex,
-						/* retryable= */ true));
+				.fail(LockStoreException.retryable("Redis could not " + call.script().action() + ": no client", ex));
 			return;
 		}
 		current.send(counted);

@@ -42,9 +42,8 @@ class RenewalsTests {
 			return CompletableFuture.completedStage(true);
 		}
 		return (((List<?>) arguments[1]).size() == 1) ? CompletableFuture.completedStage(List.of(1L))
-				: CompletableFuture.failedStage(new LockStoreException(
-						"Redis could not renew a lock: TRYAGAIN, slots of the cluster are being moved", null,
-						/* retryable= */ true));
+				: CompletableFuture.failedStage(LockStoreException
+					.retryable("Redis could not renew a lock: TRYAGAIN, slots of the cluster are being moved"));
 	}
 
 }

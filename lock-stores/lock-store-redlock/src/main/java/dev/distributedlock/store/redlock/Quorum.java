@@ -86,8 +86,7 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 	static <T> CompletionStage<T> failed(String reason, @Nullable Throwable cause) {
 		String message = (cause != null && cause.getMessage() != null) ? reason + " (" + cause.getMessage() + ')'
 				: reason;
-		return CompletableFuture
-			.failedStage(new LockStoreException(message, cause, /* retryable= */ true));
+		return CompletableFuture.failedStage(LockStoreException.retryable(message, cause));
 	}
 
 }

@@ -23,15 +23,12 @@ final class ZooKeeperFailure {
 	}
 
 	static LockStoreException notConnected(Exception cause) {
-		return new LockStoreException("ZooKeeper is not connected (" + cause.getMessage() + ')', cause,
-				/* retryable= */ true);
+		return LockStoreException.retryable("ZooKeeper is not connected (" + cause.getMessage() + ')', cause);
 	}
 
 	static LockStoreException tooManyToList(int locks) {
-		return new LockStoreException(
-				"ZooKeeper has " + locks + " lock nodes, too many to list. "
-						+ "Raise the system property jute.maxbuffer of this application",
-				null, /* retryable= */ false);
+		return LockStoreException.nonRetryable("ZooKeeper has " + locks + " lock nodes, too many to list. "
+				+ "Raise the system property jute.maxbuffer of this application");
 	}
 
 	private static boolean isRetryable(@Nullable Code code) {

@@ -123,7 +123,7 @@ final class ZooKeeperRoot {
 			if (noMembers && state.getMzxid() >>> Integer.SIZE == 0) {
 				String reason = "A server of " + servers + " is standalone, and would grant locks that another one has "
 						+ "granted. Configure all of them as an ensemble, or connect to one only";
-				throw new LockStoreException(reason, null, /* retryable= */ false);
+				throw LockStoreException.nonRetryable(reason);
 			}
 		});
 	}
@@ -136,7 +136,7 @@ final class ZooKeeperRoot {
 			if (read.stream().anyMatch(ZooKeeperRoot::isMasked)) {
 				String reason = "The client cannot read the ACL of '" + this.parent
 						+ "' and cannot create nodes with it: grant it ADMIN permission on that node";
-				throw new LockStoreException(reason, null, /* retryable= */ false);
+				throw LockStoreException.nonRetryable(reason);
 			}
 			this.acl = List.copyOf(read);
 			return read;

@@ -101,9 +101,8 @@ record ClusterAccess(KubernetesLockStoreProperties properties, Environment envir
 			return Files.readString(file);
 		}
 		catch (IOException ex) {
-			throw new LockStoreException(
-					"The token file " + description + " cannot be read (" + ex.getClass().getSimpleName() + ')', null,
-					/* retryable= */ true);
+			throw LockStoreException
+				.retryable("The token file " + description + " cannot be read (" + ex.getClass().getSimpleName() + ')');
 		}
 	}
 
