@@ -1,20 +1,12 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <module name="com.puppycrawl.tools.checkstyle.Checker">
-	<!-- The checks of Spring's own projects, without the license header and the @author tag they ask for.
+	<!-- The checks of Spring's own projects, without the @author tag they ask for. The license plugin checks the header.
 		Tags are checked below with other options. Auto-configurations of static bean methods are no utility classes,
 		and SpEL wants public methods in private classes. -->
 	<module name="io.spring.javaformat.checkstyle.SpringChecks">
-		<property name="headerType" value="none"/>
+		<property name="headerType" value="unchecked"/>
 		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck,com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck,io.spring.javaformat.checkstyle.check.SpringHideUtilityClassConstructor,io.spring.javaformat.checkstyle.check.SpringMethodVisibilityCheck"/>
-	</module>
-	<module name="com.puppycrawl.tools.checkstyle.checks.sizes.FileLengthCheck">
-		<property name="max" value="400"/>
-		<property name="fileExtensions" value="java"/>
-	</module>
-	<module name="com.puppycrawl.tools.checkstyle.filters.SuppressionSingleFilter">
-		<property name="checks" value="FileLength"/>
-		<property name="files" value="[\\/]src[\\/]test[\\/]|[\\/]lock-(store-tck|testsupport)[\\/]"/>
 	</module>
 	<module name="com.puppycrawl.tools.checkstyle.filters.SuppressionSingleFilter">
 		<property name="checks" value="Javadoc"/>

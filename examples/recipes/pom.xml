@@ -47,7 +47,7 @@
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-kotlin</artifactId>
 		</dependency>
-		<!-- Repeated requests get the first answer. Also brings the locks that live in a transaction. -->
+		<!-- Repeated requests get the first result. Also provides transaction-scoped locks. -->
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-idempotency</artifactId>
