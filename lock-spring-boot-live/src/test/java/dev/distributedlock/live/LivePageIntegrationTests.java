@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -53,7 +54,6 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 /**
  * Tests for the live page in a browser, which is controlled through its debugging port.
@@ -181,7 +181,7 @@ class LivePageIntegrationTests {
 			browser
 				.evaluate(new ClassPathResource("timelines.js", getClass()).getContentAsString(StandardCharsets.UTF_8));
 			browser.await("timeline('skewed')", "2 colors");
-			assertSoftly((softly) -> Map
+			SoftAssertions.assertSoftly((softly) -> Map
 				.of("dense", "in turn, 1 colors", "slow-release", "in turn, 1 colors", "skewed", "in turn, 2 colors",
 						"open", "in turn, 2 colors", "writers", "in turn, 1 colors", "permits", "stacked, 1 colors",
 						"lost", "in turn, 2 colors, hatched below the next holder", "unaware",

@@ -58,7 +58,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 
 	/**
 	 * Creates a resolver.
-	 * @param resolver Spring MVC's exception resolver
+	 * @param resolver the exception resolver of Spring MVC
 	 */
 	ServletLockExceptionResolver(LockExceptionHandler handler, NamedExceptions named, HandlerExceptionResolver resolver,
 			ObjectProvider<ErrorPages> pages) {
