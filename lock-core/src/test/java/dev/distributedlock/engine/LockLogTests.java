@@ -139,7 +139,7 @@ class LockLogTests {
 		assertThat(lease.isValid()).isTrue();
 		lease.close();
 		assertThat(output).containsOnlyOnce("The store 'faulty' is failing: no answer")
-			.containsOnlyOnce("lock 'orders' (key sha256/8a5f217d) failed, its lease is valid for another 19.698s")
+			.containsOnlyOnce("lock 'orders' (key sha256/8a5f217d) failed; its lease is valid for another 19.698s")
 			.containsOnlyOnce("The store 'faulty' works again after")
 			.containsOnlyOnce("Lock 'orders' (key sha256/8a5f217d) is renewed again");
 	}
