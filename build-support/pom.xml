@@ -34,7 +34,7 @@
 			<scope>test</scope>
 		</dependency>
 
-		<!-- Only for the order: each other module is built before one of these. -->
+		<!-- Only for the build order: every other module is built before one of these. -->
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-advice-tests</artifactId>

@@ -9,7 +9,7 @@
 	<artifactId>lock-integration-tests</artifactId>
 	<packaging>pom</packaging>
 	<name>Distributed Lock: integration tests</name>
-	<description>Tests of several modules together, which no module of the library waits for; never published</description>
+	<description>Cross-module integration tests that no library module depends on; never published</description>
 
 	<!-- Several modules, because auto-configuration depends on the class path. -->
 	<modules>

@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-kotlin</artifactId>
 	<name>Distributed Lock for Spring Boot: Kotlin</name>
-	<description>Locks by hand in Kotlin, with and without coroutines</description>
+	<description>Programmatic locking for Kotlin, with and without coroutines</description>
 
 	<properties>
 		<module.name>dev.distributedlock.kotlin</module.name>
@@ -93,8 +93,8 @@
 					</execution>
 				</executions>
 			</plugin>
-			<!-- The tool for the documentation of Kotlin, Dokka, would be the largest plugin of the build, for two functions whose
-				documentation IDEs show from the sources. Maven Central asks for a jar nevertheless. -->
+			<!-- Dokka, Kotlin's documentation tool, would be the largest plugin of the build, for two functions whose
+				documentation IDEs show from the sources. Maven Central still requires a jar. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-javadoc-plugin</artifactId>

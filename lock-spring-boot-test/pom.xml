@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-spring-boot-test</artifactId>
 	<name>Distributed Lock for Spring Boot: test kit</name>
-	<description>Locks for tests of applications: a store in memory with faults and a clock, assertions, races</description>
+	<description>Test support for applications: an in-memory store with fault injection and a test clock, assertions and race helpers</description>
 
 	<properties>
 		<module.name>dev.distributedlock.test</module.name>
@@ -20,7 +20,7 @@
 			<artifactId>lock-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
-			<!-- Provided: with Gradle, our version would replace an older one of the application. -->
+			<!-- Provided: with Gradle, our version would override the application's older one. -->
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-autoconfigure</artifactId>
 			<scope>provided</scope>

@@ -28,12 +28,12 @@
 			<scope>provided</scope>
 		</dependency>
 		<dependency>
-			<!-- Annotations of Actuator's types, which the compiler must find. -->
+			<!-- The compiler needs the annotations used on Actuator's types. -->
 			<groupId>com.fasterxml.jackson.core</groupId>
 			<artifactId>jackson-annotations</artifactId>
 			<scope>provided</scope>
 		</dependency>
-		<!-- optional: what an application may lack -->
+		<!-- Optional dependencies -->
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-redis</artifactId>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An application like that of a user: built from the installed artifacts, not as a module of the library. See README.md. -->
+<!-- A typical user application: built from the installed artifacts, not as a module of the library. See README.md. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 	<parent>
@@ -42,7 +42,7 @@
 			<groupId>org.jetbrains.kotlin</groupId>
 			<artifactId>kotlin-reflect</artifactId>
 		</dependency>
-		<!-- Locks by hand in Kotlin. -->
+		<!-- Programmatic locking in Kotlin. -->
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-kotlin</artifactId>

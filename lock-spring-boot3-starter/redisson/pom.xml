@@ -12,7 +12,7 @@
 	<artifactId>lock-spring-boot3-redisson</artifactId>
 	<packaging>pom</packaging>
 	<name>Distributed Lock for Spring Boot 3: Redisson</name>
-	<description>The store on Redis with Redisson 3; a part of the starter for Spring Boot 3.5</description>
+	<description>Redis lock store with Redisson 3; part of the Spring Boot 3.5 starter</description>
 
 	<properties>
 		<redisson.version>${redisson3.version}</redisson.version>

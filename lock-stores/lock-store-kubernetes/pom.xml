@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-store-kubernetes</artifactId>
 	<name>Distributed Lock: Kubernetes</name>
-	<description>The store on Kubernetes Leases, through the HTTP client of the JDK</description>
+	<description>Kubernetes Lease lock store, using the JDK HTTP client</description>
 
 	<properties>
 		<module.name>dev.distributedlock.store.kubernetes</module.name>

@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-store-rabbitmq</artifactId>
 	<name>Distributed Lock: RabbitMQ</name>
-	<description>The store on RabbitMQ: a stream in which all instances find the same decisions</description>
+	<description>RabbitMQ lock store, using a stream as a shared log</description>
 
 	<properties>
 		<module.name>dev.distributedlock.store.rabbitmq</module.name>

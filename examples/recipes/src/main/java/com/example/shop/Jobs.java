@@ -5,7 +5,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
- * Runs scheduled methods, except in tests, which call them themselves.
+ * Enables scheduling, except in tests, which call the methods directly.
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnBooleanProperty(name = "shop.jobs", matchIfMissing = true)

@@ -1,7 +1,7 @@
 package com.example.shop;
 
 /**
- * What goes on inside of a locked method. Tests put in what they like.
+ * The body of a locked method. Tests supply their own.
  */
 @FunctionalInterface
 public interface Work {

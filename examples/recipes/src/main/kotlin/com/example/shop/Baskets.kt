@@ -10,14 +10,14 @@ import org.springframework.stereotype.Service
 @Service
 class Baskets(private val locks: LockRegistry) {
 
-	/** By annotation: the lock is held until the coroutine has ended. */
+	/** Declarative: the lock is held until the coroutine completes. */
 	@DistributedLock(name = "baskets", key = "#id", waitTime = "2s")
 	suspend fun checkOut(id: Long): String {
 		delay(10)
 		return "order of $id"
 	}
 
-	/** By hand: around a part of a function. */
+	/** Programmatic: locks only part of a function. */
 	suspend fun pack(id: Long): String {
 		val label = "label of $id"
 		return locks.withLock(LockRequest.of("baskets", id)) { lease ->

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Code of the documentation is that of this application, so that it compiles and is tested.
+ * The documentation quotes this application, so its code is compiled and tested.
  * A page names the file before the block: {@code <!-- code: java/com/example/shop/Order.java -->}.
  * The package is left out, unless it says {@code file} instead of {@code code}.
  * With {@code Order.java#pay}, only the lines between {@code // tag::pay[]} and {@code // end::pay[]} are shown.

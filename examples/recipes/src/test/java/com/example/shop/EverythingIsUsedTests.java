@@ -24,7 +24,7 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What the library offers and no application uses has not been seen working.
+ * Checks that this application exercises the library's features end to end.
  */
 class EverythingIsUsedTests {
 
@@ -78,7 +78,7 @@ class EverythingIsUsedTests {
 			.flatMap((type) -> Stream.concat(Stream.of(type), Arrays.stream(type.getDeclaredMethods())));
 	}
 
-	/** The classes of a package, and of those below it, that are no tests. */
+	/** The non-test classes in a package and its subpackages. */
 	private static List<Class<?>> classes(String name) throws IOException {
 		Resource[] resources = new PathMatchingResourcePatternResolver()
 			.getResources("classpath*:" + ClassUtils.convertClassNameToResourcePath(name) + "/**/*.class");

@@ -41,7 +41,7 @@ class LedgerTests {
 		assertThat(this.ledger.remind()).isFalse();
 		this.locks.advance(Duration.ofMinutes(2));
 		assertThat(this.ledger.remind()).isTrue();
-		// Other tests of the context remind, too.
+		// Other tests that share the context also send reminders.
 		this.locks.advance(Duration.ofHours(2));
 	}
 

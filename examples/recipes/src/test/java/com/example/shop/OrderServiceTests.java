@@ -45,7 +45,7 @@ class OrderServiceTests {
 
 	@Test
 	void differentOrdersArePaidSideBySide() {
-		// Longer than one of them may come late on a busy machine.
+		// Longer than any of them can be delayed on a busy machine.
 		LockRace.on(this.orders)
 			.lingering(Duration.ofSeconds(2))
 			.run(4, (orders, caller) -> orders.pay(new Order("order-" + caller, 100)))

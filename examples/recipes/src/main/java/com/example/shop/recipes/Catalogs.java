@@ -18,7 +18,7 @@ public class Catalogs {
 		this.shared = shared;
 	}
 
-	/** Readers run together, and never see new names with old prices. */
+	/** Readers run concurrently and never see new names with old prices. */
 	@DistributedLock(mode = LockMode.SHARED, name = "catalogs", key = "#catalog")
 	public String read(long catalog) throws IOException {
 		return Files.readString(this.shared.resolve(catalog + ".names"))

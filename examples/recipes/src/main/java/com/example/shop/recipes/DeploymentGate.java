@@ -18,7 +18,7 @@ public class DeploymentGate {
 		this.locks = locks;
 	}
 
-	/** Runs a command, such as a deployment, while no other pipeline does so for the environment. */
+	/** Runs a command, such as a deployment, in one pipeline at a time per environment. */
 	public int run(String environment, String... command) throws IOException, InterruptedException {
 		LockRequest gate = LockRequest.of("deployments", environment).waitTime(Duration.ofMinutes(30));
 		try (LockLease lease = this.locks.acquire(gate)) {

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Service;
 @Service
 public class Exports {
 
-	/** Three at a time, on all instances together. */
+	/** At most three at a time, across all instances. */
 	@DistributedLock(name = "exports", permits = 3, waitTime = "1m")
 	public String export(String report) {
 		return report + ".csv";

@@ -21,7 +21,7 @@ public class Invoices {
 		this.locks = locks;
 	}
 
-	/** Numbers without gaps. Only taking the number is locked, not the slow part. */
+	/** Gapless numbering. The lock covers only the number, not the slow part. */
 	public String write(long customer) {
 		String text = render(customer);
 		long number = this.locks.execute(LockRequest.of("invoice-numbers", customer), (lease) -> next(customer));

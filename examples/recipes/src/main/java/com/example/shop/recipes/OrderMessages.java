@@ -37,7 +37,7 @@ class Deliveries {
 
 	@Transactional
 	public void deliverOnce(long order, String address) {
-		// The order is the primary key of the table.
+		// The order ID is the table's primary key.
 		if (this.jdbc.sql("select 1 from delivery where order_id = ?").param(order).query().listOfRows().isEmpty()) {
 			this.jdbc.sql("insert into delivery (order_id, address) values (?, ?)").params(order, address).update();
 		}

@@ -17,14 +17,14 @@ public class Quotas {
 		this.rates = rates;
 	}
 
-	/** A quota needs no lock: the statement compares and counts in one step. */
+	/** A quota needs no lock: the statement checks and updates atomically. */
 	public boolean use(String customer) {
 		return this.jdbc.sql("update quota set used = used + 1 where customer = ? and used < allowed")
 			.param(customer)
 			.update() == 1;
 	}
 
-	/** A rate over all instances: no more than three calls are let through within a second. */
+	/** A rate limit across all instances: at most three calls per second. */
 	@DistributedLock(name = "rate-source", permits = 3, holdAtLeast = "1s", waitTime = "10s")
 	public double rate(String currency) {
 		return this.rates.ask(currency);

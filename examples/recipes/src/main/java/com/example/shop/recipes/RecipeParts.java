@@ -4,7 +4,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * What the recipes talk to.
+ * Collaborators of the recipes.
  */
 @Configuration(proxyBeanMethods = false)
 class RecipeParts {

@@ -17,7 +17,7 @@ public class Registrations {
 		this.jdbc = jdbc;
 	}
 
-	/** Returns the number of the new member, for the same form always the same. */
+	/** Returns the new member's number. Resubmitting the form returns the same number. */
 	@Transactional
 	@Idempotent(name = "registrations", key = "#form")
 	public long register(UUID form, String email) {

@@ -18,7 +18,7 @@ public class Reindexing {
 		this.step = step;
 	}
 
-	/** Goes on where the last run ended, whichever instance that was. */
+	/** Resumes where the last run stopped, even if it ran on another instance. */
 	@DistributedLock(waitTime = "0", whenBusy = WhenBusy.SKIP, name = "reindexing")
 	public boolean run() {
 		while (this.step.next()) {

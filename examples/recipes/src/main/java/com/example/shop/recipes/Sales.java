@@ -39,7 +39,7 @@ class Stock {
 
 	@Transactional
 	public int take(long product) {
-		// From here on no earlier holder of the lock can write.
+		// From here on, previous lock holders can no longer write.
 		this.guard.check();
 		int left = this.jdbc.sql("select stock from product where id = ?").param(product).query(Integer.class).single() - 1;
 		if (left < 0) {

@@ -8,7 +8,7 @@ import reactor.core.publisher.Mono;
 import org.springframework.stereotype.Component;
 
 /**
- * Stands for a reactive repository or another service.
+ * Stands in for a reactive repository or another service.
  */
 @Component
 public class SeatPlan {

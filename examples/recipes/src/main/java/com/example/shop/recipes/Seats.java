@@ -14,7 +14,7 @@ public class Seats {
 		this.plan = plan;
 	}
 
-	/** Taken when somebody subscribes, held until the booking is complete; no thread waits. */
+	/** Acquired on subscription and held until the booking completes; no thread blocks. */
 	@DistributedLock(name = "seats", key = "#seat", waitTime = "1s")
 	public Mono<String> book(long seat, String guest) {
 		return this.plan.guest(seat)

@@ -18,7 +18,7 @@ public class WithoutLock {
 		this.jdbc.sql("update product set likes = likes + 1 where sku = ?").param(sku).update();
 	}
 
-	/** One of something: a unique key refuses the second one. */
+	/** Uniqueness: a unique key rejects the duplicate. */
 	public boolean subscribe(String email) {
 		try {
 			return this.jdbc.sql("insert into registration (email) values (?)").param(email).update() == 1;
@@ -28,7 +28,7 @@ public class WithoutLock {
 		}
 	}
 
-	/** A change of state: only one of two callers finds the old one. */
+	/** A state transition: only one of two callers sees the old state. */
 	public boolean ship(long order) {
 		return this.jdbc.sql("update delivery set shipped = true where order_id = ? and shipped = false")
 			.param(order)

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * What the recipes of the documentation promise.
+ * Verifies the behavior that the recipes describe.
  */
 @SpringBootTest
 @AutoConfigureTestLocks
@@ -58,7 +58,7 @@ class RecipesTests {
 		long number = registrations.register(form, "a@example.org");
 		assertThat(registrations.register(form, "a@example.org")).isEqualTo(number);
 		assertThat(registrations.register(UUID.randomUUID(), "b@example.org")).isNotEqualTo(number);
-		// A new form with an old address: the unique key refuses it.
+		// A new form with an existing address: the unique key rejects it.
 		assertThatExceptionOfType(DuplicateKeyException.class)
 			.isThrownBy(() -> registrations.register(UUID.randomUUID(), "a@example.org"));
 	}
@@ -111,7 +111,7 @@ class RecipesTests {
 		for (int i = 0; i < 4; i++) {
 			assertThat(quotas.rate("EUR")).isPositive();
 		}
-		// The fourth has waited for the rest of the second, which the clock of the locks has skipped.
+		// The fourth call waited out the second, which the lock clock skipped.
 		Duration waited = this.locks.uses()
 			.stream()
 			.filter((use) -> use.key().equals(LockKey.of("rate-source")))
