@@ -14,7 +14,7 @@ s#jetty-ee11#jetty-ee10#
 <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>\
 <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>#
 
-# What Spring Framework 6 lacks. The tests that use it are tagged boot4.
+# Features that Spring Framework 6 lacks. The tests that use them are tagged boot4.
 /\b(Proxyable|ProxyType)\b/d
 /[cC]ontext([(][)])?[.](pause|restart)[(][)];/d
 

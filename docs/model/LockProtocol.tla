@@ -3,16 +3,16 @@
 (* The protocol by which threads of several JVMs share one lock: acquire,  *)
 (* enlist, grant, claim, renew, pass, exchange, release, expiry; with      *)
 (* messages that are late or lost, pauses, crashes and callers who give up *)
-(* at any moment.  README.md beside this file says how to read and run it, *)
-(* what it leaves out and what it does not prove.                          *)
+(* at any moment.  README.md next to this file explains how to read and    *)
+(* run it, what it leaves out and what it does not prove.                  *)
 (*                                                                         *)
 (* Time is counted down, so that no state holds an absolute time: 'ttl' is *)
 (* what is left of a lease in the store, 'left' what is left of a validity *)
 (* in a JVM.  A validity starts to count when the command is *sent*.       *)
 (*                                                                         *)
-(* An acquisition is one caller's way to the lock; its number is its owner *)
-(* id and is used once.  Acquisitions of a JVM join its line in the order  *)
-(* of their numbers, which loses nothing, as they are all alike.           *)
+(* An acquisition is one caller's request for the lock; its number is its  *)
+(* owner id and is used once.  Acquisitions of a JVM join its line in the  *)
+(* order of their numbers, which loses nothing, as they are all alike.     *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences, FiniteSets
 
@@ -20,33 +20,33 @@ CONSTANTS
     Lines,      \* how many acquisitions each JVM makes, a sequence
     Lease,      \* the full lease, in ticks
     Claim,      \* the short lease of a pushed grant, at most Lease
-    Margin,     \* by how much a JVM stops believing earlier; 0 is a planted bug
+    Margin,     \* how much earlier a JVM treats a lease as expired; 0 is a planted bug
     Range,      \* tokens per grant
     MaxPasses,  \* local hand-overs per grant
     MaxFaults,  \* how many faults happen at most
     Crashes,    \* whether JVMs crash
-    Quick,      \* whether commands reach the store in no time, and only answers take some
+    Quick,      \* whether commands reach the store instantly, and only responses are delayed
     Renews,     \* whether holds are renewed
     Writes,     \* whether sections write to a resource that checks tokens
     Bugs        \* planted bugs, a set of strings
 
 VARIABLES
     store,      \* lock, queue, last token; one atomic script changes it
-    pushes,     \* pushed grants under way
-    late,       \* acquire commands whose sender gave up on them, still under way
+    pushes,     \* pushed grants in flight
+    late,       \* acquire commands whose sender gave up on them, still in flight
     phase,      \* of each acquisition: new, line, handed, held, lost, done
-    ask,        \* its attempt under way: none, sent, granted, denied
+    ask,        \* its attempt in flight: none, sent, granted, denied
     due,        \* whether an attempt is due without the poll (kept only if there is no poll)
     asked,      \* whether it has ever asked
     proof,      \* the last denial: when it was asked, and the token of the holder
     hold,       \* of each JVM: the grant which its first in line uses
     kept,       \* rest of a lost token range (a planted bug)
-    renewal,    \* of each JVM: the renewal under way
+    renewal,    \* of each JVM: the renewal in flight
     duty,       \* owners to be released in the background
     up,         \* JVMs that have not crashed
     faults,     \* faults that may still happen
     excused,    \* owners with a command that came after its sender gave up on it
-    history     \* what the properties need to know of the past
+    history     \* what the properties need to know about the past
 
 vars == <<store, pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up,
           faults, excused, history>>
@@ -85,7 +85,7 @@ NoRenewal == [st |-> "none", s |-> 0, left |-> 0]
 Init ==
     /\ store = [lock |-> Free, queue |-> <<>>, counter |-> 0]
     /\ pushes = {} /\ late = {}
-    \* The first of each line stands there: as long as it has not asked, nobody can tell.
+    \* The head of each line starts out there: until it sends a request, this is unobservable.
     /\ phase = [a \in Acqs |-> IF a = Min(Members[Home[a]]) THEN "line" ELSE "new"]
     /\ ask = [a \in Acqs |-> NoAsk]
     /\ due = [a \in Acqs |-> TRUE]
@@ -119,7 +119,7 @@ World == [lock |-> store.lock, queue |-> store.queue, counter |-> store.counter,
           pushes |-> pushes, arrived |-> history.arrived, fifo |-> history.fifo]
 
 (* A pushed grant that cannot matter any more, since nobody wants it and the store *)
-(* has moved on, is forgotten at once, to have fewer states.                       *)
+(* has moved on, is forgotten at once, to reduce the state space.                  *)
 Become(w) ==
     /\ store' = [lock |-> w.lock, queue |-> w.queue, counter |-> w.counter]
     /\ pushes' = {m \in w.pushes : phase[m.s] = "line" \/ w.lock.s = m.s}
@@ -134,8 +134,8 @@ Grant(w, a, ttl) ==
 
 Push(w, a) == [w EXCEPT !.pushes = @ \cup {[s |-> a, tok |-> w.lock.tok]}]
 
-(* The head is granted the lock and told so; one that nobody can be told for *)
-(* may be passed over, if the store knows.                                   *)
+(* The head is granted the lock and notified; a head that cannot be notified may be *)
+(* skipped if the store detects this.                                               *)
 GrantHead(w) ==
     IF w.lock.s # 0 \/ w.queue = <<>> THEN {w}
     ELSE LET Gone(i) == Home[w.queue[i]] \notin up
@@ -175,17 +175,17 @@ Join(a) ==
     /\ UNCHANGED <<store, pushes, late, ask, due, asked, proof, hold, kept, renewal, duty, up, faults,
                    excused, history>>
 
-(* Of an attempt that is under way when its acquisition needs it no more, only *)
-(* what it may do to the store counts: forget the rest, to have fewer states.  *)
+(* Of an attempt that is in flight when its acquisition no longer needs it, only what *)
+(* it may do to the store counts: forget the rest, to reduce the state space.         *)
 Idle(q) == [q EXCEPT !.left = 0, !.tok = 0]
 
-(* Who is not in use may be released, as soon as an answer says that the store *)
-(* knows of it.                                                                *)
+(* An unused owner may be released as soon as a response shows that the store knows *)
+(* about it.                                                                        *)
 Undone(a) == IF Home[a] \notin up \/ hold[Home[a]].s = a \/ First(Home[a]) = a THEN {} ELSE {a}
 
 Send(a, prev) == [st |-> "sent", left |-> Lease - Margin, prev |-> prev, tok |-> 0]
 
-(* At first at once, then as a poll: whenever it likes. *)
+(* The first attempt is immediate; later ones are polls at arbitrary times. *)
 Attempt(a) ==
     /\ IsFirst(a) /\ phase[a] = "line" /\ ask[a].st = "none"
     /\ Bug("no-poll") => due[a]
@@ -207,7 +207,7 @@ Arrive(a) ==
         /\ duty' = IF ask[a].prev # 0 /\ store.lock.s # ask[a].prev THEN duty \cup Undone(ask[a].prev) ELSE duty
     /\ UNCHANGED <<late, phase, due, asked, proof, hold, kept, renewal, up, faults, excused>>
 
-(* Take a grant into use; what was kept of an old range is a planted bug. *)
+(* Start using a grant; what was kept of an old range is a planted bug. *)
 Use(a, tok, left) ==
     LET j == Home[a]
         old == kept[j].tok # 0
@@ -245,7 +245,7 @@ AnswerDenied(a) ==
     /\ UNCHANGED <<store, pushes, late, phase, due, asked, hold, kept, renewal, up, faults,
                    excused, history>>
 
-(* No answer in time: the command or the answer is lost, or the command comes later. *)
+(* Timeout: the command or the response is lost, or the command arrives late. *)
 Fail(a) ==
     /\ faults > 0 /\ ask[a].st # "none"
     /\ faults' = faults - 1
@@ -284,7 +284,7 @@ PushArrives(m) ==
                /\ UNCHANGED <<phase, ask, asked, hold, kept, proof, due>>
        /\ UNCHANGED <<store, late, renewal, up, faults, excused, history>>
 
-(* The caller's thread runs at last, and looks whether the grant is still valid. *)
+(* The caller's thread finally runs and checks whether the grant is still valid. *)
 Wake(a) ==
     LET h == hold[Home[a]]
     IN /\ phase[a] = "handed"
@@ -295,7 +295,7 @@ Wake(a) ==
        /\ UNCHANGED <<store, pushes, late, ask, due, asked, proof, hold, kept, renewal, duty, up,
                       faults, excused>>
 
-(* The answer to a renewal of a hold that is over counts for nothing. *)
+(* The response to a renewal is ignored if the hold has ended. *)
 Forgotten(r) == IF r.st = "sent" THEN [r EXCEPT !.left = 0] ELSE NoRenewal
 
 (* A hold is over before its section has begun: start again; after that: it is lost. *)
@@ -357,14 +357,14 @@ Close(a) ==
        /\ renewal' = [renewal EXCEPT ![j] = Forgotten(@)]
        /\ UNCHANGED <<store, pushes, late, due, asked, proof, kept, up, faults, excused, history>>
 
-(* A RELEASE in the background, repeated until answered. *)
+(* A RELEASE in the background, retried until acknowledged. *)
 ReleaseArrives(s, answered) ==
     /\ s \in duty
     /\ \E w \in Release(World, s) : Become(w) /\ Changed(w)
     /\ duty' = IF answered THEN duty \ {s} ELSE duty
     /\ UNCHANGED <<late, phase, ask, due, asked, proof, hold, kept, renewal, up, faults, excused>>
 
-(* Time-out, interrupt, cancel, shutdown; impossible once a grant was faster. *)
+(* Timeout, interrupt, cancel, shutdown; impossible once a grant was faster. *)
 GiveUp(a) ==
     /\ phase[a] = "line" \/ (Bug("successor-cancelled") /\ phase[a] = "handed")
     /\ phase' = [phase EXCEPT ![a] = "done"]
@@ -458,8 +458,8 @@ QueueForgotten ==
     /\ history' = [history EXCEPT !.arrived = <<>>]
     /\ UNCHANGED <<pushes, late, phase, ask, due, asked, proof, hold, kept, renewal, duty, up, excused>>
 
-(* The resource takes a write unless it has seen a larger token.  A section whose *)
-(* hold is lost goes on writing until it notices.                                *)
+(* The resource accepts a write unless it has seen a larger token.  A section whose *)
+(* hold is lost keeps writing until it notices.                                     *)
 Write(a) ==
     LET tok == hold[Home[a]].tok
     IN /\ Writes /\ phase[a] = "held"
@@ -486,8 +486,8 @@ Next ==
           \/ \E m \in pushes : PushArrives(m)
           \/ Tick \/ ExpireEarly \/ QueueForgotten
 
-(* Everything that can go on goes on, but no fault has to happen and no message   *)
-(* but an answer has to arrive.  Strong fairness: answers are not too late forever. *)
+(* Enabled steps eventually happen, but faults need not, and only responses         *)
+(* must arrive.  Strong fairness: responses do not keep timing out forever.         *)
 Fairness ==
     /\ \A a \in Acqs : /\ WF_vars(\/ Attempt(a) \/ Arrive(a) \/ AnswerGranted(a) \/ AnswerDenied(a)
                                   \/ Pass(a) \/ Exchange(a) \/ Close(a))
@@ -502,12 +502,13 @@ FairSpec == Spec /\ Fairness
 -----------------------------------------------------------------------------
 (* The properties. *)
 
-(* At no time do two acquisitions both have reason to believe that they hold. *)
+(* At no time do two acquisitions both have reason to believe that they hold the *)
+(* lock.                                                                         *)
 MutualExclusion ==
     /\ Cardinality({j \in Jvms : Valid(j)}) <= 1
     /\ \A j \in Jvms : Cardinality({a \in Members[j] : Using(a)}) <= 1
 
-(* Who believes that it holds is the one for whom the store keeps the lock. *)
+(* An acquisition that believes it holds the lock is the owner in the store. *)
 ValidIsGranted ==
     \A j \in Jvms : Valid(j) => /\ store.lock.s = hold[j].s
                                 /\ hold[j].tok >= store.lock.tok
@@ -516,14 +517,14 @@ ValidIsGranted ==
 (* Sections begin in the order of their tokens, and no two share one. *)
 TokensIncrease == history.ordered
 
-(* The resource never takes an older token after a newer one, ... *)
+(* The resource never accepts an older token after a newer one, ... *)
 FencedOrder == history.fenced
-(* ... and never refuses the one who holds. *)
+(* ... and never rejects the current holder. *)
 HolderIsAccepted == \A j \in Jvms : Valid(j) => hold[j].tok >= history.seen
 
-(* What the store keeps for nobody ends soon, or somebody is about to release it.  *)
-(* Excused is what a crash left, or a command that came after it was given up and  *)
-(* whose answer nobody hears: that ends with its lease, and nobody renews it.      *)
+(* An orphaned lock expires soon or is about to be released. The exceptions are locks *)
+(* left by a crash or by a late, abandoned command: they are not renewed and expire   *)
+(* with their lease.                                                                  *)
 OrphanEndsSoon ==
     LET s == store.lock.s
     IN s # 0 /\ ~Live(s) => \/ store.lock.ttl <= Claim
@@ -533,7 +534,7 @@ OrphanEndsSoon ==
                             \/ Home[s] \notin up
                             \/ s \in excused
 
-(* Nor does anybody stand in the queue whom nobody is about to take out of it.     *)
+(* Likewise, an orphaned queue entry is about to be removed. *)
 NobodyQueuesForNobody ==
     \A i \in 1..Len(store.queue) :
         LET s == store.queue[i]
@@ -543,7 +544,7 @@ NobodyQueuesForNobody ==
                        \/ Home[s] \notin up
                        \/ s \in excused
 
-(* A hold belongs to somebody, so that nothing is renewed for nobody. *)
+(* Every hold belongs to an acquisition, so no orphaned lock is renewed. *)
 NothingHeldForNobody == \A j \in Jvms : hold[j].s # 0 => \E a \in Members[j] : Using(a)
 
 (* A release in the background never hits an owner that is used or will be used. *)
@@ -554,6 +555,6 @@ Fifo == history.fifo
 
 (* Nobody waits forever. *)
 NobodyIsStranded == \A a \in Acqs : (phase[a] = "line") ~> (phase[a] # "line")
-(* Nor does anything stay in the store when all is over. *)
+(* Nothing remains in the store at the end. *)
 LockIsFreeInTheEnd == []<>(store.lock = Free)
 =============================================================================

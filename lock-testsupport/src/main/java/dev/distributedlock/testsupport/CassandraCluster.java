@@ -68,7 +68,7 @@ public final class CassandraCluster implements AutoCloseable {
 			%s
 			""";
 
-	/** For tests without faults, on a machine that may stand still for seconds. */
+	/** For tests without faults, on a machine that may stall for seconds. */
 	private static final String PATIENT = """
 			commitlog_sync: periodic
 			commitlog_sync_period: 1000ms
@@ -91,8 +91,7 @@ public final class CassandraCluster implements AutoCloseable {
 	private final List<GuardedProcess> members = new ArrayList<>();
 
 	/**
-	 * Starts servers that keep all confirmed writes after a crash, and waits until they
-	 * answer.
+	 * Starts servers that keep all confirmed writes after a crash, and waits until they respond.
 	 * @param size the number of servers
 	 * @param settings additional lines for {@code cassandra.yaml}
 	 */
@@ -102,7 +101,7 @@ public final class CassandraCluster implements AutoCloseable {
 
 	/**
 	 * Starts servers.
-	 * @param durable whether they write to disk before they answer, which is needed for
+	 * @param durable whether they write to disk before they respond, which is needed for
 	 * servers that are killed; writing later is faster
 	 */
 	CassandraCluster(boolean durable, int size, String... settings) {
@@ -149,12 +148,12 @@ public final class CassandraCluster implements AutoCloseable {
 		return String.join("\n", all);
 	}
 
-	/** Waits until all servers answer. */
+	/** Waits until all servers respond. */
 	public void awaitAll() {
 		this.urls.forEach(CassandraCluster::awaitAnswer);
 	}
 
-	/** Waits for the answer to a protocol request that needs no login. */
+	/** Waits for the response to a protocol request that needs no login. */
 	static void awaitAnswer(String address) {
 		Awaitility.await("Cassandra answers on " + address).atMost(START).until(() -> answers(address));
 	}
@@ -166,7 +165,7 @@ public final class CassandraCluster implements AutoCloseable {
 					new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))),
 					1000);
 			socket.setSoTimeout(2000);
-			// Version 4, no flags, stream 0, OPTIONS, no body; the answer is SUPPORTED.
+			// Version 4, no flags, stream 0, OPTIONS, no body; the response is SUPPORTED.
 			socket.getOutputStream().write(new byte[] { 4, 0, 0, 0, 5, 0, 0, 0, 0 });
 			InputStream answer = socket.getInputStream();
 			byte[] header = answer.readNBytes(9);
@@ -186,12 +185,12 @@ public final class CassandraCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Starts a server that was killed, without waiting until it answers.
+	 * Starts a server that was killed, without waiting until it responds.
 	 * @param member its number
 	 */
 	public void start(int member) {
 		GuardedProcess process = this.members.get(member);
-		// The environment variables of the machine must not have an effect.
+		// Ignores the machine's environment variables.
 		process.start(List.of("/usr/bin/env", "-i", String.valueOf(CassandraServer.java17()),
 				"@" + process.folder().resolve("arguments")));
 	}

@@ -86,7 +86,7 @@ public final class ChaosWorker {
 
 	private final Pauses pauses = new Pauses();
 
-	/** Until when callers should have an answer. */
+	/** The deadline by which callers should have a result. */
 	private final Map<Thread, Long> answersDue = new ConcurrentHashMap<>();
 
 	private final List<Thread> threads = new ArrayList<>();
@@ -151,7 +151,7 @@ public final class ChaosWorker {
 		daemon("late-callers", this::watchCallers).start();
 		for (int i = 0; i < THREADS; i++) {
 			int number = i;
-			// Stacks are small, so that their ends are reached soon.
+			// Stacks are small, so that they overflow quickly.
 			Thread thread = new Thread(null, () -> work(number), this.name + "/t" + number, 384 * 1024);
 			this.threads.add(thread);
 			thread.start();
@@ -327,7 +327,7 @@ public final class ChaosWorker {
 			end = now;
 			LockSupport.parkNanos(POLL_NANOS);
 		}
-		// Handed to this thread after its end, it was no section.
+		// A lease that expired before it reached this thread does not count as a section.
 		if (valid) {
 			this.sections.incrementAndGet();
 			say(new Section(request.key().toString(), request.maxHolders(), lease.token(), start, end,
@@ -336,7 +336,7 @@ public final class ChaosWorker {
 		}
 	}
 
-	/** A graph with a cycle, each node under the lock, until the stack ends. */
+	/** A graph with a cycle, each node under the lock, until the stack overflows. */
 	private void recurse(LockRequest request) {
 		try (LockLease lease = acquire(request)) {
 			lease.ensureValid();

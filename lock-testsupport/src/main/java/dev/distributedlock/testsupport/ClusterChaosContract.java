@@ -42,8 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Three processes lock in every way at a cluster of three nodes, while nodes are killed
- * and paused, connections are cut and silent, and the processes themselves are paused and
+ * Three processes lock in every way against a three-node cluster, while nodes are killed
+ * and paused, connections are cut or black-holed, and the processes themselves are paused and
  * restarted. The property {@code chaos.seconds} sets for how long, and {@code chaos.seed}
  * in which order. The faults never affect this JVM, which keeps a lock throughout.
  */
@@ -58,7 +58,7 @@ public abstract class ClusterChaosContract {
 
 	private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-	/** An attempt that the old leader took with it fails after 5 s, and is repeated. */
+	/** An attempt that was lost with the old leader fails after 5 s and is retried. */
 	private static final Duration MAX_AFTER_ELECTION = Duration.ofSeconds(10);
 
 	private final List<JavaProcess> all = new ArrayList<>();
@@ -90,7 +90,7 @@ public abstract class ClusterChaosContract {
 	protected abstract LockStore open();
 
 	/**
-	 * Returns the node that leads.
+	 * Returns the leader node.
 	 * @return its number, negative if there is none
 	 */
 	protected abstract int leader() throws Exception;

@@ -35,7 +35,7 @@ public final class ConsulServer extends TestServer {
 	/** The server shared by the tests of a JVM. */
 	public static final ConsulServer SHARED = new ConsulServer();
 
-	/** Sessions may be shorter than the default minimum, so that tests are. */
+	/** Sessions may be shorter than the default minimum, to keep tests fast. */
 	private static final String SETTINGS = """
 			server = true
 			bind_addr = "127.0.0.1"
@@ -117,7 +117,7 @@ public final class ConsulServer extends TestServer {
 				this.addresses.add("127.0.0.1:" + server);
 				String ports = "ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }"
 					.formatted(http, server, (i == 0) ? gossip : RedisServer.freePort());
-				// The environment variables of the machine must not have an effect.
+				// Ignores the machine's environment variables.
 				List<String> command = new ArrayList<>(List.of("/usr/bin/env", "-i", SHARED.program().toString(),
 						"agent", "-node=n" + i, "-data-dir=" + member.folder().resolve("data"),
 						"-bootstrap-expect=" + size, "-retry-join=127.0.0.1:" + gossip, "-hcl=" + SETTINGS + ports,
@@ -155,7 +155,7 @@ public final class ConsulServer extends TestServer {
 		}
 
 		/**
-		 * Returns the member that leads, once all that answer agree.
+		 * Returns the leader, once all reachable members agree.
 		 * @return its number
 		 */
 		public int leader() {

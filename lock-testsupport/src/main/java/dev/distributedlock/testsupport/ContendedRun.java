@@ -59,7 +59,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 
 	private static final int THREADS = 8;
 
-	/** Fewer sections would say little. */
+	/** Fewer sections would not be meaningful. */
 	private static final int ENOUGH = 100;
 
 	/** The lease of the lock that is held throughout, unless the store has a limit. */
@@ -188,8 +188,7 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 		}
 
 		/**
-		 * Only valid leases exclude each other. One may end within its section while this
-		 * JVM stands still.
+		 * Only valid leases exclude each other. One may end within its section while this JVM is paused.
 		 */
 		private void enter(int key, LockLease lease) {
 			List<LockLease> others = this.inside.get(key);

@@ -52,7 +52,7 @@ public abstract class DatabaseServer extends TestServer {
 	/** Oracle at an address or in a container. */
 	public static final DatabaseServer ORACLE = new Elsewhere("oracle", "jdbc:oracle:thin:u/p@//host/service");
 
-	/** PostgreSQL refuses to run as root. Every machine has this user, nobody. */
+	/** PostgreSQL does not run as root. The user nobody exists on every machine. */
 	static final String NOBODY = "65534";
 
 	static final List<String> AS_NOBODY = List.of("setpriv", "--reuid=" + NOBODY, "--regid=" + NOBODY,
@@ -116,7 +116,7 @@ public abstract class DatabaseServer extends TestServer {
 	/** Starts the server again on its data, after it was ended by a signal. */
 	public final void restart() {
 		GuardedProcess server = Objects.requireNonNull(this.process);
-		// A server refuses the data of another one that has not ended yet.
+		// A server does not start on the data directory of one that is still running.
 		server.awaitEnd();
 		server.start(this.command);
 		awaitAnswer(url());
@@ -262,7 +262,7 @@ public abstract class DatabaseServer extends TestServer {
 			super(kind, "root", packages, program);
 		}
 
-		/** Returns how the command begins that fills the data directory. */
+		/** Returns the start of the command that initializes the data directory. */
 		abstract List<String> installation(Path program);
 
 		@Override
@@ -284,7 +284,7 @@ public abstract class DatabaseServer extends TestServer {
 			String address = "jdbc:" + this + "://127.0.0.1:" + port + "/";
 			connect(address, (connection) -> connection.createStatement()
 				.execute("create database if not exists test character set utf8mb4"));
-			// Pools open one connection at a time, so one without an answer stops them.
+			// Pools open one connection at a time, so an unresponsive one blocks them.
 			return address + "test?connectTimeout=5000";
 		}
 

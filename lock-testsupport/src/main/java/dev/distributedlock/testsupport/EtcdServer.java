@@ -109,7 +109,7 @@ public final class EtcdServer extends TestServer {
 				this.members.add(member);
 				List<String> listening = new ArrayList<>(furtherUrls);
 				listening.add(this.urls.get(i));
-				// The environment variables of the machine must not have an effect.
+				// Ignores the machine's environment variables.
 				List<String> command = new ArrayList<>(List.of("/usr/bin/env", "-i", SHARED.program().toString(),
 						"--name", "n" + i, "--data-dir", member.folder().resolve("data").toString(),
 						"--listen-client-urls", String.join(",", listening), "--advertise-client-urls",

@@ -50,8 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * What happens to locks when something happens to the servers of their store, to the
- * network or to a holder. The property {@code faults.seconds} sets how long connections
+ * Tests how locks behave under server, network and holder faults. The property {@code faults.seconds} sets how long connections
  * are killed.
  * <p>
  * A subclass starts the servers before each test, and has a constructor without
@@ -60,7 +59,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @Tag("proof")
 public abstract class FaultsContract {
 
-	/** A silent holder keeps its lock for this time. */
+	/** An unresponsive holder keeps its lock for this time. */
 	private static final Duration LEASE = Duration.ofSeconds(5);
 
 	private static final Duration INTERVAL = Duration.ofMillis(300);
@@ -91,13 +90,13 @@ public abstract class FaultsContract {
 	protected abstract LockStore open(List<Integer> ports) throws Exception;
 
 	/**
-	 * Returns what the store has of locks that are held or waited for.
-	 * @return the entries, past all proxies
+	 * Returns the store's entries for locks that are held or waited for.
+	 * @return the entries, bypassing all proxies
 	 */
 	protected abstract Collection<String> entries();
 
 	/**
-	 * Returns the node that leads.
+	 * Returns the leader node.
 	 * @return its number
 	 */
 	protected int leader() {
@@ -129,9 +128,9 @@ public abstract class FaultsContract {
 	}
 
 	/**
-	 * Holds back the answers to what the stores write, or lets them through again. A
-	 * store that reads first must get that answer, or it writes nothing.
-	 * @param silent whether answers are held back
+	 * Holds back the responses to writes, or lets them through again. A
+	 * store that reads first must get that response, or it writes nothing.
+	 * @param silent whether responses are held back
 	 */
 	protected void silent(boolean silent) {
 		this.proxies.forEach((proxy) -> proxy.silent(silent));
@@ -248,7 +247,7 @@ public abstract class FaultsContract {
 	void releaseOfAnAttemptWhoseAnswerWasLostLeavesNothing() throws Exception {
 		LockStore store = openBehindProxies();
 		long before = loseTheAnswer(store);
-		// The answer to a release can be lost as well, and the next one finds nothing.
+		// The response to a release can be lost as well, and the next one finds nothing.
 		retry(() -> await(store.release(this.key, "owner")));
 		awaitEntries(0);
 		Acquired next = retry(() -> (Acquired) await(store.acquire(command("next"))));
@@ -256,9 +255,9 @@ public abstract class FaultsContract {
 		KeptLock.release(store, this.key, "next", next.token());
 	}
 
-	/** Acquires the lock without an answer, and returns the token of an earlier grant. */
+	/** Acquires the lock without getting a response, and returns the token of an earlier grant. */
 	private long loseTheAnswer(LockStore store) {
-		// The first command of a client may take longer than its time limit.
+		// A client's first command may time out.
 		Acquired before = retry(() -> (Acquired) await(store.acquire(command("before"))));
 		KeptLock.release(store, this.key, "before", before.token());
 		awaitEntries(0);
@@ -328,7 +327,7 @@ public abstract class FaultsContract {
 		PausedHolder.hold(((FaultsContract) test.newInstance()).open(ports), PausedHolder.request(LEASE));
 	}
 
-	/** Something that happens to a holder. */
+	/** A fault that affects a holder. */
 	private interface Fault {
 
 		Duration happens(PausedHolder holder, DefaultLockRegistry others) throws Exception;

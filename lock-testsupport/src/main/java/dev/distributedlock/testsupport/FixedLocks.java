@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store and a registry whose state is set by tests: the locks that are held and waited
- * for, the holders on other instances, and the answer of the store to a probe.
+ * for, the holders on other instances, and the store's probe result.
  */
 public final class FixedLocks implements LockStore, LockMonitor, LockRegistry {
 
@@ -58,7 +58,7 @@ public final class FixedLocks implements LockStore, LockMonitor, LockRegistry {
 	/** The number of started probes. */
 	public final AtomicInteger probes = new AtomicInteger();
 
-	/** The answer of the store to a probe. */
+	/** The store's probe result. */
 	public volatile Supplier<CompletionStage<Map<String, Object>>> answer = () -> CompletableFuture
 		.completedFuture(Map.of("version", "7.2"));
 

@@ -61,7 +61,7 @@ final class GuardedProcess implements AutoCloseable {
 
 	/**
 	 * Creates an empty folder, without starting a server.
-	 * @param kind how the name of the folder begins
+	 * @param kind the prefix of the folder name
 	 */
 	GuardedProcess(String kind) {
 		this(Path.of(System.getProperty("java.io.tmpdir")), kind);
@@ -146,7 +146,7 @@ final class GuardedProcess implements AutoCloseable {
 		end("kept");
 	}
 
-	/** The shell may store it only after the server has answered for the first time. */
+	/** The shell may store it only after the server has first responded. */
 	private long pid() {
 		return Awaitility.await("the pid of the server")
 			.atMost(Duration.ofSeconds(60))

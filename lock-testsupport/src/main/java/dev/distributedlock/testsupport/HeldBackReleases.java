@@ -28,7 +28,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
- * A store in memory that answers releases only when a test requests it.
+ * An in-memory store that completes releases only when a test tells it to.
  */
 public final class HeldBackReleases implements LockStore {
 
@@ -59,14 +59,14 @@ public final class HeldBackReleases implements LockStore {
 	}
 
 	/**
-	 * Returns how many releases have not been answered.
+	 * Returns the number of pending releases.
 	 * @return the number
 	 */
 	public synchronized int size() {
 		return this.heldBack.size();
 	}
 
-	/** Answers all releases. */
+	/** Completes all pending releases. */
 	public void deliver() {
 		List<Runnable> due;
 		synchronized (this) {

@@ -85,7 +85,7 @@ public final class JavaProcess implements AutoCloseable {
 				}
 			}
 			catch (IOException ex) {
-				// As good as its end.
+				// Treated as end of input.
 			}
 			Runtime.getRuntime().halt(1);
 		}, "input");
@@ -94,7 +94,7 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the output until now.
+	 * Returns the output so far.
 	 * @return the lines
 	 */
 	public List<String> lines() {
@@ -125,8 +125,7 @@ public final class JavaProcess implements AutoCloseable {
 	}
 
 	/**
-	 * Waits until the process has ended by itself.
-	 * @return its exit code
+	 * Waits until the process has exited on its own. @return its exit code
 	 */
 	public int awaitEnd() {
 		Awaitility.await("the end of " + this.name)
@@ -164,7 +163,7 @@ public final class JavaProcess implements AutoCloseable {
 		}
 	}
 
-	/** Kills the process and waits for its end. */
+	/** Kills the process and waits for it to exit. */
 	@Override
 	public void close() {
 		try {

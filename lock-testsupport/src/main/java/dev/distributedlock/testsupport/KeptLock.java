@@ -63,7 +63,7 @@ public final class KeptLock {
 	private final long token;
 
 	/**
-	 * Acquires the lock. The first answer may be late, because the store may have to
+	 * Acquires the lock. The first response may be slow, because the store may have to
 	 * create its log first.
 	 * @param holder the store of the instance that holds the lock
 	 */
@@ -109,7 +109,7 @@ public final class KeptLock {
 			.until(() -> Integer.valueOf(0).equals(answer("a probe", other::probe).get("locks")));
 	}
 
-	/** Only after a lost answer may the lock have been released before. */
+	/** The lock may already have been released only if a response was lost. */
 	static void release(LockStore store, LockKey key, String owner, long token) {
 		AtomicInteger attempts = new AtomicInteger();
 		boolean released = answer("a release", () -> {
@@ -123,7 +123,7 @@ public final class KeptLock {
 		return new AcquireCommand(KEY, owner, "instance", LEASE, false);
 	}
 
-	/** Returns the first answer. A store that recovers gives none for a while. */
+	/** Returns the first response. A recovering store is unavailable for a while. */
 	private static <T> T answer(String what, Supplier<CompletionStage<T>> command) {
 		return Awaitility.await(what)
 			.atMost(PATIENCE)

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The API server of Kubernetes on etcd, with TLS, RBAC and service accounts, from
+ * The Kubernetes API server on etcd, with TLS, RBAC and service accounts, from
  * conda-forge's package {@code kubernetes-server}. There are no nodes and no controllers.
  * Tests create accounts and roles, so an address cannot replace the program.
  */

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class LibraryThreads implements AfterAllCallback {
 
-	/** Threads for which no later class is to blame. */
+	/** Leaked threads that must not be blamed on later test classes. */
 	private static final Set<Thread> reported = ConcurrentHashMap.newKeySet();
 
 	@Override
@@ -43,7 +43,7 @@ public final class LibraryThreads implements AfterAllCallback {
 
 	/**
 	 * Waits until no thread with one of some names is left in this JVM.
-	 * @param names the names, or how they begin
+	 * @param names the names, or their prefixes
 	 */
 	public static void assertNone(String... names) {
 		try {

@@ -43,7 +43,7 @@ public final class MongoServer extends TestServer {
 
 	private static final Duration START = Duration.ofMinutes(2);
 
-	/** For a few servers, which take some hundred megabytes each. */
+	/** For a few servers, which take a few hundred megabytes each. */
 	private static final long ROOM = 4L << 30;
 
 	private MongoServer() {
@@ -102,7 +102,7 @@ public final class MongoServer extends TestServer {
 
 		private final GuardedProcess process;
 
-		/** Starts a server and waits until it answers. */
+		/** Starts a server and waits until it responds. */
 		public Standalone() {
 			SHARED.assumeInstalled();
 			this.process = new GuardedProcess(parent(), "mongodb");

@@ -43,10 +43,10 @@ public final class PausedHolder implements AutoCloseable {
 
 	private static final Duration PAUSE = Duration.ofMillis(50);
 
-	/** How many writes must be refused after a pause. */
+	/** How many writes must be rejected after a pause. */
 	private static final int REFUSED = 20;
 
-	/** Within so many writes, the holder must be notified of its loss. */
+	/** The holder must be notified of the loss within this many writes. */
 	private static final int MOST = 400;
 
 	/** How much later than its lease it may be replaced on a busy machine. */
@@ -79,7 +79,7 @@ public final class PausedHolder implements AutoCloseable {
 	/**
 	 * Returns the lock that the process holds, for stores whose leases expire by
 	 * themselves.
-	 * @param lease how long a silent holder keeps it
+	 * @param lease how long an unresponsive holder keeps it
 	 * @return the lock
 	 */
 	public static LockRequest request(Duration lease) {
@@ -115,7 +115,7 @@ public final class PausedHolder implements AutoCloseable {
 		AtomicBoolean notified = new AtomicBoolean();
 		lease.onLost((event) -> notified.set(true));
 		while (true) {
-			// Taken before the look, as the process may be paused behind it.
+			// Read before the check, because the process may be paused right after it.
 			long now = System.nanoTime();
 			System.out.println(new Write(now, lease.token(), lease.isValid(), notified.get()).line());
 			System.out.flush();
@@ -125,10 +125,9 @@ public final class PausedHolder implements AutoCloseable {
 
 	/**
 	 * Pauses the process until another instance has its lock. The process must then find
-	 * its lease invalid at the first look, be notified of the loss, and have its writes
-	 * refused.
+	 * its lease invalid on the first check, be notified of the loss, and have its writes rejected.
 	 * @param others the other instance
-	 * @return how long the other instance waited, without pauses of this JVM
+	 * @return how long the other instance waited, excluding pauses of this JVM
 	 */
 	public Duration pauseUntilReplaced(DefaultLockRegistry others) throws IOException, InterruptedException {
 		long start = System.nanoTime();
@@ -154,7 +153,7 @@ public final class PausedHolder implements AutoCloseable {
 	/**
 	 * Kills the process and waits until another instance has its lock.
 	 * @param others the other instance
-	 * @return how long the other instance waited, without pauses of this JVM
+	 * @return how long the other instance waited, excluding pauses of this JVM
 	 */
 	public Duration killAndReplace(DefaultLockRegistry others) throws IOException, InterruptedException {
 		long start = System.nanoTime();
@@ -185,7 +184,7 @@ public final class PausedHolder implements AutoCloseable {
 		new ProcessBuilder("kill", signal, Long.toString(this.process.pid())).start().waitFor();
 	}
 
-	/** The resource: refuses a token that is smaller than an earlier one. */
+	/** The resource: rejects a token that is smaller than an earlier one. */
 	private boolean accepts(long token) {
 		if (token < this.fence) {
 			return false;
@@ -215,7 +214,7 @@ public final class PausedHolder implements AutoCloseable {
 	/**
 	 * A write of the process, and its view of its lease.
 	 *
-	 * @param at when the process began to look at its lease
+	 * @param at when the process began to check its lease
 	 * @param token the fencing token
 	 * @param valid whether it considers its lease valid
 	 * @param notified whether it was notified of the loss

@@ -96,7 +96,7 @@ public final class RabbitServer extends TestServer {
 		private final List<Node> nodes = new ArrayList<>();
 
 		/**
-		 * Starts a cluster and waits until it answers.
+		 * Starts a cluster and waits until it responds.
 		 * @param size the number of its nodes
 		 */
 		public Cluster(int size) {
@@ -219,7 +219,7 @@ public final class RabbitServer extends TestServer {
 		}
 
 		private void launch(int names) {
-			// The environment variables of the machine must not have an effect. In
+			// Ignores the machine's environment variables. In
 			// systemd mode the started process is the server itself, which receives the
 			// signals.
 			this.process.start(List.of("/usr/bin/env", "-i",

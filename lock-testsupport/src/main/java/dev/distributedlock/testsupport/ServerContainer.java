@@ -78,7 +78,7 @@ enum ServerContainer {
 	}
 
 	/**
-	 * Starts a container, whose server may not answer yet.
+	 * Starts a container, whose server may not respond yet.
 	 * @param kind the kind of the server
 	 * @return its address, {@code null} unless {@link #canStart(String)}
 	 */
@@ -134,7 +134,7 @@ enum ServerContainer {
 	}
 
 	private String run() {
-		// Chosen here, because etcd and RabbitMQ tell it to their clients.
+		// Chosen here, because etcd and RabbitMQ advertise it to their clients.
 		int published = RedisServer.freePort();
 		GenericContainer<?> container = new GenericContainer<>(this.image);
 		container.setPortBindings(List.of("127.0.0.1:" + published + ':' + this.port));
@@ -142,7 +142,7 @@ enum ServerContainer {
 			String[] parts = variable.split("=", 2);
 			container.addEnv(parts[0], parts[1].formatted(published));
 		}
-		// TestServer waits for an answer. Testcontainers would need a shell in the image.
+		// TestServer waits for a response. Testcontainers would need a shell in the image.
 		container.setWaitStrategy(null);
 		container.start();
 		return this.url.formatted(published);

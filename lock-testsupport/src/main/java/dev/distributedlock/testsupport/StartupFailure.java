@@ -26,7 +26,7 @@ import org.springframework.core.io.support.SpringFactoriesLoader.FailureHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What Spring Boot reports if an application does not start.
+ * The failure analysis that Spring Boot reports when an application fails to start.
  */
 public final class StartupFailure {
 

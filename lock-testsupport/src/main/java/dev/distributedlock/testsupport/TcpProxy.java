@@ -30,9 +30,7 @@ import javax.net.ServerSocketFactory;
 import dev.distributedlock.store.tck.LossyConnection;
 
 /**
- * A proxy between a client and a server. It can cut connections and hold back answers. In
- * the latter case, the commands of the client arrive, but the client does not learn of
- * it.
+ * A proxy between a client and a server. It can cut connections and hold back responses. In the latter case, the client's commands reach the server, but the client never finds out.
  */
 public final class TcpProxy implements AutoCloseable {
 
@@ -45,8 +43,7 @@ public final class TcpProxy implements AutoCloseable {
 	private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Connections with missing answers. They never continue, because a network connection
-	 * has no gaps.
+	 * Connections with dropped responses. They never resume, because a TCP stream has no gaps.
 	 */
 	private final Set<Socket> incomplete = ConcurrentHashMap.newKeySet();
 
@@ -101,7 +98,7 @@ public final class TcpProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Leads new connections to another server on this machine. Existing ones stay.
+	 * Routes new connections to another server on this machine. Existing ones stay.
 	 * @param other the port of that server
 	 */
 	public void leadTo(int other) {
@@ -132,9 +129,8 @@ public final class TcpProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Holds answers back, or lets them through again. Connections with missing answers
-	 * are cut then.
-	 * @param silent whether answers are held back
+	 * Holds responses back, or lets them through again, which cuts the connections with dropped responses.
+	 * @param silent whether responses are held back
 	 */
 	public synchronized void silent(boolean silent) {
 		this.silent = silent;
@@ -214,7 +210,7 @@ public final class TcpProxy implements AutoCloseable {
 		}
 	}
 
-	/** Not while the answers are let through again, or this connection would hang. */
+	/** Must not run while responses are being re-enabled, or this connection would hang. */
 	private synchronized boolean isHeldBack(Socket client) {
 		if (this.silent) {
 			this.incomplete.add(client);

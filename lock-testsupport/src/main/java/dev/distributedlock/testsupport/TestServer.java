@@ -54,7 +54,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 public abstract class TestServer {
 
-	/** Between two looks whether a server answers, which leaves it the processor. */
+	/** The readiness poll interval, which leaves CPU time for the server. */
 	static final Duration LOOK = Duration.ofMillis(10);
 
 	private final String kind;
@@ -164,7 +164,7 @@ public abstract class TestServer {
 	protected abstract String startLocal() throws IOException;
 
 	/**
-	 * Waits until the server at an address answers.
+	 * Waits until the server at an address responds.
 	 * @param address the address
 	 */
 	protected abstract void awaitAnswer(String address);

@@ -94,7 +94,7 @@ public record TlsMaterial(Path certificate, Path key, Path keyStore) {
 
 	/**
 	 * Returns the context of a server in this JVM.
-	 * @return the context, which shows the certificate
+	 * @return the context, which presents the certificate
 	 */
 	public SSLContext serverContext() throws IOException, GeneralSecurityException {
 		KeyManagerFactory managers = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

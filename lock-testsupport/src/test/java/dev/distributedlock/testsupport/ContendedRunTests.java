@@ -45,7 +45,7 @@ class ContendedRunTests {
 		}
 	}
 
-	/** Counts looks, not time, which also passes while this process stands still. */
+	/** Counts polls instead of time, which also passes while this process is paused. */
 	private static Void aWhile() {
 		AtomicInteger looks = new AtomicInteger();
 		Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> looks.incrementAndGet() > 5);

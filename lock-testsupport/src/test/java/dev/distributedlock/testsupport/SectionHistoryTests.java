@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The checker of histories finds what is planted, and nothing else.
+ * The history checker finds planted violations, and nothing else.
  */
 class SectionHistoryTests {
 

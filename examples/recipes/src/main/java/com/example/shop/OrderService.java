@@ -12,7 +12,7 @@ import dev.distributedlock.annotation.WhenBusy;
 import org.springframework.stereotype.Service;
 
 /**
- * Each attribute of the annotation.
+ * Uses every attribute of the annotation.
  */
 @Service
 public class OrderService {

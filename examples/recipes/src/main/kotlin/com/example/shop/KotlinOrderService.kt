@@ -31,7 +31,7 @@ class KotlinOrderService(private val locks: LockOperations, private val registry
 	@DistributedLock(name = "carts", key = "#cart.id", waitTime = "0")
 	suspend fun checkOutLater(cart: Cart, payment: suspend () -> String): String {
 		val token = LockContext.current().token()
-		// Goes on in another thread.
+		// Resumes on another thread.
 		delay(1)
 		val paid = payment()
 		check(LockContext.current().token() == token)
@@ -45,7 +45,7 @@ class KotlinOrderService(private val locks: LockOperations, private val registry
 		emit("last of ${cart.id}")
 	}
 
-	/** By hand, without type arguments. */
+	/** Programmatic locking, without type arguments. */
 	fun pack(cart: Cart): String = locks.execute(LockRequest.of("carts", cart.id)) { lease -> "packed ${lease.name()}" }
 
 	fun label(cart: Cart): String = locks.withLock(LockRequest.of("carts", cart.id)) { lease -> "label of ${lease.name()}" }
@@ -53,7 +53,7 @@ class KotlinOrderService(private val locks: LockOperations, private val registry
 	fun tryPack(cart: Cart): String? =
 		locks.tryExecute(LockRequest.of("carts", cart.id)) { "packed ${it.name()}" }.orElse(null)
 
-	/** By hand, across suspensions. */
+	/** Programmatic locking, across suspension points. */
 	suspend fun packLater(cart: Cart, boxes: suspend () -> Int): String =
 		registry.withLock(LockRequest.of("carts", cart.id)) { lease ->
 			val count = boxes()

@@ -34,9 +34,7 @@ import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
 
 /**
- * Keeps locks in a map of Hazelcast, as {@code <version>:<value>}. Hazelcast has no
- * revision of the whole cluster, so a removed value leaves {@code <version>} behind, from
- * which the next one counts on. The map must have no near cache, no reads from backups
+ * Keeps locks in a Hazelcast map, as {@code <version>:<value>}. Hazelcast has no cluster-wide revision, so a removed value leaves {@code <version>} behind, from which the next version continues. The map must have no near cache, no reads from backups
  * and no eviction, which are the defaults.
  */
 public final class HazelcastRecords implements RecordStore {
@@ -59,7 +57,7 @@ public final class HazelcastRecords implements RecordStore {
 	public CompletionStage<Outcome> swap(Swap swap) {
 		String key = swap.key().value();
 		return this.calls.call(() -> {
-			// Read first: Stored.NONE does not tell the version of a removed value.
+			// Read first: Stored.NONE does not include the version of a removed value.
 			String entry = this.map.get(key);
 			while (stored(entry).version() == swap.seen().version()) {
 				long version = version(entry) + 1;
@@ -80,7 +78,7 @@ public final class HazelcastRecords implements RecordStore {
 
 	@Override
 	public Subscription watch(LockKey key, Consumer<Stored> changed) {
-		// The events of a map can get lost unnoticed, so ask instead.
+		// Map events can be lost silently, so poll instead.
 		return this.poll.watch(key, changed);
 	}
 
@@ -101,8 +99,7 @@ public final class HazelcastRecords implements RecordStore {
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return this.calls.call(() -> {
-			// A write that changes nothing, as no entry is empty. Split-brain protection
-			// refuses it like any other.
+			// A write that changes nothing, as no entry is empty. Split-brain protection rejects it like any other.
 			this.map.replace("probe", "", "");
 			return Map.of("map", this.map.getName());
 		});

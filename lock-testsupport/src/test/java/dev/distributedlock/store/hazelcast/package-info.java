@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 /**
- * A small store as an example: locks in a map of Hazelcast.
+ * A small store as an example: locks in a Hazelcast map.
  */
 @NullMarked
 package dev.distributedlock.store.hazelcast;
