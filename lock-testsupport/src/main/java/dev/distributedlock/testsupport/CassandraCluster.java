@@ -91,7 +91,8 @@ public final class CassandraCluster implements AutoCloseable {
 	private final List<GuardedProcess> members = new ArrayList<>();
 
 	/**
-	 * Starts servers that keep all confirmed writes after a crash, and waits until they respond.
+	 * Starts servers that keep all confirmed writes after a crash, and waits until they
+	 * respond.
 	 * @param size the number of servers
 	 * @param settings additional lines for {@code cassandra.yaml}
 	 */

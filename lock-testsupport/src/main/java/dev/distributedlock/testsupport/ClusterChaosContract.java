@@ -43,9 +43,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Three processes lock in every way against a three-node cluster, while nodes are killed
- * and paused, connections are cut or black-holed, and the processes themselves are paused and
- * restarted. The property {@code chaos.seconds} sets for how long, and {@code chaos.seed}
- * in which order. The faults never affect this JVM, which keeps a lock throughout.
+ * and paused, connections are cut or black-holed, and the processes themselves are paused
+ * and restarted. The property {@code chaos.seconds} sets for how long, and
+ * {@code chaos.seed} in which order. The faults never affect this JVM, which keeps a lock
+ * throughout.
  */
 public abstract class ClusterChaosContract {
 

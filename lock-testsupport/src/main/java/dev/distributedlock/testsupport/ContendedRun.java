@@ -188,7 +188,8 @@ public record ContendedRun(int sections, int overlaps, int falls, int lost, bool
 		}
 
 		/**
-		 * Only valid leases exclude each other. One may end within its section while this JVM is paused.
+		 * Only valid leases exclude each other. One may end within its section while this
+		 * JVM is paused.
 		 */
 		private void enter(int key, LockLease lease) {
 			List<LockLease> others = this.inside.get(key);

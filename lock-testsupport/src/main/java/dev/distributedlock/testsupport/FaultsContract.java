@@ -50,8 +50,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests how locks behave under server, network and holder faults. The property {@code faults.seconds} sets how long connections
- * are killed.
+ * Tests how locks behave under server, network and holder faults. The property
+ * {@code faults.seconds} sets how long connections are killed.
  * <p>
  * A subclass starts the servers before each test, and has a constructor without
  * parameters that does not, because {@link #open} also runs in the process of a holder.
@@ -128,8 +128,8 @@ public abstract class FaultsContract {
 	}
 
 	/**
-	 * Holds back the responses to writes, or lets them through again. A
-	 * store that reads first must get that response, or it writes nothing.
+	 * Holds back the responses to writes, or lets them through again. A store that reads
+	 * first must get that response, or it writes nothing.
 	 * @param silent whether responses are held back
 	 */
 	protected void silent(boolean silent) {
@@ -255,7 +255,10 @@ public abstract class FaultsContract {
 		KeptLock.release(store, this.key, "next", next.token());
 	}
 
-	/** Acquires the lock without getting a response, and returns the token of an earlier grant. */
+	/**
+	 * Acquires the lock without getting a response, and returns the token of an earlier
+	 * grant.
+	 */
 	private long loseTheAnswer(LockStore store) {
 		// A client's first command may time out.
 		Acquired before = retry(() -> (Acquired) await(store.acquire(command("before"))));

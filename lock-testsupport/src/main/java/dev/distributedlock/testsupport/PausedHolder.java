@@ -125,7 +125,8 @@ public final class PausedHolder implements AutoCloseable {
 
 	/**
 	 * Pauses the process until another instance has its lock. The process must then find
-	 * its lease invalid on the first check, be notified of the loss, and have its writes rejected.
+	 * its lease invalid on the first check, be notified of the loss, and have its writes
+	 * rejected.
 	 * @param others the other instance
 	 * @return how long the other instance waited, excluding pauses of this JVM
 	 */

@@ -142,7 +142,8 @@ enum ServerContainer {
 			String[] parts = variable.split("=", 2);
 			container.addEnv(parts[0], parts[1].formatted(published));
 		}
-		// TestServer waits for a response. Testcontainers would need a shell in the image.
+		// TestServer waits for a response. Testcontainers would need a shell in the
+		// image.
 		container.setWaitStrategy(null);
 		container.start();
 		return this.url.formatted(published);

@@ -30,7 +30,9 @@ import javax.net.ServerSocketFactory;
 import dev.distributedlock.store.tck.LossyConnection;
 
 /**
- * A proxy between a client and a server. It can cut connections and hold back responses. In the latter case, the client's commands reach the server, but the client never finds out.
+ * A proxy between a client and a server. It can cut connections and hold back responses.
+ * In the latter case, the client's commands reach the server, but the client never finds
+ * out.
  */
 public final class TcpProxy implements AutoCloseable {
 
@@ -43,7 +45,8 @@ public final class TcpProxy implements AutoCloseable {
 	private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
 	/**
-	 * Connections with dropped responses. They never resume, because a TCP stream has no gaps.
+	 * Connections with dropped responses. They never resume, because a TCP stream has no
+	 * gaps.
 	 */
 	private final Set<Socket> incomplete = ConcurrentHashMap.newKeySet();
 
@@ -129,7 +132,8 @@ public final class TcpProxy implements AutoCloseable {
 	}
 
 	/**
-	 * Holds responses back, or lets them through again, which cuts the connections with dropped responses.
+	 * Holds responses back, or lets them through again, which cuts the connections with
+	 * dropped responses.
 	 * @param silent whether responses are held back
 	 */
 	public synchronized void silent(boolean silent) {
@@ -210,7 +214,9 @@ public final class TcpProxy implements AutoCloseable {
 		}
 	}
 
-	/** Must not run while responses are being re-enabled, or this connection would hang. */
+	/**
+	 * Must not run while responses are being re-enabled, or this connection would hang.
+	 */
 	private synchronized boolean isHeldBack(Socket client) {
 		if (this.silent) {
 			this.incomplete.add(client);

@@ -34,8 +34,10 @@ import dev.distributedlock.store.record.RecordPoll;
 import dev.distributedlock.store.record.RecordStore;
 
 /**
- * Keeps locks in a Hazelcast map, as {@code <version>:<value>}. Hazelcast has no cluster-wide revision, so a removed value leaves {@code <version>} behind, from which the next version continues. The map must have no near cache, no reads from backups
- * and no eviction, which are the defaults.
+ * Keeps locks in a Hazelcast map, as {@code <version>:<value>}. Hazelcast has no
+ * cluster-wide revision, so a removed value leaves {@code <version>} behind, from which
+ * the next version continues. The map must have no near cache, no reads from backups and
+ * no eviction, which are the defaults.
  */
 public final class HazelcastRecords implements RecordStore {
 
@@ -99,7 +101,8 @@ public final class HazelcastRecords implements RecordStore {
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return this.calls.call(() -> {
-			// A write that changes nothing, as no entry is empty. Split-brain protection rejects it like any other.
+			// A write that changes nothing, as no entry is empty. Split-brain protection
+			// rejects it like any other.
 			this.map.replace("probe", "", "");
 			return Map.of("map", this.map.getName());
 		});
