@@ -420,6 +420,7 @@ public final class LockSequence {
 		 * @param requests what to lock, at least one
 		 * @return the sequence, whose wait times have started
 		 */
+		@Internal
 		LockSequence sequence(List<LockRequest> requests);
 
 	}
