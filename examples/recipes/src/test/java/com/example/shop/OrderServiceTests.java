@@ -47,7 +47,7 @@ class OrderServiceTests {
 	void differentOrdersArePaidSideBySide() {
 		// Longer than any of them can be delayed on a busy machine.
 		LockRace.on(this.orders)
-			.lingering(Duration.ofSeconds(2))
+			.dwellTime(Duration.ofSeconds(2))
 			.run(4, (orders, caller) -> orders.pay(new Order("order-" + caller, 100)))
 			.assertAllReturned()
 			.assertOverlap();
@@ -145,7 +145,7 @@ class OrderServiceTests {
 	@Test
 	void permits() {
 		LockRace.on(this.orders)
-			.lingering(Duration.ofMillis(500))
+			.dwellTime(Duration.ofMillis(500))
 			.run(8, (orders) -> orders.advise(ORDER))
 			.assertAllReturned()
 			.assertOverlap()
