@@ -39,12 +39,12 @@ class LockExceptionHandlerLogTests {
 	/** While the store is unavailable, all requests end like this. */
 	@Test
 	void unavailableStoreLogsOneLinePerRequestWithoutStackTrace(CapturedOutput output) throws Exception {
-		LockStoreException failure = LockStoreException.retryable("Lock 'orders' not acquired: the store is away",
+		LockStoreException failure = LockStoreException.retryable("Lock 'orders' not acquired: the store is unavailable",
 				new IllegalStateException("Connection refused"));
 		new LockExceptionHandler(false, Stream.empty()).answer(failure);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
 			.asString()
-			.contains("503", "Lock 'orders' not acquired: the store is away");
+			.contains("503", "Lock 'orders' not acquired: the store is unavailable");
 		assertThat(warnings(output)).doesNotContain("\tat ", "Caused by");
 	}
 

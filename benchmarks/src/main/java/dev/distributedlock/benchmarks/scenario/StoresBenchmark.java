@@ -142,7 +142,7 @@ public final class StoresBenchmark {
 	private void print(String name, List<Rival> all, List<Rival> locks, Figures free, Figures busy, Figures far) {
 		Rival ours = all.get(0);
 		this.report.title(name + ", " + this.rounds + " rounds (smallest / **median** / largest over rounds)");
-		this.report.header("rival", "free lock: acquire + release p50 µs", "ours to it", "acquire alone p50 µs",
+		this.report.header("rival", "uncontended lock: acquire + release p50 µs", "ours to it", "acquire alone p50 µs",
 				this.threads + " threads, one key: per second", "ours to it", "hand-over to another instance p50 µs",
 				"ours to it");
 		for (Rival rival : all) {

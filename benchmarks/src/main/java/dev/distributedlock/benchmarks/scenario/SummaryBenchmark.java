@@ -117,7 +117,7 @@ public final class SummaryBenchmark {
 			compareBusy(rivals, busy, far);
 			this.report.title("Beside the least that each step can cost");
 			this.report.header("", "this library", "the least", "ratio");
-			limit("free lock: acquire and release, µs", free, "p50", find(rivals, "ours"), find(rivals, PINGS),
+			limit("uncontended lock: acquire and release, µs", free, "p50", find(rivals, "ours"), find(rivals, PINGS),
 					"two PINGs");
 			limit(THREADS + " threads, one key: locks a second", busy, ContentionTable.RATE, find(rivals, "ours"),
 					find(rivals, LOCAL), "fair `ReentrantLock` of one JVM");
@@ -181,8 +181,8 @@ public final class SummaryBenchmark {
 
 	private void compareFree(Rivals rivals, Figures young, Figures warm, Figures parallel) {
 		Rival base = find(rivals, "RLock");
-		this.report
-			.title("Free locks, to Redisson's `RLock` (smallest / **median** / largest of " + this.rounds + " rounds)");
+		this.report.title("Uncontended locks, relative to Redisson's `RLock` (smallest / **median** / largest of "
+				+ this.rounds + " rounds)");
 		this.report.header("", "time before JIT warm-up", "time after it",
 				THREADS_WITH_OWN_KEYS + " threads, own keys: rate");
 		TITLES.forEach((name, title) -> {
