@@ -39,7 +39,8 @@ class LockExceptionHandlerLogTests {
 	/** While the store is unavailable, all requests end like this. */
 	@Test
 	void unavailableStoreLogsOneLinePerRequestWithoutStackTrace(CapturedOutput output) throws Exception {
-		LockStoreException failure = LockStoreException.retryable("Lock 'orders' not acquired: the store is unavailable",
+		LockStoreException failure = LockStoreException.retryable(
+				"Lock 'orders' not acquired: the store is unavailable",
 				new IllegalStateException("Connection refused"));
 		new LockExceptionHandler(false, Stream.empty()).answer(failure);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
