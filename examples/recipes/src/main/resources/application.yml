@@ -1,5 +1,5 @@
 shop:
-  patience: 200ms
+  wait-time: 200ms
   shared-directory: target
 distributed-lock.fencing.jdbc.initialize-schema: embedded
 distributed-lock.leader.elections: price-feed

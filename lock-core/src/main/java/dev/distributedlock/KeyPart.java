@@ -110,9 +110,9 @@ final class KeyPart {
 					+ "expression, whose name differs between instances: use an explicit name");
 		}
 		KeyPartType type = KeyPartType.of(value.getClass());
-		String refusal = type.refusalOfInstances();
-		if (refusal != null) {
-			throw new InvalidLockKeyException(refusal);
+		String rejection = type.rejectionOfInstances();
+		if (rejection != null) {
+			throw new InvalidLockKeyException(rejection);
 		}
 		return identifying(Objects.requireNonNullElse(value.toString(), ""), value);
 	}
@@ -125,8 +125,7 @@ final class KeyPart {
 
 	// Some JSON parsers read every number as a Double, so that the id 42 arrives as 42.0.
 	// The string form of a Double depends on the Java version, but its shortest decimal
-	// does
-	// not.
+	// does not.
 	private static String floating(Number number) {
 		if (!Double.isFinite(number.doubleValue())) {
 			return number.toString();

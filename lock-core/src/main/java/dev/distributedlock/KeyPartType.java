@@ -47,12 +47,12 @@ final class KeyPartType {
 
 	private final @Nullable Method unboxing;
 
-	private final @Nullable String refusal;
+	private final @Nullable String rejection;
 
 	private KeyPartType(Class<?> type) {
 		this.type = type;
 		this.unboxing = unboxing(type);
-		this.refusal = (this.unboxing == null) ? UnstableKeyTypes.refusal(type) : null;
+		this.rejection = (this.unboxing == null) ? UnstableKeyTypes.rejection(type) : null;
 	}
 
 	static KeyPartType of(Class<?> type) {
@@ -72,17 +72,17 @@ final class KeyPartType {
 	 * Returns the reason why no instance of this class or its subclasses can be a key
 	 * part.
 	 */
-	@Nullable String refusal() {
-		return (this.refusal == null && Modifier.isFinal(this.type.getModifiers())) ? refusalOfInstances()
-				: this.refusal;
+	@Nullable String rejection() {
+		return (this.rejection == null && Modifier.isFinal(this.type.getModifiers())) ? rejectionOfInstances()
+				: this.rejection;
 	}
 
 	/** Returns the reason why instances of exactly this class cannot be key parts. */
-	@Nullable String refusalOfInstances() {
-		return (this.refusal == null && this.unboxing == null && !hasOwnText(this.type))
+	@Nullable String rejectionOfInstances() {
+		return (this.rejection == null && this.unboxing == null && !hasOwnText(this.type))
 				? "A part of a lock key must have a meaningful string form, but " + this.type.getTypeName()
 						+ " does not override toString(): use a property that identifies it, such as its id"
-				: this.refusal;
+				: this.rejection;
 	}
 
 	private static boolean hasOwnText(Class<?> type) {
@@ -117,7 +117,7 @@ final class KeyPartType {
 	private static @Nullable Method unboxing(Class<?> type) {
 		try {
 			boolean wrapper = UnstableKeyTypes.hasGeneratedText(type) && type.getRecordComponents().length == 1
-					&& UnstableKeyTypes.refusal(type.getRecordComponents()[0].getType()) == null;
+					&& UnstableKeyTypes.rejection(type.getRecordComponents()[0].getType()) == null;
 			Method unboxing = wrapper ? type.getRecordComponents()[0].getAccessor()
 					: type.getDeclaredMethod("unbox-impl");
 			return (unboxing.trySetAccessible()) ? unboxing : null;

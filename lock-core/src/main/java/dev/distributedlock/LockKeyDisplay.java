@@ -55,13 +55,13 @@ public enum LockKeyDisplay {
 	/**
 	 * Sets a secret for fingerprints, so that only those who know it can check guesses.
 	 * Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
-	 * @param text the secret, the same for all instances; {@code null} for none
+	 * @param value the secret, the same for all instances; {@code null} for none
 	 */
-	public static void useSecret(@Nullable String text) {
-		if (text != null && text.isBlank()) {
+	public static void useSecret(@Nullable String value) {
+		if (value != null && value.isBlank()) {
 			throw new IllegalArgumentException("The fingerprint secret must not be blank");
 		}
-		secret = (text != null) ? Sha256.keyed(text) : null;
+		secret = (value != null) ? Sha256.keyed(value) : null;
 	}
 
 	/**

@@ -81,13 +81,14 @@ public interface LockMonitor {
 	 * @param within restricts the result to this key and the keys that start with its
 	 * parts; {@code null} for all locks
 	 * @param limit the maximum number of locks to return from each store
-	 * @param silent receives the name and the failure of each store that does not respond
+	 * @param failureHandler receives the name and the failure of each store that does not
+	 * respond
 	 * @return the locks by store name, in no particular order
 	 * @throws LockStoreException if no store responds
 	 * @throws UnsupportedOperationException if no store can list its locks
 	 */
 	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit,
-			BiConsumer<String, LockStoreException> silent) {
+			BiConsumer<String, LockStoreException> failureHandler) {
 		return stored(within, limit);
 	}
 

@@ -105,7 +105,7 @@ final class UnstableKeyTypes {
 	}
 
 	/** Returns the reason why no value of a type or its subclasses can be a key part. */
-	static @Nullable String refusal(Class<?> type) {
+	static @Nullable String rejection(Class<?> type) {
 		String reason = reason(type, new ArrayDeque<>());
 		return (reason != null) ? "A part of a lock key must not be a " + type.getTypeName() + ": " + reason : null;
 	}
@@ -201,7 +201,7 @@ final class UnstableKeyTypes {
 		}
 		String reason = reason(type, records);
 		return (reason == null && Modifier.isFinal(type.getModifiers()) && !type.isRecord())
-				? KeyPartType.of(type).refusal() : reason;
+				? KeyPartType.of(type).rejection() : reason;
 	}
 
 	private static @Nullable String reasonOfArguments(Type declared, Deque<Class<?>> records) {

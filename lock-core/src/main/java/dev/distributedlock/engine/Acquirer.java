@@ -30,7 +30,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.internal.CallContext;
 import dev.distributedlock.internal.HeldLeases;
 import dev.distributedlock.internal.HeldPool;
@@ -224,8 +224,8 @@ final class Acquirer implements LockBatches.Factory {
 		if (waiter.waiting && !waiter.waitPublished.compareAndSet(false, true)) {
 			listeners.reportHere(waiter, () -> listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
-		if (outcome instanceof Refused refused) {
-			throw notAcquired(waiter, refused.exception().get());
+		if (outcome instanceof Rejected rejected) {
+			throw notAcquired(waiter, rejected.exception().get());
 		}
 		HeldLease lease = ((Granted) outcome).lease();
 		if (deliver(lease, waiter.waited(this.engine.now()))) {

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.internal.HeldPool;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,7 @@ final class Batch {
 			kept = kept.thenCombine(waiter.decided(), (earlier, decision) -> earlier && confirm(decision));
 			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : releaseUnused(waiter)).toCompletableFuture());
 			// The store's client may block, or may respond immediately.
-			if (waiter.decision instanceof Refused || timeLeft() <= 0) {
+			if (waiter.decision instanceof Rejected || timeLeft() <= 0) {
 				break;
 			}
 		}
@@ -214,8 +214,8 @@ final class Batch {
 	 */
 	void throwIfFailed(boolean timeIsUp) {
 		Waiter waiter = this.waiters.get(this.delivered);
-		if (waiter.decision instanceof Refused refused
-				&& refused.exception().get() instanceof LockStoreException failure
+		if (waiter.decision instanceof Rejected rejected
+				&& rejected.exception().get() instanceof LockStoreException failure
 				&& (!failure.isRetryable() || (timeIsUp && this.delivered == 0))) {
 			throw this.acquirer.notAcquired(waiter, failure);
 		}

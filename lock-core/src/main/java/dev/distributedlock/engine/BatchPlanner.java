@@ -62,7 +62,7 @@ final class BatchPlanner implements LockBatches {
 	private final Predicate<LockKey> held;
 
 	/** The position of the lock at which the last batch was rejected, or -1. */
-	private int refusedAt = -1;
+	private int rejectedAt = -1;
 
 	/** The number of retries for that lock. */
 	private int repeated;
@@ -103,7 +103,7 @@ final class BatchPlanner implements LockBatches {
 	 */
 	private @Nullable Batch plan(int from, @Nullable Thread thread) {
 		LockRequest next = this.sequence.requests().get(from);
-		if (from != this.refusedAt) {
+		if (from != this.rejectedAt) {
 			this.repeated = 0;
 			// Attempts that wait for admission would only delay those of other callers.
 			int size = Math.min(this.budget.size(next.name()), this.engine.admission.room());
@@ -115,7 +115,7 @@ final class BatchPlanner implements LockBatches {
 		else if (from > 0 && left(next).isZero() && this.repeated++ < REPETITIONS && isUnused(next.key())) {
 			return new Batch(this.engine, this.acquirer, List.of(this.acquirer.call(next, Duration.ZERO, thread)));
 		}
-		this.refusedAt = -1;
+		this.rejectedAt = -1;
 		this.budget.record(next.name(), 1, 0);
 		return null;
 	}
@@ -144,7 +144,7 @@ final class BatchPlanner implements LockBatches {
 	private void ended(Batch batch, int from, int to) {
 		int wasted = batch.sent() - (to - from);
 		this.budget.record(this.sequence.requests().get(from).name(), to - from, wasted);
-		this.refusedAt = (wasted > 0) ? to : -1;
+		this.rejectedAt = (wasted > 0) ? to : -1;
 		if (wasted > 0) {
 			batch.throwIfFailed(left(this.sequence.requests().get(to)).isZero());
 		}

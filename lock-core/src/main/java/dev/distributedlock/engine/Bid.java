@@ -131,7 +131,7 @@ final class Bid implements Admission.Turn {
 				&& this.command.lease().equals(waiter.call.firstLease()));
 	}
 
-	boolean awaitsFirstAnswer() {
+	boolean awaitsFirstResponse() {
 		return (this.attempt != null || this.queued != null) && !this.denied;
 	}
 
@@ -196,7 +196,7 @@ final class Bid implements Admission.Turn {
 			return;
 		}
 		Rejections rejections = this.lock.policy.rejections;
-		LockStoreException failure = admitted ? rejections.overloaded() : rejections.noAnswer();
+		LockStoreException failure = admitted ? rejections.overloaded() : rejections.noResponse();
 		this.lastFailure = failure;
 		effects.add(() -> this.lock.commandFailed(Command.ACQUIRE, failure));
 		retry(backoff().afterFailure(), now, effects);
@@ -224,21 +224,22 @@ final class Bid implements Admission.Turn {
 
 	/** Processes the response to an attempt, which is either a result or a failure. */
 	@SuppressWarnings("ReferenceEquality")
-	void answered(Attempt answered, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
+	void onResponse(Attempt attempted, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
 			Queue<Runnable> effects) {
 		this.responded |= result instanceof Acquired || (result != null && this.stored);
 		if (this.lock.asking != this) {
-			answeredLate(result, now, effects);
+			onLateResponse(result, now, effects);
 		}
-		else if (answered == this.attempt) {
+		else if (attempted == this.attempt) {
 			this.attempt = null;
 			this.lastFailure = failure;
 			if (result instanceof Acquired acquired) {
-				acquired(new Grant(this, acquired, answered.sentAt, this.command.lease().toNanos(), now), now, effects);
+				acquired(new Grant(this, acquired, attempted.sentAt, this.command.lease().toNanos(), now), now,
+						effects);
 			}
 			else if (result instanceof Denied denial) {
 				this.denied = true;
-				this.deniedAt = answered.sentAt;
+				this.deniedAt = attempted.sentAt;
 				this.deniedToken = denial.lastToken();
 				this.holder = denial.holder();
 				retry(backoff().afterDenial(denial.holder()), now, effects);
@@ -314,7 +315,7 @@ final class Bid implements Admission.Turn {
 	 * Processes a response that arrives after the grant message, or after the bid was
 	 * abandoned.
 	 */
-	private void answeredLate(@Nullable AcquireResult result, long now, Queue<Runnable> effects) {
+	private void onLateResponse(@Nullable AcquireResult result, long now, Queue<Runnable> effects) {
 		Grant granted = this.grant;
 		if (granted == null) {
 			releaseLater(now, effects);

@@ -195,13 +195,13 @@ final class ContinuationThreads implements Executor {
 
 	private synchronized void watch() {
 		if (!this.watched) {
-			this.time.after(STALL, this::look);
+			this.time.after(STALL, this::check);
 			this.watched = true;
 			this.moved = false;
 		}
 	}
 
-	private void look() {
+	private void check() {
 		boolean stalled;
 		synchronized (this) {
 			this.watched = false;

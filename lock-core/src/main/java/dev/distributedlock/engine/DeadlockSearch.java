@@ -59,7 +59,7 @@ final class DeadlockSearch {
 	 */
 
 	/** How long a caller waits before it takes part in the search. */
-	static final long PATIENCE = TimeUnit.SECONDS.toNanos(1);
+	static final long DELAY = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long ROUND = TimeUnit.MILLISECONDS.toNanos(200);
 

@@ -45,7 +45,7 @@ final class DeadlockWatch {
 
 	/*-
 	 * Only a new wait can close a cycle. So each caller that holds locks and has waited
-	 * for PATIENCE searches once: it follows the holders of the lock that it wants, then
+	 * for DELAY searches once: it follows the holders of the lock that it wants, then
 	 * the holders of the locks that they want, and so on. The last caller of a cycle
 	 * finds it, and no other does.
 	 *
@@ -58,7 +58,7 @@ final class DeadlockWatch {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
 
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
+	private static final long DELAY = TimeUnit.SECONDS.toNanos(2);
 
 	private static final int REMEMBERED = 20;
 
@@ -84,10 +84,10 @@ final class DeadlockWatch {
 	/** Watches a caller that holds the given leases, until its wait has ended. */
 	void watch(Waiter waiter, HeldLeases held) {
 		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
-			waiter.decided().thenRun(this.engine.time.after(PATIENCE, () -> look(new Wait(waiter, sections(held)))));
+			waiter.decided().thenRun(this.engine.time.after(DELAY, () -> check(new Wait(waiter, sections(held)))));
 			if (this.mode == DeadlockDetection.FAIL && this.engine.traits().has(StoreFeature.HOLDER)) {
 				waiter.decided()
-					.thenRun(this.engine.time.after(DeadlockSearch.PATIENCE,
+					.thenRun(this.engine.time.after(DeadlockSearch.DELAY,
 							() -> this.search.add(waiter, sections(held))));
 			}
 		}
@@ -117,7 +117,7 @@ final class DeadlockWatch {
 		return sections;
 	}
 
-	private void look(Wait wait) {
+	private void check(Wait wait) {
 		this.waits.add(wait);
 		wait.waiter.decided().thenRun(() -> this.waits.remove(wait));
 		List<Section> cycle = new ArrayList<>();

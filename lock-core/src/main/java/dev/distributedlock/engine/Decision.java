@@ -38,7 +38,7 @@ sealed interface Decision {
 	 *
 	 * @param exception creates the exception
 	 */
-	record Refused(Supplier<DistributedLockException> exception) implements Decision {
+	record Rejected(Supplier<DistributedLockException> exception) implements Decision {
 	}
 
 }

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
-import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.engine.StoreState.Command;
 import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.AcquireCommand;
@@ -211,7 +211,7 @@ final class Engine {
 	 * Ends a caller's wait.
 	 * @param reason the reason, or {@code null} if the wait timed out
 	 */
-	void leave(Waiter waiter, @Nullable Refused reason) {
+	void leave(Waiter waiter, @Nullable Rejected reason) {
 		LocalLock lock = waiter.lock;
 		if (lock != null && !waiter.outcome.isDone()) {
 			dispatch(lock, (now, effects) -> lock.leave(waiter, reason, now, effects));
@@ -246,7 +246,7 @@ final class Engine {
 					subscribeIfDenied(bid.command, result);
 					dispatch(bid.lock, (now, effects) -> {
 						this.admission.completed(ticket, failure == null, now, effects);
-						bid.answered(attempt, result, failure, now, effects);
+						bid.onResponse(attempt, result, failure, now, effects);
 					});
 				});
 	}
@@ -266,13 +266,13 @@ final class Engine {
 		Bid next = attempt.bid();
 		subscribeToLosses();
 		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
-				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (answer, failure) -> {
-					AcquireResult result = (answer != null) ? answer.next() : null;
+				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (response, failure) -> {
+					AcquireResult result = (response != null) ? response.next() : null;
 					subscribeIfDenied(next.command, result);
 					dispatch(next.lock, (now, effects) -> {
 						this.admission.completed(ticket, failure == null, now, effects);
-						grant.released((answer != null) ? answer.released() : null, failure, now, effects);
-						next.answered(attempt, result, failure, now, effects);
+						grant.released((response != null) ? response.released() : null, failure, now, effects);
+						next.onResponse(attempt, result, failure, now, effects);
 					});
 				});
 	}

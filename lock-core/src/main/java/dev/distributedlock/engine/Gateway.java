@@ -112,26 +112,26 @@ final class Gateway {
 
 	/** Sends a command. The response is either a result or a failure, never both. */
 	<T> void send(Command kind, CommandDeadline deadline, Function<LockStore, CompletionStage<T>> command,
-			BiConsumer<@Nullable T, @Nullable LockStoreException> answer) {
+			BiConsumer<@Nullable T, @Nullable LockStoreException> response) {
 		CompletionStage<T> stage;
 		try {
 			stage = Objects.requireNonNull(deadline.applyTo(() -> command.apply(this.store)), "it returned no stage");
 		}
 		// A store written in Kotlin may also throw an undeclared checked exception.
 		catch (Throwable ex) {
-			answer.accept(null, failed(kind, ex));
+			response.accept(null, failed(kind, ex));
 			return;
 		}
 		stage.whenComplete((result, failure) -> {
 			if (result == null) {
-				answer.accept(null,
+				response.accept(null,
 						failed(kind, (failure != null) ? failure : new IllegalStateException("it returned no result")));
 				return;
 			}
 			if (!isDenial(result)) {
 				this.state.succeeded(kind);
 			}
-			answer.accept(result, null);
+			response.accept(result, null);
 		});
 	}
 
@@ -170,12 +170,12 @@ final class Gateway {
 			throw new UnsupportedOperationException(
 					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
 		}
-		CompletableFuture<T> answer = CompletableFuture.completedFuture(this.store).thenCompose(question);
-		if (!Deadline.await(answer, Deadline.nanos(this.timeout), this.time)) {
-			throw this.rejections.noAnswer();
+		CompletableFuture<T> response = CompletableFuture.completedFuture(this.store).thenCompose(question);
+		if (!Deadline.await(response, Deadline.nanos(this.timeout), this.time)) {
+			throw this.rejections.noResponse();
 		}
 		try {
-			return answer.join();
+			return response.join();
 		}
 		catch (CompletionException | CancellationException ex) {
 			throw failure(ex);
@@ -184,7 +184,7 @@ final class Gateway {
 
 	/** Records that the store has not responded in time, and returns the failure. */
 	LockStoreException timedOut(Command kind) {
-		return failed(kind, this.rejections.noAnswer());
+		return failed(kind, this.rejections.noResponse());
 	}
 
 	/** Records that a command has failed, and returns the failure. */

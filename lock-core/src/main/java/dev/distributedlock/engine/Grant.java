@@ -172,7 +172,7 @@ final class Grant implements Admission.Turn {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing == this) {
 			effects.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
-			released(/* held= */ null, lock.policy.rejections.noAnswer(), now, effects);
+			released(/* held= */ null, lock.policy.rejections.noResponse(), now, effects);
 		}
 	}
 

@@ -90,7 +90,7 @@ final class Heartbeat {
 
 	private void beat() {
 		this.alarm.set(NONE);
-		look();
+		check();
 		if (isIdle()) {
 			stop();
 		}
@@ -128,7 +128,7 @@ final class Heartbeat {
 			if (this.alarm.compareAndSet(current, at)) {
 				this.time.after(wait, () -> {
 					if (this.alarm.compareAndSet(at, NONE)) {
-						look();
+						check();
 					}
 				});
 				return;
@@ -137,7 +137,7 @@ final class Heartbeat {
 		}
 	}
 
-	private void look() {
+	private void check() {
 		if (this.ended) {
 			return;
 		}
@@ -151,7 +151,7 @@ final class Heartbeat {
 			.toList();
 		// Renewals that are nearly due are batched with those that are due.
 		boolean early = locks.stream().anyMatch((lock) -> lock.isSectionDue(start));
-		locks.forEach((lock) -> look(lock, renewals, early));
+		locks.forEach((lock) -> check(lock, renewals, early));
 		if (!renewals.isEmpty()) {
 			send(renewals);
 		}
@@ -163,7 +163,7 @@ final class Heartbeat {
 		this.rest = Math.min(MAX_REST, 4 * (this.engine.now() - start));
 	}
 
-	private void look(LocalLock lock, List<Renewal> renewals, boolean early) {
+	private void check(LocalLock lock, List<Renewal> renewals, boolean early) {
 		try {
 			this.engine.dispatch(lock, (now, effects) -> {
 				lock.due(now, effects);
@@ -187,13 +187,13 @@ final class Heartbeat {
 	private void send(List<Renewal> renewals) {
 		renewals.sort(Comparator.comparingLong(Renewal::validUntil));
 		Gateway gateway = this.engine.gateway;
-		List<CompletionStage<Boolean>> answers = gateway.renewAll(renewals.stream().map(Renewal::command).toList());
+		List<CompletionStage<Boolean>> responses = gateway.renewAll(renewals.stream().map(Renewal::command).toList());
 		for (int i = 0; i < renewals.size(); i++) {
 			Renewal renewal = renewals.get(i);
-			CompletionStage<Boolean> answer = answers.get(i);
+			CompletionStage<Boolean> response = responses.get(i);
 			LocalLock lock = renewal.grant().bid.lock;
-			gateway.send(Command.RENEW, CommandDeadline.NONE, (store) -> answer, (held, failure) -> this.engine
-				.dispatch(lock, (now, effects) -> renewal.answered(held, failure, now, effects)));
+			gateway.send(Command.RENEW, CommandDeadline.NONE, (store) -> response, (held, failure) -> this.engine
+				.dispatch(lock, (now, effects) -> renewal.onResponse(held, failure, now, effects)));
 		}
 	}
 

@@ -266,8 +266,8 @@ final class HeldLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
-	public void staleWrite(StaleTokenException refusal) {
-		this.engine.listeners.publishHere((listener) -> listener.staleWrite(this, refusal));
+	public void staleWrite(StaleTokenException rejection) {
+		this.engine.listeners.publishHere((listener) -> listener.staleWrite(this, rejection));
 	}
 
 	@Override

@@ -157,9 +157,9 @@ final class Listeners {
 
 	/** Waits until all events have been delivered or the timeout has elapsed. */
 	void await(Duration atMost) {
-		CompletableFuture<?>[] underWay = this.losses.values().toArray(CompletableFuture[]::new);
-		if (underWay.length > 0) {
-			later(() -> CompletableFuture.allOf(underWay).join());
+		CompletableFuture<?>[] inFlight = this.losses.values().toArray(CompletableFuture[]::new);
+		if (inFlight.length > 0) {
+			later(() -> CompletableFuture.allOf(inFlight).join());
 		}
 		if (!this.events.await(atMost)) {
 			logger.warn("A lock listener has not returned within {}: the shutdown continues without it",

@@ -32,7 +32,7 @@ import dev.distributedlock.engine.Admission.Kind;
 import dev.distributedlock.engine.Admission.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
 import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.engine.StoreState.Command;
 import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.CommandDeadline;
@@ -176,12 +176,12 @@ final class LocalLock {
 	 * @param reason the reason, or {@code null} if the wait timed out; in that case the
 	 * caller stays while the store's first response is pending
 	 */
-	void leave(Waiter waiter, @Nullable Refused reason, long now, Queue<Runnable> effects) {
+	void leave(Waiter waiter, @Nullable Rejected reason, long now, Queue<Runnable> effects) {
 		if (!waiter.isInLine()) {
 			// The thread that made the decision may not have delivered the outcome yet.
 			effects.add(waiter::deliver);
 		}
-		else if (reason == null && !waiter.stays && waiter.mayStay(now) && awaitsFirstAnswer(waiter)) {
+		else if (reason == null && !waiter.stays && waiter.mayStay(now) && awaitsFirstResponse(waiter)) {
 			waiter.stays = true;
 		}
 		else {
@@ -189,13 +189,13 @@ final class LocalLock {
 		}
 	}
 
-	private boolean awaitsFirstAnswer(Waiter waiter) {
+	private boolean awaitsFirstResponse(Waiter waiter) {
 		Bid bid = this.asking;
-		return this.line.peekFirst() == waiter && ((bid != null) ? bid.awaitsFirstAnswer() : this.releasing != null);
+		return this.line.peekFirst() == waiter && ((bid != null) ? bid.awaitsFirstResponse() : this.releasing != null);
 	}
 
 	/** Returns the rejection for a caller whose wait has timed out. */
-	Refused timeout(Waiter waiter, long now) {
+	Rejected timeout(Waiter waiter, long now) {
 		Rejections rejections = this.policy.rejections;
 		Section user = this.section;
 		HeldPool drained = (waiter.pool != null && this.policy.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
@@ -206,7 +206,7 @@ final class LocalLock {
 		Bid bid = this.asking;
 		// For a caller that has waited behind others, the lock was busy, unless the store
 		// has had enough time to respond since then.
-		boolean silent = awaitsFirstAnswer(waiter)
+		boolean silent = awaitsFirstResponse(waiter)
 				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
 		LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
 		return (silent || lastFailure != null) ? rejections.storeFailure(waiter, now, lastFailure) : rejections

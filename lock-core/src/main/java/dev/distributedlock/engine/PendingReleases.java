@@ -324,7 +324,7 @@ final class PendingReleases {
 				}
 				else {
 					engine.admission.leave(ticket, now, effects);
-					failed(engine.rejections().noAnswer(), now);
+					failed(engine.rejections().noResponse(), now);
 				}
 			});
 		}
@@ -336,10 +336,10 @@ final class PendingReleases {
 			effects.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
-					(done, ex) -> dispatch((now, next) -> answered(ticket, sentAt, rest > 0, ex, now, next))));
+					(done, ex) -> dispatch((now, next) -> onResponse(ticket, sentAt, rest > 0, ex, now, next))));
 		}
 
-		private void answered(@Nullable Ticket ticket, long sentAt, boolean shortening,
+		private void onResponse(@Nullable Ticket ticket, long sentAt, boolean shortening,
 				@Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 			if (ticket != null) {
 				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, effects);

@@ -59,7 +59,7 @@ final class PoolWatch {
 	private static final long PERIOD = TimeUnit.MILLISECONDS.toNanos(100);
 
 	/** How long a holder must have waited for a connection, to rule out a short delay. */
-	private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long DELAY = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final Engine engine;
 
@@ -128,8 +128,8 @@ final class PoolWatch {
 			.filter(PoolWatch::waitsForConnection)
 			.forEach((holder) -> starved.put(holder, this.starvedSince.getOrDefault(holder, now)));
 		this.starvedSince = starved;
-		resolve(holders.stream().filter((holder) -> now - starved.getOrDefault(holder, now) >= PATIENCE).toList(),
-				holders, byKey);
+		resolve(holders.stream().filter((holder) -> now - starved.getOrDefault(holder, now) >= DELAY).toList(), holders,
+				byKey);
 	}
 
 	private static boolean waitsForConnection(Section holder) {

@@ -27,7 +27,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
-import dev.distributedlock.engine.Decision.Refused;
+import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
@@ -60,14 +60,14 @@ final class Rejections {
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 * @param drained the caller's connection pool if waiting callers hold most of it
 	 */
-	Refused busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread, @Nullable HeldPool drained) {
+	Rejected busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread, @Nullable HeldPool drained) {
 		LockRequest request = call.request();
 		Duration waitTime = call.waitTime();
 		String tried = waitTime.isZero() ? "immediately" : "within " + LockMessages.duration(waitTime);
 		String pool = (drained != null) ? ". Callers that wait for locks hold more than half of the " + drained.size()
 				+ " connections of a database pool, which deadlocks if the holder needs another one. "
 				+ PoolWatch.REMEDY : "";
-		return new Refused(() -> {
+		return new Rejected(() -> {
 			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.store
 					+ LockMessages.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
 			if (holder != null) {
@@ -81,8 +81,8 @@ final class Rejections {
 	 * Returns the rejection if the lock is busy and too many callers are already waiting.
 	 * @param reason which callers wait, and what to do about it
 	 */
-	Refused tooManyWaiters(LockRequest request, String reason) {
-		return new Refused(
+	Rejected tooManyWaiters(LockRequest request, String reason) {
+		return new Rejected(
 				() -> new TooManyWaitersException(lock(request) + " not acquired: " + reason, request.name()));
 	}
 
@@ -97,18 +97,18 @@ final class Rejections {
 	 * Returns the rejection if the store failed or, with a {@code null} cause, did not
 	 * respond.
 	 */
-	Refused storeFailure(Waiter waiter, long now, @Nullable Throwable cause) {
+	Rejected storeFailure(Waiter waiter, long now, @Nullable Throwable cause) {
 		LockRequest request = waiter.call.request();
 		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
-		return new Refused(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store + "' "
-				+ what + " (waited " + LockMessages.duration(waiter.waited(now)) + ")", cause, retryable,
+		return new Rejected(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store
+				+ "' " + what + " (waited " + LockMessages.duration(waiter.waited(now)) + ")", cause, retryable,
 				request.name()));
 	}
 
 	/** Returns the rejection if the caller was interrupted or canceled its future. */
-	Refused interrupted(LockRequest request) {
-		return new Refused(() -> new LockInterruptedException("Interrupted while waiting for lock "
+	Rejected interrupted(LockRequest request) {
+		return new Rejected(() -> new LockInterruptedException("Interrupted while waiting for lock "
 				+ this.keys.describe(request.name(), request.key()) + "; it was not acquired", null, request.name()));
 	}
 
@@ -123,15 +123,15 @@ final class Rejections {
 	}
 
 	/** Returns the rejection for the caller that is chosen to break a deadlock. */
-	Refused deadlock(LockRequest request, String callers) {
-		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "
+	Rejected deadlock(LockRequest request, String callers) {
+		return new Rejected(() -> new LockDeadlockException(lock(request) + " not acquired because of a deadlock: "
 				+ callers + ". This call fails so that the others can continue. Acquire these locks in the same order "
 				+ "everywhere, or together"));
 	}
 
 	/** Returns the rejection for the caller that is chosen to free a connection. */
-	Refused poolDeadlock(LockRequest request, HeldPool pool) {
-		return new Refused(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
+	Rejected poolDeadlock(LockRequest request, HeldPool pool) {
+		return new Rejected(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
 				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
 				+ " connections belong to it or to callers that wait for it. This call is rejected so that its connection is freed. "
 				+ PoolWatch.REMEDY));
@@ -162,12 +162,12 @@ final class Rejections {
 	}
 
 	/** Returns the rejection if the registry is closed. */
-	Refused closed() {
-		return new Refused(() -> new LockShutdownException("The lock registry is closed"));
+	Rejected closed() {
+		return new Rejected(() -> new LockShutdownException("The lock registry is closed"));
 	}
 
 	/** Returns the failure for a command that timed out. */
-	LockStoreException noAnswer() {
+	LockStoreException noResponse() {
 		return LockStoreException
 			.retryable("The store '" + this.store + "' did not answer within " + LockMessages.duration(this.timeout));
 	}

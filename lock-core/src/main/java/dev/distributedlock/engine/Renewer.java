@@ -220,7 +220,8 @@ final class Renewer {
 		 * Processes the response, which applies to the section that currently uses the
 		 * grant.
 		 */
-		void answered(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
+		void onResponse(@Nullable Boolean held, @Nullable LockStoreException failure, long now,
+				Queue<Runnable> effects) {
 			LocalLock lock = this.grant.bid.lock;
 			Section user = lock.section;
 			if (user == null || user.grant != this.grant) {

@@ -202,7 +202,7 @@ final class Section {
 		synchronized (this.lock) {
 			this.grant.requested(lease);
 		}
-		CompletableFuture<Void> answered = new CompletableFuture<>();
+		CompletableFuture<Void> responded = new CompletableFuture<>();
 		this.lock.sendExtension(this.grant, time, (held, failure) -> {
 			this.lock.dispatch((now, effects) -> {
 				if (Boolean.FALSE.equals(held)) {
@@ -212,9 +212,9 @@ final class Section {
 					this.grant.confirmed(sentAt, lease, now);
 				}
 			});
-			var ignored = (failure != null) ? answered.completeExceptionally(failure) : answered.complete(null);
+			var ignored = (failure != null) ? responded.completeExceptionally(failure) : responded.complete(null);
 		});
-		return answered;
+		return responded;
 	}
 
 	/** Records its loss, and publishes it unless a caller is about to do so. */

@@ -52,7 +52,7 @@ final class Shutdown {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
 
-	private static final long LOOK_AGAIN = Duration.ofMillis(20).toNanos();
+	private static final long POLL_INTERVAL = Duration.ofMillis(20).toNanos();
 
 	private static final int MAX_NAMED = 5;
 
@@ -173,7 +173,7 @@ final class Shutdown {
 		long end = this.engine.now() + nanos;
 		while (!condition.getAsBoolean() && end - this.engine.now() > 0) {
 			try {
-				this.engine.time.await(new CompletableFuture<>(), Math.min(LOOK_AGAIN, end - this.engine.now()));
+				this.engine.time.await(new CompletableFuture<>(), Math.min(POLL_INTERVAL, end - this.engine.now()));
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

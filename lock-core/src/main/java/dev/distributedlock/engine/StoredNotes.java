@@ -132,25 +132,25 @@ final class StoredNotes {
 		if (stored.stream().allMatch((entry) -> now - entry.sentAt < half)) {
 			return;
 		}
-		List<CompletionStage<Boolean>> answers = this.engine.gateway
+		List<CompletionStage<Boolean>> responses = this.engine.gateway
 			.deadline(now, /* waiter= */ null)
 			.applyTo(() -> this.engine.gateway.renewAll(stored.stream().map(Entry::renewal).toList()));
 		for (int i = 0; i < stored.size(); i++) {
-			CompletionStage<Boolean> answer = answers.get(i);
-			stored.get(i).sent(send((store) -> answer), now);
+			CompletionStage<Boolean> response = responses.get(i);
+			stored.get(i).sent(send((store) -> response), now);
 		}
 	}
 
 	/** Sends a command whose result completes within the command timeout. */
 	private <T> CompletableFuture<T> send(Function<LockStore, CompletionStage<T>> command) {
 		Gateway gateway = this.engine.gateway;
-		CompletableFuture<T> answer = gateway.deadline(this.engine.now(), /* waiter= */ null)
+		CompletableFuture<T> response = gateway.deadline(this.engine.now(), /* waiter= */ null)
 			.applyTo(() -> CompletableFuture.completedFuture(gateway.store).thenCompose(command));
-		if (!answer.isDone()) {
-			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> answer.cancel(false));
-			var ignored = answer.whenComplete((result, failure) -> cancelTimeout.run());
+		if (!response.isDone()) {
+			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> response.cancel(false));
+			var ignored = response.whenComplete((result, failure) -> cancelTimeout.run());
 		}
-		return answer;
+		return response;
 	}
 
 	private final class Reading {
@@ -206,8 +206,8 @@ final class StoredNotes {
 			});
 		}
 
-		private void sent(CompletableFuture<Boolean> answer, long now) {
-			this.stored = answer.handle((stored, failure) -> remember(Boolean.TRUE.equals(stored)));
+		private void sent(CompletableFuture<Boolean> response, long now) {
+			this.stored = response.handle((stored, failure) -> remember(Boolean.TRUE.equals(stored)));
 			this.sentAt = now;
 		}
 

@@ -69,13 +69,13 @@ final class WaitLimits {
 		LockRequest request = waiter.call.request();
 		String name = request.name();
 		Integer explicit = waiter.call.maxWaiting();
-		int most = (explicit != null) ? explicit : MAX_WAITING;
+		int max = (explicit != null) ? explicit : MAX_WAITING;
 		HeldPool pool = waiter.pool;
 		int ofName = this.waiting.merge(name, 1, Integer::sum);
 		int ofPool = (pool != null) ? this.waiting.merge(pool.id(), 1, Integer::sum) : 0;
 		String reason;
-		if (!forStore && most != 0 && ofName > most) {
-			reason = most + " callers of this instance already wait for locks of this name. Next step: do less under "
+		if (!forStore && max != 0 && ofName > max) {
+			reason = max + " callers of this instance already wait for locks of this name. Next step: do less under "
 					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
 		}
 		else if (pool != null && ofPool > half(pool) && explicit == null && !hasExplicitWaitTime(request)) {

@@ -79,22 +79,22 @@ final class Waiter {
 	 */
 	volatile boolean tentative;
 
-	Waiter(LockCall call, long startedAt, long answerBy) {
-		this(call, startedAt, startedAt + Deadline.nanos(call.waitTime()), answerBy);
+	Waiter(LockCall call, long startedAt, long responseDeadline) {
+		this(call, startedAt, startedAt + Deadline.nanos(call.waitTime()), responseDeadline);
 	}
 
-	private Waiter(LockCall call, long startedAt, long waitsUntil, long answerBy) {
+	private Waiter(LockCall call, long startedAt, long waitsUntil, long responseDeadline) {
 		this.call = call;
 		this.startedAt = startedAt;
 		this.waitsUntil = waitsUntil;
-		this.deadline = (waitsUntil - answerBy > 0) ? waitsUntil : answerBy;
+		this.deadline = (waitsUntil - responseDeadline > 0) ? waitsUntil : responseDeadline;
 	}
 
 	/**
 	 * Returns a waiter that only awaits the first response, regardless of its wait time.
 	 */
-	static Waiter tentative(LockCall call, long startedAt, long answerBy) {
-		Waiter waiter = new Waiter(call, startedAt, startedAt, answerBy);
+	static Waiter tentative(LockCall call, long startedAt, long responseDeadline) {
+		Waiter waiter = new Waiter(call, startedAt, startedAt, responseDeadline);
 		waiter.tentative = true;
 		waiter.stays = true;
 		return waiter;

@@ -81,9 +81,9 @@ public interface LeaseHooks {
 	/**
 	 * Notifies the {@linkplain LockListener#staleWrite listeners} of the registry that a
 	 * resource has rejected the fencing token of the lease.
-	 * @param refusal the exception for the holder
+	 * @param rejection the exception for the holder
 	 */
-	default void staleWrite(StaleTokenException refusal) {
+	default void staleWrite(StaleTokenException rejection) {
 	}
 
 	/**

@@ -138,10 +138,10 @@ public final class LockSequence {
 		}
 	}
 
-	private static void requireFew(String name, int keys, @Nullable Integer most) {
-		if (most != null && most != 0 && keys > most) {
+	private static void requireFew(String name, int keys, @Nullable Integer max) {
+		if (max != null && max != 0 && keys > max) {
 			throw new InvalidLockKeyException("One call requests " + keys + " locks named '" + name + "', but at most "
-					+ most + " are allowed; none was acquired. Next step: split the work, or set "
+					+ max + " are allowed; none was acquired. Next step: split the work, or set "
 					+ "distributed-lock.locks." + name + ".max-keys");
 		}
 	}

@@ -92,10 +92,10 @@ public final class LeaderElection implements AutoCloseable {
 	 * How many listeners were notified of the beginning of this leadership, but not of
 	 * its end.
 	 */
-	private int told;
+	private int notified;
 
 	/** The election thread while it is calling listeners. */
-	private volatile @Nullable Thread telling;
+	private volatile @Nullable Thread notifying;
 
 	private @Nullable CompletableFuture<LockLease> attempt;
 
@@ -159,7 +159,7 @@ public final class LeaderElection implements AutoCloseable {
 	public LeaderElection onChange(Consumer<LeadershipEvent> listener) {
 		this.listeners.add(listener);
 		if (isLeader()) {
-			this.thread.after(0, this::look);
+			this.thread.after(0, this::check);
 		}
 		return this;
 	}
@@ -172,8 +172,8 @@ public final class LeaderElection implements AutoCloseable {
 		this.candidate = true;
 		this.thread.after(0, () -> {
 			if (this.stopLooking == null) {
-				this.stopLooking = this.thread.every(PAUSE_NANOS, this::look);
-				look();
+				this.stopLooking = this.thread.every(PAUSE_NANOS, this::check);
+				check();
 			}
 		});
 	}
@@ -219,11 +219,11 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	/** Takes the steps that are due. */
-	private void look() {
+	private void check() {
 		if (!this.candidate && this.attempt != null) {
 			this.attempt.cancel(false);
 		}
-		takeAnswer();
+		takeResult();
 		LeadershipLease leading = leadership();
 		if (leading != null) {
 			if (!this.announced) {
@@ -234,8 +234,8 @@ public final class LeaderElection implements AutoCloseable {
 			// does not wait for the sections held by the closing thread.
 			try (LockContext.Scope scope = attach(leading)) {
 				// A listener may keep running for as long as this instance leads.
-				while (this.told < this.listeners.size() && leadership() == leading) {
-					tell(this.told++, leading, /* leads= */ true);
+				while (this.notified < this.listeners.size() && leadership() == leading) {
+					publish(this.notified++, leading, /* leads= */ true);
 				}
 			}
 		}
@@ -247,7 +247,7 @@ public final class LeaderElection implements AutoCloseable {
 			if (this.candidate) {
 				CompletableFuture<LockLease> asked = ask();
 				this.attempt = asked;
-				var ignored = asked.thenRun(() -> this.thread.after(0, this::look));
+				var ignored = asked.thenRun(() -> this.thread.after(0, this::check));
 			}
 			else if (this.stopLooking != null) {
 				this.stopLooking.run();
@@ -266,7 +266,7 @@ public final class LeaderElection implements AutoCloseable {
 		}
 	}
 
-	private void takeAnswer() {
+	private void takeResult() {
 		CompletableFuture<LockLease> asked = this.attempt;
 		if (asked == null || !asked.isDone()) {
 			return;
@@ -278,7 +278,7 @@ public final class LeaderElection implements AutoCloseable {
 				this.failing = false;
 				granted.onLost((event) -> {
 					held.lost(event.reason());
-					this.thread.after(0, this::look);
+					this.thread.after(0, this::check);
 				});
 			}
 			else {
@@ -307,15 +307,15 @@ public final class LeaderElection implements AutoCloseable {
 		this.resigning = true;
 		if (this.announced) {
 			logger.info("This instance no longer leads '{}'", name());
-			for (int i = 0; i < this.told; i++) {
-				tell(i, former, /* leads= */ false);
+			for (int i = 0; i < this.notified; i++) {
+				publish(i, former, /* leads= */ false);
 			}
-			this.told = 0;
+			this.notified = 0;
 			this.announced = false;
 		}
 		// Calls in progress may finish now that the listeners have been notified.
 		if (former.isValid() && former.isUsedBeside(this.closing) && this.thread.nanos() - this.closedBy < 0) {
-			this.thread.after(SOON_NANOS, this::look);
+			this.thread.after(SOON_NANOS, this::check);
 			return;
 		}
 		former.end();
@@ -323,8 +323,8 @@ public final class LeaderElection implements AutoCloseable {
 		this.resigning = false;
 	}
 
-	private void tell(int listener, LockLease term, boolean leads) {
-		this.telling = Thread.currentThread();
+	private void publish(int listener, LockLease term, boolean leads) {
+		this.notifying = Thread.currentThread();
 		try {
 			this.listeners.get(listener).accept(new LeadershipEvent(name(), term.token(), leads));
 		}
@@ -333,7 +333,7 @@ public final class LeaderElection implements AutoCloseable {
 		catch (Throwable ex) {
 			logger.warn("A listener of election '{}' failed", name(), ex);
 		}
-		this.telling = null;
+		this.notifying = null;
 	}
 
 	/**
@@ -349,16 +349,16 @@ public final class LeaderElection implements AutoCloseable {
 		this.closing = Thread.currentThread();
 		this.closedBy = this.thread.nanos() + CLOSE_NANOS;
 		this.candidate = false;
-		this.thread.after(0, this::look);
+		this.thread.after(0, this::check);
 		this.thread.retire();
 		LeadershipLease held = this.lease;
-		Thread listening = this.telling;
+		Thread listening = this.notifying;
 		if (held == null || listening == Thread.currentThread()) {
 			return;
 		}
 		try {
 			boolean returns = listening == null || !DaemonThreads.isExiting(listening);
-			if (returns && !this.thread.await(held.released(), CLOSE_NANOS) && this.telling != null) {
+			if (returns && !this.thread.await(held.released(), CLOSE_NANOS) && this.notifying != null) {
 				logger.warn(
 						"A listener of election '{}' is still running {} s after the end of this leadership:"
 								+ " the lock is released, and another instance may lead",

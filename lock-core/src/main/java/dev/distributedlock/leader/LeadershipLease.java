@@ -155,8 +155,8 @@ final class LeadershipLease implements LockLease, LeaseHooks {
 	}
 
 	@Override
-	public void staleWrite(StaleTokenException refusal) {
-		LeaseHooks.of(this.lock).staleWrite(refusal);
+	public void staleWrite(StaleTokenException rejection) {
+		LeaseHooks.of(this.lock).staleWrite(rejection);
 	}
 
 	@Override

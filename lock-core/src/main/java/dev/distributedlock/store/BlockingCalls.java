@@ -67,19 +67,19 @@ public final class BlockingCalls implements AutoCloseable {
 	 * {@link LockStoreException}
 	 */
 	public <T> CompletionStage<T> call(Callable<T> call) {
-		CompletableFuture<T> answer = new CompletableFuture<>();
+		CompletableFuture<T> response = new CompletableFuture<>();
 		try {
-			this.threads.execute(new Call<>(call, CommandDeadline.current(), answer, this.failures));
+			this.threads.execute(new Call<>(call, CommandDeadline.current(), response, this.failures));
 		}
 		catch (RejectedExecutionException ex) {
-			answer
+			response
 				.completeExceptionally(LockStoreException.retryable(
 						this.threads.isShutdown() ? "The store's threads '" + this.name + "' are stopped"
 								: "All " + this.threads.getMaximumPoolSize() + " threads '" + this.name
 										+ "' are busy, and " + this.threads.getQueue().size() + " calls are waiting",
 						ex));
 		}
-		return answer;
+		return response;
 	}
 
 	/**
@@ -91,7 +91,7 @@ public final class BlockingCalls implements AutoCloseable {
 		this.threads.shutdownNow().forEach((waiting) -> ((Call<?>) waiting).cancel());
 	}
 
-	private record Call<T>(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> answer,
+	private record Call<T>(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> response,
 			Function<Exception, LockStoreException> failures) implements Runnable {
 
 		@Override
@@ -100,24 +100,24 @@ public final class BlockingCalls implements AutoCloseable {
 				if (this.deadline.hasPassed()) {
 					throw CommandDeadline.exceeded();
 				}
-				this.answer.complete(this.call.call());
+				this.response.complete(this.call.call());
 			}
 			catch (LockStoreException ex) {
-				this.answer.completeExceptionally(ex);
+				this.response.completeExceptionally(ex);
 			}
 			catch (Exception ex) {
-				this.answer.completeExceptionally(this.failures.apply(ex));
+				this.response.completeExceptionally(this.failures.apply(ex));
 			}
 			finally {
 				// An Error is passed on to the thread, but callers must not be left
 				// waiting.
-				this.answer
+				this.response
 					.completeExceptionally(LockStoreException.retryable("The call to the store ended with an error"));
 			}
 		}
 
 		private void cancel() {
-			this.answer.completeExceptionally(LockStoreException.retryable("The store was closed"));
+			this.response.completeExceptionally(LockStoreException.retryable("The store was closed"));
 		}
 
 	}

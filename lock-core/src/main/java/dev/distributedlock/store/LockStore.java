@@ -108,19 +108,20 @@ public interface LockStore extends AutoCloseable {
 	 * @return one stage for each command, in the same order
 	 */
 	default List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-		List<CompletionStage<Boolean>> answers = new ArrayList<>(commands.size());
+		List<CompletionStage<Boolean>> responses = new ArrayList<>(commands.size());
 		for (RenewCommand command : commands) {
-			CompletionStage<Boolean> answer;
+			CompletionStage<Boolean> response;
 			try {
-				answer = Objects.requireNonNull(renew(command.key(), command.owner(), command.token(), command.lease()),
+				response = Objects.requireNonNull(
+						renew(command.key(), command.owner(), command.token(), command.lease()),
 						"it returned no stage");
 			}
 			catch (Throwable ex) {
-				answer = CompletableFuture.failedStage(ex);
+				response = CompletableFuture.failedStage(ex);
 			}
-			answers.add(answer);
+			responses.add(response);
 		}
-		return answers;
+		return responses;
 	}
 
 	/**

@@ -77,8 +77,8 @@ public final class StoreListeners {
 	 * Passes a message to all listeners.
 	 * @param message calls a method of a listener
 	 */
-	public void tell(Consumer<StoreListener> message) {
-		this.subscribers.forEach((subscriber) -> tell(subscriber.listener, message));
+	public void publish(Consumer<StoreListener> message) {
+		this.subscribers.forEach((subscriber) -> publish(subscriber.listener, message));
 	}
 
 	/**
@@ -86,7 +86,7 @@ public final class StoreListeners {
 	 * @param listener the listener
 	 * @param message calls a method of the listener
 	 */
-	public static void tell(StoreListener listener, Consumer<StoreListener> message) {
+	public static void publish(StoreListener listener, Consumer<StoreListener> message) {
 		try {
 			message.accept(listener);
 		}
@@ -109,7 +109,7 @@ public final class StoreListeners {
 			// the lease.
 			long now = subscriber.clock.nanos();
 			Grant grant = new Grant(key, owner, acquired, lease, now - (this.ticker.nanos() - since));
-			tell(subscriber.listener, (listener) -> listener.granted(grant));
+			publish(subscriber.listener, (listener) -> listener.granted(grant));
 		}
 	}
 

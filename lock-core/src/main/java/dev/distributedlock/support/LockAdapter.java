@@ -107,12 +107,12 @@ public final class LockAdapter implements Lock {
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		// A wait time that is configured for the name ends an attempt early.
-		while (!tryLockPatiently()) {
+		while (!tryLockWithoutTimeout()) {
 			LockSupport.parkNanos(this, PAUSE_NANOS);
 		}
 	}
 
-	private boolean tryLockPatiently() throws InterruptedException {
+	private boolean tryLockWithoutTimeout() throws InterruptedException {
 		try {
 			return tryLock(FOREVER);
 		}

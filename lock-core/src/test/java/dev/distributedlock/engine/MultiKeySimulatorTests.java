@@ -77,8 +77,8 @@ class MultiKeySimulatorTests {
 	static Stream<Bug> bugs() {
 		Class<?> mixed = MultiKeyHistory.class;
 		return Stream.of(new Bug(mixed, "Policy", "&& !waiter.tentative", "", "while it holds or wants"),
-				new Bug(mixed, "Waiter", "new Waiter(call, startedAt, startedAt, answerBy)",
-						"new Waiter(call, startedAt, answerBy)", "while it holds or wants"),
+				new Bug(mixed, "Waiter", "new Waiter(call, startedAt, startedAt, responseDeadline)",
+						"new Waiter(call, startedAt, responseDeadline)", "while it holds or wants"),
 				new Bug(mixed, "Bid", "&& !waiter.tentative", "", "while it holds or wants"),
 				new Bug(mixed, "LocalLock", "closed(unused, now, effects);", "", "has failed|left in"),
 				new Bug(Race.class, "BatchPlanner", "REPETITIONS = 2", "REPETITIONS = 0", "all calls have failed"));

@@ -53,7 +53,7 @@ class PlantedBugsTests {
 
 	static Stream<Bug> quick() {
 		return Stream.of(
-				new Bug("a renewal that was refused is no loss", "Renewer",
+				new Bug("a renewal that was rejected is no loss", "Renewer",
 						"lock.lose(this.grant, Reason.NOT_HELD, now, effects);", ""),
 				new Bug("tokens are used twice", "Grant", "return this.nextToken++;", "return this.nextToken;"),
 				new Bug("handed over without a limit", "HandOver", "grant.passes < passes && grant.hasToken()", "true"),
@@ -68,17 +68,17 @@ class PlantedBugsTests {
 
 	static Stream<Bug> slow() {
 		return Stream.of(
-				new Bug("validity counts from the answer", "Grant", "this.validUntil = end(sentAt,",
+				new Bug("validity counts from the response", "Grant", "this.validUntil = end(sentAt,",
 						"this.validUntil = end(now,"),
-				new Bug("confirmed validity counts from the answer", "Grant", "long until = end(sentAt,",
+				new Bug("confirmed validity counts from the response", "Grant", "long until = end(sentAt,",
 						"long until = end(now,"),
 				new Bug("no margin for clocks", "Grant", "- lease / 100 - 2_000_000;", ";"),
 				new Bug("a hand-over renews the lease", "LocalLock", "grant.passes++;",
 						"grant.passes++; grant.validUntil = now + grant.lease;"),
-				new Bug("a refused renewal after a hand-over is no loss", "Renewer", "|| user.grant != this.grant",
+				new Bug("a rejected renewal after a hand-over is no loss", "Renewer", "|| user.grant != this.grant",
 						"|| user.grant != this.grant || this.grant.passes > 0 && Boolean.FALSE.equals(held)"),
 				new Bug("a repeated message releases what is in use", "LocalLock", "!isHeldBy(owner) &&", ""),
-				new Bug("a late answer releases what is in use", "Bid", "if (granted == null) {", "if (true) {"),
+				new Bug("a late response releases what is in use", "Bid", "if (granted == null) {", "if (true) {"),
 				new Bug("the attempt of somebody who has left is forgotten", "Bid",
 						"this.lock.releaseLater(this, now, effects);", ""),
 				new Bug("a pending release is forgotten too early", "PendingReleases",
@@ -88,7 +88,7 @@ class PlantedBugsTests {
 						"this.stored = false;"),
 				new Bug("what nobody wants is forgotten", "Bid", "if (this.stored || this.unanswered) {",
 						"if (false) {"),
-				new Bug("a release without an answer is not repeated", "Grant",
+				new Bug("a release without a response is not repeated", "Grant",
 						"if (held == null || this.bid.unanswered) {", "if (held != null && this.bid.unanswered) {"),
 				new Bug("attempts that may come late are forgotten", "Grant",
 						"if (held == null || this.bid.unanswered) {", "if (held == null) {"),
@@ -105,8 +105,8 @@ class PlantedBugsTests {
 				new Bug("nothing is renewed", "Renewer",
 						"return this.renewed && allowed(now) - this.section.remaining(now) > covered() / 24;",
 						"return false;"),
-				new Bug("the answer to an attempt that travels with a release is dropped", "Engine",
-						"next.answered(attempt, result, failure, now, effects);", ""),
+				new Bug("the response to an attempt that travels with a release is dropped", "Engine",
+						"next.onResponse(attempt, result, failure, now, effects);", ""),
 				new Bug("nobody asks again", "Bid", "this.dueAt = now + (this.signalled",
 						"this.dueAt = now + Long.MAX_VALUE / 4 + (this.signalled"),
 				new Bug("more tokens are used than were granted", "Grant",

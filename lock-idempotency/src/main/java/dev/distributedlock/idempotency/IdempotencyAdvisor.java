@@ -66,7 +66,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		Optional<IdempotentMethod> found = this.operations.find(method, targetClass).flatMap(this::idempotent);
-		found.ifPresent(IdempotentMethod::checkAnswer);
+		found.ifPresent(IdempotentMethod::checkResultType);
 		return found.isPresent();
 	}
 
@@ -78,8 +78,8 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 		IdempotentMethod method = idempotent(this.operations.of(call)).orElseThrow();
 		TransactionStatus transaction = TransactionAspectSupport.currentTransactionStatus();
 		IdempotentCalls calls = this.calls.get();
-		calls.answers().checkIncludedIn(transaction);
-		return calls.answer(method.lock().keys().of(call), method, call, transaction);
+		calls.results().checkIncludedIn(transaction);
+		return calls.result(method.lock().keys().of(call), method, call, transaction);
 	}
 
 	/**
@@ -89,9 +89,9 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	Advisor aroundTransaction() {
 		DefaultPointcutAdvisor around = new DefaultPointcutAdvisor(getPointcut(), (MethodInterceptor) (call) -> {
 			try {
-				Object answer = call.proceed();
+				Object result = call.proceed();
 				this.calls.get().purgeAfterCall();
-				return answer;
+				return result;
 			}
 			catch (PessimisticLockingFailureException | UncategorizedSQLException ex) {
 				if (ex instanceof UncategorizedSQLException

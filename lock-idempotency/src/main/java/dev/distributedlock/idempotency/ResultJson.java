@@ -70,14 +70,14 @@ final class ResultJson {
 	 * Returns the JSON of a result.
 	 * @throws IllegalStateException if the result cannot be restored from it
 	 */
-	String write(IdempotentMethod method, @Nullable Object answer) {
+	String write(IdempotentMethod method, @Nullable Object result) {
 		try {
-			String written = this.mapper.writerFor(type(method)).writeValueAsString(answer);
+			String written = this.mapper.writerFor(type(method)).writeValueAsString(result);
 			// As the database returns it: without unpaired surrogates.
 			String json = new String(written.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-			ResolvableType declared = ResolvableType.forType(method.answerType());
+			ResolvableType declared = ResolvableType.forType(method.resultType());
 			Map<String, String> restored = ObjectGraph.ofResult(declared, read(method, json));
-			ObjectGraph.ofResult(declared, answer).forEach((path, digest) -> {
+			ObjectGraph.ofResult(declared, result).forEach((path, digest) -> {
 				if (!digest.equals(restored.get(path))) {
 					throw unkept(method, "a repeated call would get a different value or class for '" + path + "'",
 							null);
@@ -99,10 +99,10 @@ final class ResultJson {
 	 */
 	@Nullable Object read(IdempotentMethod method, String json) {
 		try {
-			Object answer = this.mapper.readValue(json, type(method));
-			String again = this.mapper.writerFor(type(method)).writeValueAsString(answer);
+			Object result = this.mapper.readValue(json, type(method));
+			String again = this.mapper.writerFor(type(method)).writeValueAsString(result);
 			if (RequestDigests.isExtended(names(json), names(again))) {
-				return answer;
+				return result;
 			}
 			throw unkept(method, "the copy has different properties", null);
 		}
@@ -112,7 +112,7 @@ final class ResultJson {
 	}
 
 	private JavaType type(IdempotentMethod method) {
-		return this.mapper.constructType(method.answerType());
+		return this.mapper.constructType(method.resultType());
 	}
 
 	private Set<String> names(String json) {
@@ -131,7 +131,7 @@ final class ResultJson {
 
 	private static IllegalStateException unkept(IdempotentMethod method, String reason, @Nullable Throwable cause) {
 		return new IllegalStateException("The result of '" + method.name() + "' cannot be stored as JSON and "
-				+ "restored as " + method.answerType().getTypeName() + ", because " + reason
+				+ "restored as " + method.resultType().getTypeName() + ", because " + reason
 				+ ": return a record whose components are "
 				+ "declared with their actual classes, without annotations that hide or mask them", cause);
 	}

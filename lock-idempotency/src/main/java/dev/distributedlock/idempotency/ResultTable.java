@@ -68,10 +68,10 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/** Returns the stored result of a call, which may have expired. */
-	Optional<Answer> find(String id) {
+	Optional<StoredResult> find(String id) {
 		return this.jdbc
 			.query("select request, answer, expires_at from " + this.name + " where id = ?",
-					(row, number) -> new Answer(row.getString(1), row.getString(2),
+					(row, number) -> new StoredResult(row.getString(1), row.getString(2),
 							row.getLong(3) <= this.clock.millis()),
 					id)
 			.stream()
@@ -129,7 +129,7 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	}
 
 	/** The stored data of a call. */
-	record Answer(String request, String json, boolean expired) {
+	record StoredResult(String request, String json, boolean expired) {
 	}
 
 }

@@ -173,7 +173,7 @@ class IdempotencyDataSourceTests {
 			.run((context) -> {
 				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();
 				assertThat(pay(context, "a", "k")).isEqualTo(pay(context, "a", "k"));
-				context.getBean(IdempotentCalls.class).answers().purge();
+				context.getBean(IdempotentCalls.class).results().purge();
 				assertThat(database.queryForList(
 						"select lower(table_name) from information_schema.tables where lower(table_schema) = ?",
 						String.class, schema))

@@ -435,7 +435,7 @@ class IdempotencyIntegrationTests {
 		}
 		expireAll();
 		this.payments.pay(payment());
-		this.till.getBean(IdempotentCalls.class).answers().purge();
+		this.till.getBean(IdempotentCalls.class).results().purge();
 		assertThat(answers()).isOne();
 	}
 

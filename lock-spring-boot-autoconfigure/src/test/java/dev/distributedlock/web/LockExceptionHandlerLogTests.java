@@ -42,7 +42,7 @@ class LockExceptionHandlerLogTests {
 		LockStoreException failure = LockStoreException.retryable(
 				"Lock 'orders' not acquired: the store is unavailable",
 				new IllegalStateException("Connection refused"));
-		new LockExceptionHandler(false, Stream.empty()).answer(failure);
+		new LockExceptionHandler(false, Stream.empty()).respond(failure);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
 			.asString()
 			.contains("503", "Lock 'orders' not acquired: the store is unavailable");

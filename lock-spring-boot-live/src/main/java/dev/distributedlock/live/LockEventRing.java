@@ -86,7 +86,7 @@ final class LockEventRing implements LockListener {
 	}
 
 	@Override
-	public void staleWrite(LockLease lease, StaleTokenException refusal) {
+	public void staleWrite(LockLease lease, StaleTokenException rejection) {
 		add(new Entry(this.clock.instant(), "stale_write", lease.name(), lease.key(), lease.token(), null, null, null,
 				null));
 	}

@@ -163,7 +163,7 @@ public final class LockRace<T> {
 				calls.add(done);
 			}
 			List<Throwable> failures = failures(calls);
-			return new LockRaceResult(callers, failures, sections.entered(), sections.most(), subject);
+			return new LockRaceResult(callers, failures, sections.entered(), sections.largest(), subject);
 		}
 		finally {
 			executor.shutdownNow();

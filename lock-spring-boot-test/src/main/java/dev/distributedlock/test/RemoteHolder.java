@@ -58,7 +58,7 @@ public final class RemoteHolder implements AutoCloseable {
 		this.store = store;
 		this.time = time;
 		this.key = request.key();
-		AcquireResult result = answer(store.acquire(new AcquireCommand(this.key, this.owner, INSTANCE, LEASE,
+		AcquireResult result = await(store.acquire(new AcquireCommand(this.key, this.owner, INSTANCE, LEASE,
 				/* waiting= */ false, 1, request.maxHolders())));
 		if (!(result instanceof AcquireResult.Acquired acquired)) {
 			LockHolder holder = ((AcquireResult.Denied) result).holder();
@@ -71,7 +71,7 @@ public final class RemoteHolder implements AutoCloseable {
 
 	private void renewLater() {
 		this.time.elsewhereAfter(LEASE.dividedBy(3), () -> {
-			if (this.renewed && answer(this.store.renew(this.key, this.owner, this.token, LEASE))) {
+			if (this.renewed && await(this.store.renew(this.key, this.owner, this.token, LEASE))) {
 				renewLater();
 			}
 		});
@@ -99,7 +99,7 @@ public final class RemoteHolder implements AutoCloseable {
 	 */
 	public void release() {
 		this.renewed = false;
-		answer(this.store.release(this.key, this.owner, this.token));
+		await(this.store.release(this.key, this.owner, this.token));
 	}
 
 	/**
@@ -117,10 +117,10 @@ public final class RemoteHolder implements AutoCloseable {
 		release();
 	}
 
-	private static <T> T answer(CompletionStage<T> stage) {
+	private static <T> T await(CompletionStage<T> stage) {
 		// The in-memory store responds immediately.
-		CompletableFuture<T> answer = stage.toCompletableFuture();
-		return answer.join();
+		CompletableFuture<T> response = stage.toCompletableFuture();
+		return response.join();
 	}
 
 	@Override

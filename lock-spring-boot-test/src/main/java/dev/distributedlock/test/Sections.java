@@ -34,7 +34,7 @@ final class Sections {
 	private final List<String> inside = new ArrayList<>();
 
 	@GuardedBy("this")
-	private List<String> most = List.of();
+	private List<String> largest = List.of();
 
 	@GuardedBy("this")
 	private int entered;
@@ -63,8 +63,8 @@ final class Sections {
 	private synchronized void entering(String who) {
 		this.entered++;
 		this.inside.add(who);
-		if (this.inside.size() > this.most.size()) {
-			this.most = List.copyOf(this.inside);
+		if (this.inside.size() > this.largest.size()) {
+			this.largest = List.copyOf(this.inside);
 		}
 	}
 
@@ -78,8 +78,8 @@ final class Sections {
 	}
 
 	/** Returns the largest group of callers that were inside together. */
-	synchronized List<String> most() {
-		return this.most;
+	synchronized List<String> largest() {
+		return this.largest;
 	}
 
 }

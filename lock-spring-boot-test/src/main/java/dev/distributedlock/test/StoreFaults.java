@@ -64,7 +64,7 @@ final class StoreFaults {
 		}
 		for (StoreOperation operation : operations) {
 			Kind kind = poll(operation);
-			if (kind == Kind.REFUSED) {
+			if (kind == Kind.REJECTED) {
 				return failed("The store refused " + operation + ", as requested by the test", false);
 			}
 			if (kind == Kind.REPLY_LOST) {
@@ -90,7 +90,7 @@ final class StoreFaults {
 	enum Kind {
 
 		/** The store does not run the operation, and retrying it would not help. */
-		REFUSED,
+		REJECTED,
 
 		/** The store runs the operation, but its response is lost. */
 		REPLY_LOST

@@ -38,15 +38,15 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
  */
 final class TestLockStore extends DelegatingLockStore {
 
-	private final StoreFaults trouble;
+	private final StoreFaults faults;
 
 	private final StoreGrants grants = new StoreGrants();
 
 	private final List<StoreListener> listeners = new CopyOnWriteArrayList<>();
 
-	TestLockStore(InMemoryLockStore store, StoreFaults trouble) {
+	TestLockStore(InMemoryLockStore store, StoreFaults faults) {
 		super(store);
-		this.trouble = trouble;
+		this.faults = faults;
 	}
 
 	@Override
@@ -56,13 +56,13 @@ final class TestLockStore extends DelegatingLockStore {
 
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-		return this.trouble.around(() -> delegate().acquire(command).thenApply((result) -> seen(command, result)),
+		return this.faults.around(() -> delegate().acquire(command).thenApply((result) -> seen(command, result)),
 				StoreOperation.ACQUIRE);
 	}
 
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		return this.trouble.around(() -> delegate().exchange(previous, token, next).thenApply((exchange) -> {
+		return this.faults.around(() -> delegate().exchange(previous, token, next).thenApply((exchange) -> {
 			this.grants.ended(next.key(), previous);
 			seen(next, exchange.next());
 			return exchange;
@@ -81,7 +81,7 @@ final class TestLockStore extends DelegatingLockStore {
 		if (this.grants.isEvicted(owner)) {
 			return CompletableFuture.completedStage(false);
 		}
-		return this.trouble.around(() -> delegate().renew(key, owner, token, lease), StoreOperation.RENEW);
+		return this.faults.around(() -> delegate().renew(key, owner, token, lease), StoreOperation.RENEW);
 	}
 
 	@Override
@@ -93,12 +93,12 @@ final class TestLockStore extends DelegatingLockStore {
 
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return this.trouble.around(() -> delegate().shorten(key, owner, rest));
+		return this.faults.around(() -> delegate().shorten(key, owner, rest));
 	}
 
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		return this.trouble.around(() -> delegate().release(key, owner, token).thenApply((released) -> {
+		return this.faults.around(() -> delegate().release(key, owner, token).thenApply((released) -> {
 			this.grants.ended(key, owner);
 			return released;
 		}), StoreOperation.RELEASE);
@@ -117,12 +117,12 @@ final class TestLockStore extends DelegatingLockStore {
 
 	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
-		return this.trouble.around(() -> delegate().holder(key));
+		return this.faults.around(() -> delegate().holder(key));
 	}
 
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
-		return this.trouble.around(() -> CompletableFuture.completedStage(Map.of("scope", "tests")));
+		return this.faults.around(() -> CompletableFuture.completedStage(Map.of("scope", "tests")));
 	}
 
 	/**
@@ -135,7 +135,7 @@ final class TestLockStore extends DelegatingLockStore {
 
 	@Override
 	public CompletionStage<Boolean> revoke(LockKey key, long token) {
-		return this.trouble.around(() -> delegate().revoke(key, token).thenApply((revoked) -> {
+		return this.faults.around(() -> delegate().revoke(key, token).thenApply((revoked) -> {
 			this.grants.owner(key, token).ifPresent((owner) -> this.grants.ended(key, owner));
 			return revoked;
 		}));
@@ -163,7 +163,7 @@ final class TestLockStore extends DelegatingLockStore {
 
 		@Override
 		public void granted(Grant grant) {
-			if (!TestLockStore.this.trouble.isCutOff()) {
+			if (!TestLockStore.this.faults.isCutOff()) {
 				TestLockStore.this.grants.granted(grant.key(), grant.owner(), grant.acquired());
 				this.listener.granted(grant);
 			}
@@ -171,7 +171,7 @@ final class TestLockStore extends DelegatingLockStore {
 
 		@Override
 		public void revoked(LockKey key, String owner) {
-			if (!TestLockStore.this.trouble.isCutOff()) {
+			if (!TestLockStore.this.faults.isCutOff()) {
 				this.listener.revoked(key, owner);
 			}
 		}

@@ -61,9 +61,9 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 
 	private final InMemoryLockStore memory = new InMemoryLockStore(this.time);
 
-	private final StoreFaults trouble = new StoreFaults();
+	private final StoreFaults faults = new StoreFaults();
 
-	private final TestLockStore store = new TestLockStore(this.memory, this.trouble);
+	private final TestLockStore store = new TestLockStore(this.memory, this.faults);
 
 	private final LockHistory history = new LockHistory();
 
@@ -176,7 +176,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @param times the number of operations that should fail
 	 */
 	public void failNext(StoreOperation operation, int times) {
-		this.trouble.next(operation, StoreFaults.Kind.REFUSED, times);
+		this.faults.next(operation, StoreFaults.Kind.REJECTED, times);
 	}
 
 	/**
@@ -185,7 +185,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @param operation the operation whose response is lost
 	 */
 	public void loseReply(StoreOperation operation) {
-		this.trouble.next(operation, StoreFaults.Kind.REPLY_LOST, 1);
+		this.faults.next(operation, StoreFaults.Kind.REPLY_LOST, 1);
 	}
 
 	/**
@@ -195,13 +195,13 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * @return the outage
 	 */
 	public Outage partition() {
-		this.trouble.cutOff(true);
+		this.faults.cutOff(true);
 		return this::heal;
 	}
 
 	private void heal() {
-		if (this.trouble.isCutOff()) {
-			this.trouble.cutOff(false);
+		if (this.faults.isCutOff()) {
+			this.faults.cutOff(false);
 			this.store.reachableAgain();
 		}
 	}
@@ -278,7 +278,7 @@ public final class TestLocks implements AssertProvider<TestLocksAssert>, AutoClo
 	 * {@linkplain dev.distributedlock.LockLease#detach() detached}.
 	 */
 	public void reset() {
-		this.trouble.clear();
+		this.faults.clear();
 		this.store.reachableAgain();
 		this.time.skipWaits(false);
 		this.elsewhere.forEach(RemoteHolder::release);

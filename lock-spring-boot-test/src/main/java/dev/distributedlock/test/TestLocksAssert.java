@@ -84,7 +84,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 	public TestLocksAssert wasRejected(String name, Object... keyParts) {
 		isNotNull();
 		LockKey key = LockKey.of(name, keyParts);
-		if (this.actual.rejections().stream().noneMatch((refusal) -> refusal.key().equals(key))) {
+		if (this.actual.rejections().stream().noneMatch((rejection) -> rejection.key().equals(key))) {
 			failWithMessage(
 					"%nExpecting the application to have been refused the lock%n  '%s'%nbut it was refused%n"
 							+ "  %s%nand acquired%n  %s",

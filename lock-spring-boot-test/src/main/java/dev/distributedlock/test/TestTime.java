@@ -54,7 +54,7 @@ final class TestTime implements Timeline, AutoCloseable {
 	private static final long FARTHEST = Long.MAX_VALUE / 4;
 
 	/** Limits the wait for a task that may itself wait for the clock. */
-	private static final long PATIENCE_SECONDS = 5;
+	private static final long TIMEOUT_SECONDS = 5;
 
 	private final Ticker realTime = Ticker.system();
 
@@ -180,7 +180,7 @@ final class TestTime implements Timeline, AutoCloseable {
 	private @Nullable Planned advanceToNext(long end, Predicate<Planned> which) {
 		boolean free = false;
 		try {
-			free = this.timing.tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS);
+			free = this.timing.tryLock(TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

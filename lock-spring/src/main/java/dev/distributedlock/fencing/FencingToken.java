@@ -158,7 +158,7 @@ public record FencingToken(String lockName, LockKey key, long value) {
 	 * @param seen the larger token
 	 * @return the exception, to be thrown by the caller
 	 */
-	public StaleTokenException refusedBy(String guard, long seen) {
+	public StaleTokenException rejectedBy(String guard, long seen) {
 		return reported(
 				new StaleTokenException(
 						"Write under lock " + lock() + " rejected: its fencing token " + this.value + " is stale: "
@@ -167,10 +167,10 @@ public record FencingToken(String lockName, LockKey key, long value) {
 						this.lockName, this.value, seen));
 	}
 
-	private StaleTokenException reported(StaleTokenException refusal) {
+	private StaleTokenException reported(StaleTokenException rejection) {
 		LockContext.find((lease) -> of(lease).equals(this))
-			.ifPresent((lease) -> LeaseHooks.of(lease).staleWrite(refusal));
-		return refusal;
+			.ifPresent((lease) -> LeaseHooks.of(lease).staleWrite(rejection));
+		return rejection;
 	}
 
 	/**

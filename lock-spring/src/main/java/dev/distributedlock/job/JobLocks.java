@@ -167,7 +167,7 @@ public final class JobLocks {
 				throw ex;
 			}
 			Duration left = Duration.between(this.schedules.clock().instant(), last.until());
-			if (left.compareTo(this.schedules.patience(call.job())) > 0) {
+			if (left.compareTo(this.schedules.maxWait(call.job())) > 0) {
 				throw ex;
 			}
 			return call.locks().apply(claimOf(call).waitTime(left.isNegative() ? RELEASE : left.plus(RELEASE)));
@@ -225,7 +225,7 @@ public final class JobLocks {
 	}
 
 	private @Nullable Object execute(Call call) throws Throwable {
-		LockRequest request = execution(call.declared(), this.schedules.patience(call.job()));
+		LockRequest request = execution(call.declared(), this.schedules.maxWait(call.job()));
 		return execute(call, "a run", () -> retrying(call.job(), () -> call.locks().apply(request)));
 	}
 
@@ -273,7 +273,7 @@ public final class JobLocks {
 
 	/** Retries an attempt while the store is unavailable, blocking in between. */
 	private <T extends @Nullable Object> T retrying(DeclarationSite job, Supplier<T> attempt) {
-		Instant end = this.schedules.clock().instant().plus(this.schedules.patience(job));
+		Instant end = this.schedules.clock().instant().plus(this.schedules.maxWait(job));
 		for (boolean first = true;; first = false) {
 			try {
 				return attempt.get();

@@ -62,7 +62,7 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
 
 	/** The maximum time that a run waits for the store or for another run. */
-	private static final Duration PATIENCE = Duration.ofMinutes(10);
+	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
 	/**
 	 * The maximum time by which a cron job's claim ends before its next run. Clocks
@@ -137,9 +137,9 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 	 * Returns how long a run may wait: a tenth of the time until the next one, at most 10
 	 * minutes.
 	 */
-	Duration patience(DeclarationSite job) {
+	Duration maxWait(DeclarationSite job) {
 		Instant now = this.clock.instant();
-		return shorter(timeToNext(job, now, now).orElse(Duration.ZERO).dividedBy(10), PATIENCE);
+		return shorter(timeToNext(job, now, now).orElse(Duration.ZERO).dividedBy(10), MAX_WAIT);
 	}
 
 	/** Returns how long from now a run should stay claimed, if at all. */
@@ -215,8 +215,8 @@ public record JobSchedules(Supplier<? extends Stream<ScheduledTask>> tasks, Inst
 		return (next != null && next.isAfter(from)) ? next : null;
 	}
 
-	private static Instant shortlyBefore(Instant next, Duration interval, Duration most) {
-		return next.minus(shorter(interval.dividedBy(10), most));
+	private static Instant shortlyBefore(Instant next, Duration interval, Duration max) {
+		return next.minus(shorter(interval.dividedBy(10), max));
 	}
 
 	private static Duration shorter(Duration one, Duration other) {

@@ -131,9 +131,9 @@ public final class LockSpans implements LockTracer, SmartInitializingSingleton {
 		if (failure == null) {
 			return AcquireOutcome.ACQUIRED;
 		}
-		if (failure instanceof DistributedLockException refusal) {
-			AcquireOutcome outcome = AcquireOutcome.of(refusal);
-			boolean triedOnce = refusal instanceof LockBusyException busy
+		if (failure instanceof DistributedLockException rejection) {
+			AcquireOutcome outcome = AcquireOutcome.of(rejection);
+			boolean triedOnce = rejection instanceof LockBusyException busy
 					&& busy.waitTime().filter(Duration::isZero).isPresent();
 			return (outcome == AcquireOutcome.TIMEOUT && triedOnce) ? AcquireOutcome.SKIPPED : outcome;
 		}

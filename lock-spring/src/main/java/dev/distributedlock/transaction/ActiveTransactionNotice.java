@@ -45,7 +45,7 @@ final class ActiveTransactionNotice {
 	// Bounds memory use if the application generates lock names dynamically.
 	private static final int LIMIT = 1_000;
 
-	private final Set<String> told = ConcurrentHashMap.newKeySet();
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Returns the names of locks that a call does not hold yet. A lock that it already
@@ -69,7 +69,7 @@ final class ActiveTransactionNotice {
 	 */
 	// That transaction cannot keep the locks: parallel coroutines would either share them
 	// or wait for each other until it ends, which it does only after them.
-	void tellOfCoroutine(String call, List<String> locks) {
+	void reportCoroutine(String call, List<String> locks) {
 		if (!locks.isEmpty() && !TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			String transaction = TransactionSynchronizationManager.getCurrentTransactionName();
 			throw new IllegalTransactionStateException(what(call, locks, transaction)
@@ -86,8 +86,8 @@ final class ActiveTransactionNotice {
 	 * @param locks the names of the locks that the call does not hold yet
 	 * @param transaction the name of the active transaction, if it has one
 	 */
-	void tell(String call, List<String> locks, @Nullable String transaction) {
-		if (!locks.isEmpty() && this.told.size() < LIMIT && this.told.add(call)) {
+	void report(String call, List<String> locks, @Nullable String transaction) {
+		if (!locks.isEmpty() && this.reported.size() < LIMIT && this.reported.add(call)) {
 			logger.warn("{}. The lock is held until the transaction ends. Data that the transaction has read may "
 					+ "be older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it "
 					+ "keeps its connection while it waits for the lock. {} Reported once for each method; see "

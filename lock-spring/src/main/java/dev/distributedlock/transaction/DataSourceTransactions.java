@@ -43,7 +43,7 @@ public final class DataSourceTransactions {
 	 * the holder shows no transaction either, but the pool has auto-commit on.
 	 */
 
-	private static final long PATIENCE_SECONDS = 30;
+	private static final long TIMEOUT_SECONDS = 30;
 
 	private final DataSource dataSource;
 
@@ -77,11 +77,11 @@ public final class DataSourceTransactions {
 	 * in its transaction.
 	 */
 	private static boolean isAutoCommit(DataSource dataSource) {
-		ConnectionCallback<Boolean> look = Connection::getAutoCommit;
+		ConnectionCallback<Boolean> check = Connection::getAutoCommit;
 		return CompletableFuture
-			.supplyAsync(() -> Boolean.TRUE.equals(new JdbcTemplate(dataSource).execute(look)),
+			.supplyAsync(() -> Boolean.TRUE.equals(new JdbcTemplate(dataSource).execute(check)),
 					(task) -> new Thread(task, "distributed-lock-auto-commit").start())
-			.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.join();
 	}
 

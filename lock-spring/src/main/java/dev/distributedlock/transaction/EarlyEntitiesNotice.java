@@ -44,7 +44,7 @@ final class EarlyEntitiesNotice {
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("org.hibernate.Session");
 
-	private final Set<String> told = ConcurrentHashMap.newKeySet();
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private static boolean isPresent(String type) {
 		return ClassUtils.isPresent(type, EarlyEntitiesNotice.class.getClassLoader());
@@ -57,13 +57,13 @@ final class EarlyEntitiesNotice {
 	 * @param arguments the arguments of the call
 	 * @param sameContext whether the call uses the caller's persistence context
 	 */
-	void tell(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
-		if (!JPA || this.told.contains(call) || this.told.size() >= LIMIT) {
+	void report(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
+		if (!JPA || this.reported.contains(call) || this.reported.size() >= LIMIT) {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);
 		List<String> before = locks.isEmpty() ? List.of() : ManagedEntities.knownTo(arguments, sameContext);
-		if (!before.isEmpty() && this.told.add(call)) {
+		if (!before.isEmpty() && this.reported.add(call)) {
 			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: "
 					+ "saving them overwrites what the previous holder has committed, and a persistence context "
 					+ "does not reload them. Pass ids to the method, and read the entities in it. If a request has "

@@ -74,7 +74,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 				KeptLocks kept = ReactiveKeptLocks.of(transaction, this.losses);
 				List<String> locks = notHeld(requests, kept::leases, context);
 				String name = transaction.getCurrentTransactionName();
-				Runnable warning = () -> this.notice.tell(call, locks, name);
+				Runnable warning = () -> this.notice.report(call, locks, name);
 				if (suspending == null) {
 					warning.run();
 				}
@@ -92,7 +92,7 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 	private ReactiveLockTransactions ofCoroutines(ReactiveLockTransactions transactions) {
 		return (call, requests) -> Mono.deferContextual((context) -> {
 			if (SpringLockTransactions.active()) {
-				this.notice.tellOfCoroutine(call, notHeld(requests, CallContext::leasesOf, context));
+				this.notice.reportCoroutine(call, notHeld(requests, CallContext::leasesOf, context));
 			}
 			return transactions.beforeAcquire(call, requests);
 		});

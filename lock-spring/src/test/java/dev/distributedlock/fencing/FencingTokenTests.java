@@ -71,7 +71,7 @@ class FencingTokenTests {
 
 	@Test
 	void rejectionShowsTheKeyFingerprint() {
-		assertThat(this.token.refusedBy("the table", 8)).hasMessageContaining("sha256/d4e45f2c")
+		assertThat(this.token.rejectedBy("the table", 8)).hasMessageContaining("sha256/d4e45f2c")
 			.hasMessageNotContaining("tea");
 	}
 

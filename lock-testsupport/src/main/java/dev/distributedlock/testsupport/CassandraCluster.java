@@ -151,11 +151,11 @@ public final class CassandraCluster implements AutoCloseable {
 
 	/** Waits until all servers respond. */
 	public void awaitAll() {
-		this.urls.forEach(CassandraCluster::awaitAnswer);
+		this.urls.forEach(CassandraCluster::awaitResponse);
 	}
 
 	/** Waits for the response to a protocol request that needs no login. */
-	static void awaitAnswer(String address) {
+	static void awaitResponse(String address) {
 		Awaitility.await("Cassandra answers on " + address).atMost(START).until(() -> answers(address));
 	}
 

@@ -56,8 +56,8 @@ public final class CassandraServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
-		CassandraCluster.awaitAnswer(address);
+	protected void awaitResponse(String address) {
+		CassandraCluster.awaitResponse(address);
 	}
 
 	@Override

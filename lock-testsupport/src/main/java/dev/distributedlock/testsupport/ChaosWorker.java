@@ -64,7 +64,7 @@ public final class ChaosWorker {
 	private static final int MAX_LEASE_MILLIS = 3_000;
 
 	/** A store may only just have started, like all other processes. */
-	private static final Duration FIRST_ANSWER = Duration.ofMinutes(2);
+	private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
 	private static final Duration SLOW_MACHINE = Duration.ofSeconds(1);
 
@@ -130,7 +130,7 @@ public final class ChaosWorker {
 	 * @param used what the registry uses, closed after it
 	 */
 	public void run(AutoCloseable used) throws Exception {
-		this.locks.acquire(LockRequest.of("x", 0).waitTime(FIRST_ANSWER)).close();
+		this.locks.acquire(LockRequest.of("x", 0).waitTime(FIRST_RESPONSE_TIMEOUT)).close();
 		say(READY);
 		work();
 		say(IDLE);

@@ -56,7 +56,7 @@ public final class ConsulServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		Awaitility.await("Consul answers on " + address)
 			.atMost(Duration.ofSeconds(60))
 			.pollInterval(LOOK)
@@ -129,7 +129,7 @@ public final class ConsulServer extends TestServer {
 				this.commands.add(command);
 				start(i);
 			}
-			this.urls.forEach(SHARED::awaitAnswer);
+			this.urls.forEach(SHARED::awaitResponse);
 		}
 
 		/**
@@ -182,7 +182,7 @@ public final class ConsulServer extends TestServer {
 		 * @param member its number
 		 */
 		public void awaitMember(int member) {
-			SHARED.awaitAnswer(this.urls.get(member));
+			SHARED.awaitResponse(this.urls.get(member));
 		}
 
 		/**

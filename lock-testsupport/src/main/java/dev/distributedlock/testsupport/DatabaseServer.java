@@ -119,11 +119,11 @@ public abstract class DatabaseServer extends TestServer {
 		// A server does not start on the data directory of one that is still running.
 		server.awaitEnd();
 		server.start(this.command);
-		awaitAnswer(url());
+		awaitResponse(url());
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		connect(address, (connection) -> {
 		});
 	}
@@ -249,7 +249,7 @@ public abstract class DatabaseServer extends TestServer {
 		@Override
 		String createDatabase(int port) {
 			String address = "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
-			awaitAnswer(address);
+			awaitResponse(address);
 			return address;
 		}
 

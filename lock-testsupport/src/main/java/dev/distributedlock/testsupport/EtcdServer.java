@@ -45,7 +45,7 @@ public final class EtcdServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		awaitHealthy(address);
 	}
 

@@ -75,7 +75,7 @@ public final class KubernetesServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		cluster().awaitReady();
 	}
 

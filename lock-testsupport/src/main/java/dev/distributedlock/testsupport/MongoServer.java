@@ -56,7 +56,7 @@ public final class MongoServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		try (MongoClient client = MongoClients.create(address)) {
 			Awaitility.await("MongoDB answers on " + address)
 				.atMost(START)
@@ -107,7 +107,7 @@ public final class MongoServer extends TestServer {
 			SHARED.assumeInstalled();
 			this.process = new GuardedProcess(parent(), "mongodb");
 			this.process.start(command(this.process, this.port));
-			SHARED.awaitAnswer(url());
+			SHARED.awaitResponse(url());
 		}
 
 		/**

@@ -68,8 +68,8 @@ public final class PgBouncerServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
-		DatabaseServer.POSTGRESQL.awaitAnswer(address);
+	protected void awaitResponse(String address) {
+		DatabaseServer.POSTGRESQL.awaitResponse(address);
 	}
 
 	@Override

@@ -53,7 +53,7 @@ public final class RabbitServer extends TestServer {
 	}
 
 	@Override
-	protected void awaitAnswer(String address) {
+	protected void awaitResponse(String address) {
 		awaitPort(URI.create(address).getPort(), URI.create(address).getHost());
 	}
 

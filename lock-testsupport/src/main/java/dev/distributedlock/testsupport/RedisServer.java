@@ -347,7 +347,7 @@ public final class RedisServer implements AutoCloseable {
 		}
 
 		@Override
-		protected void awaitAnswer(String address) {
+		protected void awaitResponse(String address) {
 			elsewhere(address).awaitPing();
 		}
 

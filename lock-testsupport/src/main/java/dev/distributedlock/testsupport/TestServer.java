@@ -92,7 +92,7 @@ public abstract class TestServer {
 				address = isInstalled() ? startLocal() : startContainer();
 			}
 			if (address != null) {
-				awaitAnswer(address);
+				awaitResponse(address);
 			}
 		}
 		catch (IOException ex) {
@@ -167,7 +167,7 @@ public abstract class TestServer {
 	 * Waits until the server at an address responds.
 	 * @param address the address
 	 */
-	protected abstract void awaitAnswer(String address);
+	protected abstract void awaitResponse(String address);
 
 	/**
 	 * Returns the program of an installed server.

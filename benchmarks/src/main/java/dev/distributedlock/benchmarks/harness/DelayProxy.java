@@ -57,7 +57,7 @@ public final class DelayProxy implements AutoCloseable {
 
 	private final ServerSocketChannel server;
 
-	private final BlockingQueue<Piece> underWay = new LinkedBlockingQueue<>();
+	private final BlockingQueue<Piece> inFlight = new LinkedBlockingQueue<>();
 
 	private final Thread reader = new Thread(this::readAll, "delay-proxy-reader");
 
@@ -177,13 +177,13 @@ public final class DelayProxy implements AutoCloseable {
 		else {
 			key.cancel();
 		}
-		this.underWay.add(new Piece(from, to, data, System.nanoTime() + this.delayNanos));
+		this.inFlight.add(new Piece(from, to, data, System.nanoTime() + this.delayNanos));
 	}
 
 	private void writeAll() {
 		try {
 			while (true) {
-				Piece piece = this.underWay.take();
+				Piece piece = this.inFlight.take();
 				waitUntil(piece.due());
 				count(piece);
 				deliver(piece);

@@ -32,8 +32,8 @@ public class OrderService {
 		return LockContext.current().token();
 	}
 
-	@DistributedLock(name = "orders", key = "#order.id", waitTime = "${shop.patience}")
-	public void payPatiently(Order order) {
+	@DistributedLock(name = "orders", key = "#order.id", waitTime = "${shop.wait-time}")
+	public void payWithConfiguredWaitTime(Order order) {
 	}
 
 	@DistributedLock(name = "orders", key = "#order.id", leaseTime = "10s")

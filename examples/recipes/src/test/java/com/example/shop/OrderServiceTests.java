@@ -69,7 +69,7 @@ class OrderServiceTests {
 	void waitTime() {
 		this.locks.skipWaits();
 		this.locks.holdElsewhere("orders", "42");
-		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.payPatiently(ORDER))
+		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.payWithConfiguredWaitTime(ORDER))
 			.withMessageContaining("0.2s")
 			.withStackTraceContaining("The holder is elsewhere");
 	}

@@ -131,7 +131,7 @@ class KeysAreNotShownIntegrationTests {
 
 	private static String shownOf(Throwable failure) {
 		String trace = Throwables.getStackTrace(failure);
-		return trace + new LockExceptionHandler(true, Stream.empty()).answer((DistributedLockException) failure);
+		return trace + new LockExceptionHandler(true, Stream.empty()).respond((DistributedLockException) failure);
 	}
 
 	private static void join(Thread thread) {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Decisions {
 
-	private final List<Answer> answers = new ArrayList<>(1);
+	private final List<Response> responses = new ArrayList<>(1);
 
 	private final List<Granted> granted = new ArrayList<>(0);
 
@@ -44,12 +44,12 @@ final class Decisions {
 
 	private boolean snapshotDue;
 
-	void answersTo(Numbered command) {
+	void startCommand(Numbered command) {
 		this.command = command;
 	}
 
-	void add(Answer answer) {
-		this.answers.add(answer);
+	void add(Response response) {
+		this.responses.add(response);
 	}
 
 	void add(Granted grant) {
@@ -77,8 +77,8 @@ final class Decisions {
 	}
 
 	/** Returns one response for each part of the command, in order. */
-	List<Answer> answers() {
-		return this.answers;
+	List<Response> responses() {
+		return this.responses;
 	}
 
 	List<Granted> granted() {
@@ -96,7 +96,7 @@ final class Decisions {
 
 	@Override
 	public String toString() {
-		return "answers " + this.answers + ", granted " + this.granted + ", lost " + this.lost
+		return "answers " + this.responses + ", granted " + this.granted + ", lost " + this.lost
 				+ (this.snapshotDue ? ", snapshot" : "");
 	}
 
@@ -108,22 +108,22 @@ final class Decisions {
 	 * @param holder the holder of the lock, for a read
 	 * @param locks the locks, for a list
 	 */
-	record Answer(boolean done, @Nullable AcquireResult result, @Nullable LockHolder holder, List<StoredLock> locks) {
+	record Response(boolean done, @Nullable AcquireResult result, @Nullable LockHolder holder, List<StoredLock> locks) {
 
-		static Answer of(boolean done) {
-			return new Answer(done, null, null, List.of());
+		static Response of(boolean done) {
+			return new Response(done, null, null, List.of());
 		}
 
-		static Answer of(boolean released, AcquireResult result) {
-			return new Answer(released, result, null, List.of());
+		static Response of(boolean released, AcquireResult result) {
+			return new Response(released, result, null, List.of());
 		}
 
-		static Answer of(@Nullable LockHolder holder) {
-			return new Answer(holder != null, null, holder, List.of());
+		static Response of(@Nullable LockHolder holder) {
+			return new Response(holder != null, null, holder, List.of());
 		}
 
-		static Answer of(List<StoredLock> locks) {
-			return new Answer(true, null, null, locks);
+		static Response of(List<StoredLock> locks) {
+			return new Response(true, null, null, locks);
 		}
 
 	}

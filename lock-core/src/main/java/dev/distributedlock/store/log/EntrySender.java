@@ -65,7 +65,7 @@ public final class EntrySender<T> implements AutoCloseable {
 
 	private volatile boolean closed;
 
-	private volatile @Nullable LockStoreException refusal;
+	private volatile @Nullable LockStoreException rejection;
 
 	/**
 	 * Creates a sender. It sends nothing until it is {@linkplain #open opened}.
@@ -87,17 +87,17 @@ public final class EntrySender<T> implements AutoCloseable {
 
 	/** Starts to send entries. */
 	public void open() {
-		this.refusal = null;
+		this.rejection = null;
 		this.open = true;
 		this.opened.release();
 	}
 
 	/**
 	 * Stops sending entries because the log is not usable.
-	 * @param refusal the exception that fails all entries
+	 * @param rejection the exception that fails all entries
 	 */
-	public void refuse(LockStoreException refusal) {
-		this.refusal = refusal;
+	public void reject(LockStoreException rejection) {
+		this.rejection = rejection;
 		this.open = false;
 	}
 
@@ -108,9 +108,9 @@ public final class EntrySender<T> implements AutoCloseable {
 	 */
 	public CompletionStage<?> send(T message) {
 		CompletableFuture<Object> sent = new CompletableFuture<>();
-		LockStoreException refused = this.refusal;
-		if (refused != null) {
-			sent.completeExceptionally(refused);
+		LockStoreException rejected = this.rejection;
+		if (rejected != null) {
+			sent.completeExceptionally(rejected);
 		}
 		else if (this.closed || !this.queue.offer(new Outgoing<>(message, sent, this.ticker.nanos()))) {
 			sent.completeExceptionally(
@@ -176,14 +176,14 @@ public final class EntrySender<T> implements AutoCloseable {
 	 * entry if it has waited too long.
 	 */
 	private boolean awaitOpen(Outgoing<T> next) throws InterruptedException {
-		while (!this.open && !this.closed && !isLate(next) && this.refusal == null) {
+		while (!this.open && !this.closed && !isLate(next) && this.rejection == null) {
 			this.opened.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		if (this.open && !isLate(next)) {
 			return true;
 		}
-		LockStoreException refused = this.refusal;
-		next.fail((refused != null) ? refused : failure(
+		LockStoreException rejected = this.rejection;
+		next.fail((rejected != null) ? rejected : failure(
 				this.log + " could not be reached within " + Duration.ofNanos(this.timeoutNanos).toMillis() + " ms"));
 		return false;
 	}

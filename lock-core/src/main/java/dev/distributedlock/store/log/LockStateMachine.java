@@ -31,9 +31,9 @@ import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.log.Decisions.Answer;
 import dev.distributedlock.store.log.Decisions.Granted;
 import dev.distributedlock.store.log.Decisions.Lost;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.Exchange;
 import dev.distributedlock.store.log.LogCommand.Hello;
@@ -160,7 +160,7 @@ final class LockStateMachine {
 			.forEach((key) -> end(key, decisions, LockRecord::expire).holders()
 				.forEach((holder) -> decisions.add(lost(key, holder, /* revoked= */ false))));
 		if (numbered != null && this.sessions.accept(numbered, now())) {
-			decisions.answersTo(numbered);
+			decisions.startCommand(numbered);
 			carryOut(numbered.session(), numbered.command(), decisions);
 		}
 		if (decisions.command() != null && this.marks.pass(position, now())) {
@@ -182,44 +182,44 @@ final class LockStateMachine {
 				.exchange(exchange.previous(), exchange.token(), exchange.next(), address, now)));
 		}
 		else if (command instanceof Renewals renewals) {
-			renewals.renewals().forEach((renewal) -> decisions.add(Answer.of(renew(renewal))));
+			renewals.renewals().forEach((renewal) -> decisions.add(Response.of(renew(renewal))));
 		}
 		else if (command instanceof Release release) {
 			Ended ended = end(release.key(), decisions,
 					(lock, now) -> lock.release(release.owner(), release.token(), now));
-			decisions.add(Answer.of(ended.released()));
+			decisions.add(Response.of(ended.released()));
 		}
 		else if (command instanceof Shorten shorten) {
-			decisions.add(Answer
+			decisions.add(Response
 				.of(changeLease(shorten.key(), (lock) -> lock.shorten(shorten.owner(), shorten.rest(), time()))));
 		}
 		else if (command instanceof Read read) {
 			LockRecord lock = this.locks.get(read.key());
-			decisions.add(Answer.of((lock != null) ? lock.holder(micros()) : null));
+			decisions.add(Response.of((lock != null) ? lock.holder(micros()) : null));
 		}
 		else if (command instanceof ListLocks) {
 			// The sender reads its own replica, so that the others have no work.
-			decisions.add(Answer.of(true));
+			decisions.add(Response.of(true));
 		}
 		else if (command instanceof Revoke revoke) {
 			Ended ended = end(revoke.key(), decisions, (lock, now) -> lock.revoke(revoke.token(), now));
 			ended.holders()
 				.forEach((holder) -> decisions
 					.add(lost(revoke.key(), holder, /* revoked= */ true)));
-			decisions.add(Answer.of(ended.released()));
+			decisions.add(Response.of(ended.released()));
 		}
 		else if (command instanceof Hello hello) {
 			this.partitions = (this.partitions != 0) ? this.partitions : hello.partitions();
-			decisions.add(Answer.of(this.partitions == hello.partitions()));
+			decisions.add(Response.of(this.partitions == hello.partitions()));
 		}
 		else {
 			this.sessions.end(session, now());
 			inOrder().keySet().forEach((key) -> end(key, decisions, (lock, now) -> lock.leave(address, now)));
-			decisions.add(Answer.of(true));
+			decisions.add(Response.of(true));
 		}
 	}
 
-	private Answer attempt(LockKey key, String owner, Decisions decisions,
+	private Response attempt(LockKey key, String owner, Decisions decisions,
 			BiFunction<LockRecord, RecordTime, RecordDecision> decide) {
 		LockRecord lock = this.locks.computeIfAbsent(key, (unknown) -> new LockRecord());
 		RecordDecision decision = decide.apply(lock, time());
@@ -228,7 +228,7 @@ final class LockStateMachine {
 		decisions.withoutGrantTo(key, owner);
 		AcquireResult result = (decision.result() instanceof Denied denied)
 				? new Denied(denied.holder(), this.lastToken) : decision.result();
-		return Answer.of(decision.released(), result);
+		return Response.of(decision.released(), result);
 	}
 
 	private boolean renew(RenewCommand renewal) {

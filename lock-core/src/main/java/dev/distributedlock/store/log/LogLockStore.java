@@ -46,7 +46,7 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.TimerThread;
-import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.Bye;
 import dev.distributedlock.store.log.LogCommand.ListLocks;
@@ -63,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 public class LogLockStore implements LockStore {
 
 	/** The default response timeout. */
-	public static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+	public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final int RENEWALS_PER_RECORD = 500;
 
@@ -133,16 +133,16 @@ public class LogLockStore implements LockStore {
 	public final CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		int number = partitionOf(command.key());
 		LogPartition partition = this.partitions.get(number);
-		CompletionStage<AcquireResult> answer = (command.waiting() && partition.isWaiting(command.owner()))
+		CompletionStage<AcquireResult> response = (command.waiting() && partition.isWaiting(command.owner()))
 				? this.repeats.get(number).add(command)
 				: partition.send(new Attempts(List.of(command))).thenApply(LogLockStore::result);
-		return this.greeting.before(answer);
+		return this.greeting.before(response);
 	}
 
 	@Override
 	public final CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
 		return this.greeting.before(send(next.key(), previous, new LogCommand.Exchange(previous, token, next)))
-			.thenApply((answer) -> new Exchange(answer.done(), result(List.of(answer))));
+			.thenApply((response) -> new Exchange(response.done(), result(List.of(response))));
 	}
 
 	@Override
@@ -152,31 +152,31 @@ public class LogLockStore implements LockStore {
 
 	@Override
 	public final List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
+		List<CompletableFuture<Boolean>> responses = new ArrayList<>();
 		Map<Integer, List<Integer>> places = new TreeMap<>();
 		for (int i = 0; i < commands.size(); i++) {
-			answers.add(new CompletableFuture<>());
+			responses.add(new CompletableFuture<>());
 			places.computeIfAbsent(partitionOf(commands.get(i).key()), (number) -> new ArrayList<>()).add(i);
 		}
 		places.forEach((number, all) -> {
 			for (int start = 0; start < all.size(); start += RENEWALS_PER_RECORD) {
 				renew(this.partitions.get(number),
-						all.subList(start, Math.min(all.size(), start + RENEWALS_PER_RECORD)), commands, answers);
+						all.subList(start, Math.min(all.size(), start + RENEWALS_PER_RECORD)), commands, responses);
 			}
 		});
-		return List.copyOf(answers);
+		return List.copyOf(responses);
 	}
 
 	private void renew(LogPartition partition, List<Integer> places, List<RenewCommand> commands,
-			List<CompletableFuture<Boolean>> answers) {
+			List<CompletableFuture<Boolean>> responses) {
 		partition.send(new Renewals(places.stream().map(commands::get).toList())).whenComplete((renewed, failure) -> {
 			for (int i = 0; i < places.size(); i++) {
-				CompletableFuture<Boolean> answer = answers.get(places.get(i));
+				CompletableFuture<Boolean> response = responses.get(places.get(i));
 				if (failure != null) {
-					answer.completeExceptionally(failure);
+					response.completeExceptionally(failure);
 				}
 				else {
-					answer.complete(renewed.get(i).done());
+					response.complete(renewed.get(i).done());
 				}
 			}
 		});
@@ -184,12 +184,12 @@ public class LogLockStore implements LockStore {
 
 	@Override
 	public final CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return send(key, owner, new Shorten(key, owner, rest)).thenApply(Answer::done);
+		return send(key, owner, new Shorten(key, owner, rest)).thenApply(Response::done);
 	}
 
 	@Override
 	public final CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		return send(key, owner, new Release(key, owner, token)).thenApply(Answer::done);
+		return send(key, owner, new Release(key, owner, token)).thenApply(Response::done);
 	}
 
 	/**
@@ -202,12 +202,12 @@ public class LogLockStore implements LockStore {
 			throw new IllegalArgumentException("'limit' must not be negative but was " + limit);
 		}
 		ListLocks command = new ListLocks(within, limit);
-		List<CompletableFuture<List<Answer>>> answers = this.partitions.stream()
+		List<CompletableFuture<List<Response>>> responses = this.partitions.stream()
 			.map((partition) -> partition.send(command).toCompletableFuture())
 			.toList();
-		return this.greeting.before(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)))
-			.thenApply((done) -> answers.stream()
-				.flatMap((answer) -> answer.join().get(0).locks().stream())
+		return this.greeting.before(CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new)))
+			.thenApply((done) -> responses.stream()
+				.flatMap((response) -> response.join().get(0).locks().stream())
 				.limit(limit)
 				.toList());
 	}
@@ -215,7 +215,7 @@ public class LogLockStore implements LockStore {
 	@Override
 	public final CompletionStage<Boolean> revoke(LockKey key, long token) {
 		return this.greeting.before(partition(key).send(new Revoke(key, token)))
-			.thenApply((answers) -> answers.get(0).done());
+			.thenApply((responses) -> responses.get(0).done());
 	}
 
 	@Override
@@ -226,7 +226,7 @@ public class LogLockStore implements LockStore {
 	@Override
 	public final CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return this.greeting.before(partition(key).send(new Read(key)))
-			.thenApply((answers) -> Optional.ofNullable(answers.get(0).holder()));
+			.thenApply((responses) -> Optional.ofNullable(responses.get(0).holder()));
 	}
 
 	/**
@@ -235,10 +235,10 @@ public class LogLockStore implements LockStore {
 	 */
 	@Override
 	public final CompletionStage<Map<String, Object>> probe() {
-		CompletableFuture<?>[] answers = this.partitions.stream()
+		CompletableFuture<?>[] responses = this.partitions.stream()
 			.map((partition) -> partition.send(ListLocks.NONE).toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);
-		return this.greeting.before(CompletableFuture.allOf(answers)).thenApply((done) -> {
+		return this.greeting.before(CompletableFuture.allOf(responses)).thenApply((done) -> {
 			Map<String, Object> details = new HashMap<>(this.log.details());
 			details.put("partitions", this.partitions.size());
 			details.put("locks", this.partitions.stream().mapToInt(LogPartition::size).sum());
@@ -266,11 +266,11 @@ public class LogLockStore implements LockStore {
 	}
 
 	private void sayBye() {
-		CompletableFuture<?>[] answers = this.partitions.stream()
+		CompletableFuture<?>[] responses = this.partitions.stream()
 			.map((partition) -> partition.send(new Bye()).toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);
 		try {
-			CompletableFuture.allOf(answers).get(BYE_MILLIS, TimeUnit.MILLISECONDS);
+			CompletableFuture.allOf(responses).get(BYE_MILLIS, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			// The other instances remove the waiters after some time.
@@ -281,11 +281,11 @@ public class LogLockStore implements LockStore {
 	}
 
 	/** Sends a command of an owner after all its earlier commands. */
-	private CompletionStage<Answer> send(LockKey key, String owner, LogCommand command) {
+	private CompletionStage<Response> send(LockKey key, String owner, LogCommand command) {
 		int number = partitionOf(key);
 		this.repeats.get(number).sendBefore(owner);
 		this.partitions.get(number).forget(owner);
-		return this.partitions.get(number).send(command).thenApply((answers) -> answers.get(0));
+		return this.partitions.get(number).send(command).thenApply((responses) -> responses.get(0));
 	}
 
 	private LogPartition partition(LockKey key) {
@@ -305,8 +305,8 @@ public class LogLockStore implements LockStore {
 		return (int) (hash.getValue() % this.partitions.size());
 	}
 
-	private static AcquireResult result(List<Answer> answers) {
-		return Objects.requireNonNull(answers.get(0).result(), "an attempt has a result");
+	private static AcquireResult result(List<Response> responses) {
+		return Objects.requireNonNull(responses.get(0).result(), "an attempt has a result");
 	}
 
 }

@@ -28,8 +28,8 @@ import dev.distributedlock.internal.Futures;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreListener.Grant;
-import dev.distributedlock.store.log.Decisions.Answer;
 import dev.distributedlock.store.log.Decisions.Lost;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.ListLocks;
 import dev.distributedlock.store.log.LogCommand.Numbered;
@@ -131,8 +131,8 @@ final class LogPartition implements ReplicatedLog.Follower {
 	 * Sends a command. The responses are available when this instance has read the entry
 	 * back.
 	 */
-	CompletionStage<List<Answer>> send(LogCommand command) {
-		CompletableFuture<List<Answer>> answer;
+	CompletionStage<List<Response>> send(LogCommand command) {
+		CompletableFuture<List<Response>> response;
 		CompletionStage<?> appended;
 		long mine;
 		synchronized (this.order) {
@@ -141,7 +141,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 			}
 			mine = ++this.lastNumber;
 			this.idle = 0;
-			answer = this.pending.expect(mine);
+			response = this.pending.expect(mine);
 			appended = append(new Numbered(this.session, mine, command));
 		}
 		appended.whenComplete((taken, failed) -> {
@@ -149,7 +149,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 				this.pending.fail(mine, notTaken(failed));
 			}
 		});
-		return answer;
+		return response;
 	}
 
 	private CompletionStage<?> append(Numbered numbered) {
@@ -276,26 +276,26 @@ final class LogPartition implements ReplicatedLog.Follower {
 	}
 
 	private void publish(Decisions decisions) {
-		decisions.lost().stream().filter((loss) -> !wasTold(loss)).forEach(this::tell);
+		decisions.lost().stream().filter((loss) -> !wasPublished(loss)).forEach(this::publish);
 		decisions.granted().stream().filter((grant) -> grant.session().equals(this.session)).forEach((granted) -> {
 			forget(granted.owner());
 			// Before all partitions have agreed, the owner detects the grant by retrying
 			// its attempt.
 			if (this.greeting.isAccepted()) {
 				Grant grant = new Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease());
-				this.messages.tell((listener) -> listener.granted(grant));
+				this.messages.publish((listener) -> listener.granted(grant));
 			}
 		});
 		Numbered command = decisions.command();
 		if (command != null && isMine(command)) {
 			if (!this.doubtful.isEmpty() && command.number() > this.doubtfulUntil) {
 				this.doubtful.removeAll(this.machine.heldBy(this.session));
-				this.doubtful.forEach(this::tell);
+				this.doubtful.forEach(this::publish);
 				this.doubtful.clear();
 			}
-			noteWaiters(command.command(), decisions.answers());
-			this.pending.answer(command.number(), (command.command() instanceof ListLocks list)
-					? List.of(Answer.of(this.machine.list(list))) : List.copyOf(decisions.answers()));
+			noteWaiters(command.command(), decisions.responses());
+			this.pending.respond(command.number(), (command.command() instanceof ListLocks list)
+					? List.of(Response.of(this.machine.list(list))) : List.copyOf(decisions.responses()));
 		}
 	}
 
@@ -303,14 +303,14 @@ final class LogPartition implements ReplicatedLog.Follower {
 	 * Returns whether a loss was already reported before the state was restored, because
 	 * its owner was granted the lock again after it.
 	 */
-	private boolean wasTold(Lost loss) {
+	private boolean wasPublished(Lost loss) {
 		return this.doubtful.stream()
 			.anyMatch((grant) -> grant.owner().equals(loss.owner()) && grant.token() > loss.token());
 	}
 
-	private void tell(Lost loss) {
+	private void publish(Lost loss) {
 		if (loss.session().equals(this.session)) {
-			this.messages.tell((listener) -> {
+			this.messages.publish((listener) -> {
 				if (loss.revoked()) {
 					listener.revoked(loss.key(), loss.owner());
 				}
@@ -321,11 +321,11 @@ final class LogPartition implements ReplicatedLog.Follower {
 		}
 	}
 
-	private void noteWaiters(LogCommand command, List<Answer> answers) {
+	private void noteWaiters(LogCommand command, List<Response> responses) {
 		if (command instanceof Attempts attempts) {
-			for (int i = 0; i < answers.size(); i++) {
+			for (int i = 0; i < responses.size(); i++) {
 				AcquireCommand attempt = attempts.attempts().get(i);
-				if (attempt.waiting() && !(answers.get(i).result() instanceof Acquired)) {
+				if (attempt.waiting() && !(responses.get(i).result() instanceof Acquired)) {
 					this.waiting.add(attempt.owner());
 				}
 				else {
@@ -366,7 +366,7 @@ final class LogPartition implements ReplicatedLog.Follower {
 		// Places in the queue may also be lost, and grants may have been missed.
 		this.waiting.clear();
 		this.greeting.forget();
-		this.messages.tell((listener) -> listener.resumed());
+		this.messages.publish((listener) -> listener.resumed());
 	}
 
 	@Override

@@ -36,7 +36,7 @@ public final class LogReader implements AutoCloseable {
 	/** Short, because no lock is granted until the log of a new leader can be read. */
 	private static final long PAUSE_MILLIS = 200;
 
-	private static final long REFUSED_PAUSE_MILLIS = 5_000;
+	private static final long REJECTED_PAUSE_MILLIS = 5_000;
 
 	private static final long CLOSE_MILLIS = 1_000;
 
@@ -107,13 +107,13 @@ public final class LogReader implements AutoCloseable {
 			return 0;
 		}
 		catch (LockStoreException ex) {
-			return isClosed() ? 0 : refused(ex);
+			return isClosed() ? 0 : rejected(ex);
 		}
 	}
 
-	private long refused(LockStoreException failure) {
+	private long rejected(LockStoreException failure) {
 		if (!failure.isRetryable()) {
-			this.sender.refuse(failure);
+			this.sender.reject(failure);
 		}
 		String message = String.valueOf(failure.getMessage());
 		this.failures++;
@@ -123,7 +123,7 @@ public final class LogReader implements AutoCloseable {
 			this.lastFailure = message;
 			logger.warn("Cannot read the lock log in {}, retrying: {}", this.log, message);
 		}
-		return failure.isRetryable() ? PAUSE_MILLIS : REFUSED_PAUSE_MILLIS;
+		return failure.isRetryable() ? PAUSE_MILLIS : REJECTED_PAUSE_MILLIS;
 	}
 
 	/** Called by the source when it has restored its state and continues to read. */

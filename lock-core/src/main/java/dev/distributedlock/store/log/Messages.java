@@ -63,8 +63,8 @@ final class Messages implements AutoCloseable {
 	}
 
 	/** Passes a message to all listeners. */
-	void tell(Consumer<StoreListener> message) {
-		run(() -> this.listeners.tell(message));
+	void publish(Consumer<StoreListener> message) {
+		run(() -> this.listeners.publish(message));
 	}
 
 	/** Runs a task after all earlier ones. */

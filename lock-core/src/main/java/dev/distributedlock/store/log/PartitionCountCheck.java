@@ -58,8 +58,8 @@ final class PartitionCountCheck {
 	}
 
 	/** Delays a response until all partitions have agreed. */
-	<T> CompletionStage<T> before(CompletionStage<T> answer) {
-		return this.accepted ? answer : ask().thenCombine(answer, (agreed, result) -> result);
+	<T> CompletionStage<T> before(CompletionStage<T> response) {
+		return this.accepted ? response : ask().thenCombine(response, (agreed, result) -> result);
 	}
 
 	/**
@@ -78,7 +78,7 @@ final class PartitionCountCheck {
 		synchronized (this.guard) {
 			if (this.current == null || this.current.isCompletedExceptionally()) {
 				// A partition that has stopped must not stop the others.
-				CompletableFuture<?>[] answers = this.partitions.stream()
+				CompletableFuture<?>[] responses = this.partitions.stream()
 					.filter((partition) -> !partition.isStopped())
 					.map(this::ask)
 					.toArray(CompletableFuture<?>[]::new);
@@ -86,7 +86,7 @@ final class PartitionCountCheck {
 				// Runs before any caller gets its response, because a grant or the
 				// shutdown of this instance
 				// may follow immediately.
-				this.current = CompletableFuture.allOf(answers).thenRun(() -> accept(mine));
+				this.current = CompletableFuture.allOf(responses).thenRun(() -> accept(mine));
 			}
 			return this.current;
 		}
@@ -100,14 +100,14 @@ final class PartitionCountCheck {
 
 	private CompletableFuture<Void> ask(LogPartition partition) {
 		int expected = this.partitions.size();
-		return partition.send(new Hello(expected)).thenAccept((answers) -> {
-			if (!answers.get(0).done()) {
-				LockStoreException refusal = LockStoreException
+		return partition.send(new Hello(expected)).thenAccept((responses) -> {
+			if (!responses.get(0).done()) {
+				LockStoreException rejection = LockStoreException
 					.nonRetryable("This instance is configured for " + expected
 							+ " partitions of the lock log, but the others use a different number. The number is fixed "
 							+ "as long as the log exists. Configure the same number everywhere");
-				this.partitions.forEach((each) -> each.stop(refusal));
-				throw refusal;
+				this.partitions.forEach((each) -> each.stop(rejection));
+				throw rejection;
 			}
 		}).toCompletableFuture();
 	}

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.Decisions.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,13 +46,13 @@ final class PendingResponses {
 	}
 
 	/** Registers an entry that is about to be sent. */
-	CompletableFuture<List<Answer>> expect(long number) {
-		CompletableFuture<List<Answer>> answer = new CompletableFuture<>();
+	CompletableFuture<List<Response>> expect(long number) {
+		CompletableFuture<List<Response>> response = new CompletableFuture<>();
 		// First, because after a process pause the timer may run immediately.
-		this.pending.put(number, new Pending(answer, Timeline.NO_TASK));
-		Runnable timer = this.timeline.after(this.timeout.toNanos(), () -> fail(number, noAnswer()));
-		this.pending.replace(number, new Pending(answer, timer));
-		return answer;
+		this.pending.put(number, new Pending(response, Timeline.NO_TASK));
+		Runnable timer = this.timeline.after(this.timeout.toNanos(), () -> fail(number, noResponse()));
+		this.pending.replace(number, new Pending(response, timer));
+		return response;
 	}
 
 	/**
@@ -60,18 +60,18 @@ final class PendingResponses {
 	 * pending fail, because the state machine no longer accepts them, see
 	 * {@link Sessions#accept}.
 	 */
-	void answer(long number, List<Answer> answers) {
+	void respond(long number, List<Response> responses) {
 		this.pending.headMap(number).keySet().forEach((earlier) -> fail(earlier, overtaken()));
-		Pending answered = take(number);
-		if (answered != null) {
-			this.messages.run(() -> answered.answer().complete(answers));
+		Pending completed = take(number);
+		if (completed != null) {
+			this.messages.run(() -> completed.response().complete(responses));
 		}
 	}
 
 	void fail(long number, LockStoreException failure) {
 		Pending failed = take(number);
 		if (failed != null) {
-			this.messages.run(() -> failed.answer().completeExceptionally(failure));
+			this.messages.run(() -> failed.response().completeExceptionally(failure));
 		}
 	}
 
@@ -87,7 +87,7 @@ final class PendingResponses {
 		return taken;
 	}
 
-	private LockStoreException noAnswer() {
+	private LockStoreException noResponse() {
 		return LockStoreException
 			.retryable("A sent entry did not appear in the log within " + this.timeout.toMillis() + " ms");
 	}
@@ -96,7 +96,7 @@ final class PendingResponses {
 		return LockStoreException.retryable("A sent entry was lost: the log contains a later one");
 	}
 
-	private record Pending(CompletableFuture<List<Answer>> answer, Runnable timer) {
+	private record Pending(CompletableFuture<List<Response>> response, Runnable timer) {
 	}
 
 }

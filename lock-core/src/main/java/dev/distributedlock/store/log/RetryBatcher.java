@@ -25,7 +25,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +81,7 @@ final class RetryBatcher {
 				send();
 			}
 		}
-		return repeat.answer();
+		return repeat.response();
 	}
 
 	/**
@@ -104,7 +104,7 @@ final class RetryBatcher {
 				this.collected = this.next;
 				try {
 					this.partition.send(new Attempts(sent.stream().map(Repeat::attempt).toList()))
-						.whenComplete((answers, failure) -> complete(sent, answers, failure));
+						.whenComplete((responses, failure) -> complete(sent, responses, failure));
 				}
 				catch (RuntimeException | Error ex) {
 					complete(sent, null, ex);
@@ -114,19 +114,19 @@ final class RetryBatcher {
 		}
 	}
 
-	private static void complete(List<Repeat> sent, @Nullable List<Answer> answers, @Nullable Throwable failure) {
+	private static void complete(List<Repeat> sent, @Nullable List<Response> responses, @Nullable Throwable failure) {
 		for (int i = 0; i < sent.size(); i++) {
-			AcquireResult result = (answers != null) ? answers.get(i).result() : null;
+			AcquireResult result = (responses != null) ? responses.get(i).result() : null;
 			if (result != null) {
-				sent.get(i).answer().complete(result);
+				sent.get(i).response().complete(result);
 			}
 			else if (failure != null) {
-				sent.get(i).answer().completeExceptionally(failure);
+				sent.get(i).response().completeExceptionally(failure);
 			}
 		}
 	}
 
-	private record Repeat(AcquireCommand attempt, CompletableFuture<AcquireResult> answer) {
+	private record Repeat(AcquireCommand attempt, CompletableFuture<AcquireResult> response) {
 	}
 
 }

@@ -136,7 +136,7 @@ public final class InMemoryLockStore implements LockStore {
 
 	private RecordDecision attempt(AcquireCommand command, Decision<RecordDecision> decide) {
 		RecordDecision decision = decide(command.key(), decide);
-		tell(command.key(), decision.granted());
+		publish(command.key(), decision.granted());
 		return decision;
 	}
 
@@ -148,7 +148,7 @@ public final class InMemoryLockStore implements LockStore {
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		RecordDecision.Ended release = decide(key, (record, time) -> record.release(owner, token, time));
-		tell(key, release.granted());
+		publish(key, release.granted());
 		return CompletableFuture.completedStage(release.released());
 	}
 
@@ -157,11 +157,11 @@ public final class InMemoryLockStore implements LockStore {
 		return CompletableFuture.completedStage(decide(key, (record, time) -> record.shorten(owner, rest, time)));
 	}
 
-	private void tell(LockKey key, List<RecordDecision.Granted> granted) {
+	private void publish(LockKey key, List<RecordDecision.Granted> granted) {
 		for (RecordDecision.Granted grant : granted) {
 			StoreListener.Grant message = new StoreListener.Grant(key, grant.holder().owner(), grant.acquired(),
 					grant.lease());
-			this.listeners.tell((listener) -> listener.granted(message));
+			this.listeners.publish((listener) -> listener.granted(message));
 		}
 	}
 
@@ -195,9 +195,9 @@ public final class InMemoryLockStore implements LockStore {
 	public CompletionStage<Boolean> revoke(LockKey key, long token) {
 		RecordDecision.Ended revocation = decide(key, (record, time) -> record.revoke(token, time));
 		for (RecordHolder holder : revocation.holders()) {
-			this.listeners.tell((listener) -> listener.revoked(key, holder.owner()));
+			this.listeners.publish((listener) -> listener.revoked(key, holder.owner()));
 		}
-		tell(key, revocation.granted());
+		publish(key, revocation.granted());
 		return CompletableFuture.completedStage(revocation.released());
 	}
 

@@ -45,27 +45,27 @@ final class Contention {
 
 	private long roundTrip;
 
-	private long answeredAt;
+	private long respondedAt;
 
 	private long streakSince;
 
-	void answered(long sentAt, long now) {
-		if (sentAt - this.answeredAt >= gap() || this.roundTrip == 0) {
+	void onResponse(long sentAt, long now) {
+		if (sentAt - this.respondedAt >= gap() || this.roundTrip == 0) {
 			this.streakSince = sentAt;
 		}
 		this.roundTrip = now - sentAt;
-		this.answeredAt = now;
+		this.respondedAt = now;
 	}
 
 	/** Returns the pause before the first write of a round, zero or less for none. */
 	long pauseBeforeRound(long now) {
 		long streak = Math.max(MIN_STREAK, ROUND_TRIPS_OF_A_STREAK * this.roundTrip);
-		return (this.answeredAt - this.streakSince < streak) ? 0 : this.answeredAt + gap() - now;
+		return (this.respondedAt - this.streakSince < streak) ? 0 : this.respondedAt + gap() - now;
 	}
 
 	/** Returns the pause for attempts whose write was rejected, zero for none. */
-	long pauseAfter(int refusals) {
-		return (refusals < EAGER_WRITES) ? 0 : 1 + ThreadLocalRandom.current().nextLong(1 + gap());
+	long pauseAfter(int rejections) {
+		return (rejections < EAGER_WRITES) ? 0 : 1 + ThreadLocalRandom.current().nextLong(1 + gap());
 	}
 
 	private long gap() {

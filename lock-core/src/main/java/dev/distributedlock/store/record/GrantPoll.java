@@ -108,8 +108,8 @@ public final class GrantPoll {
 			long sentAt = this.timeline.nanos();
 			Set<LockKey> keys = this.subscribers.wanted();
 			(keys.isEmpty() ? CompletableFuture.completedStage(Map.<LockKey, Observed>of()) : this.query.apply(keys))
-				.thenAccept((found) -> found.forEach((key, lock) -> tell(key, lock, sentAt)))
-				.whenComplete((told, failure) -> {
+				.thenAccept((found) -> found.forEach((key, lock) -> publish(key, lock, sentAt)))
+				.whenComplete((notified, failure) -> {
 					this.scheduled.set(false);
 					startAfter((failure != null) ? Math.max(this.intervalNanos, PAUSE_NANOS)
 							: (long) (this.nextNanos * this.growth));
@@ -128,7 +128,7 @@ public final class GrantPoll {
 		}
 	}
 
-	private void tell(LockKey key, Observed observed, long sentAt) {
+	private void publish(LockKey key, Observed observed, long sentAt) {
 		for (RecordHolder holder : observed.lock().holders()) {
 			long lease = holder.until() - observed.now();
 			if (lease > 0 && this.subscribers.waitsNoLonger(holder.owner())) {

@@ -99,7 +99,7 @@ final class KnownLock {
 		if (round != null) {
 			round.begin();
 		}
-		return command.answer();
+		return command.response();
 	}
 
 	/** Sends a command that includes an attempt. */
@@ -118,7 +118,7 @@ final class KnownLock {
 	}
 
 	/** Returns the result of an attempt, and watches for the grant after a denial. */
-	AcquireResult answer(AcquireCommand attempt, Decided<RecordDecision> decided) {
+	AcquireResult respond(AcquireCommand attempt, Decided<RecordDecision> decided) {
 		AcquireResult result = RecordTokens.resolve(decided.result().result(), decided.version());
 		if (result instanceof Denied denied) {
 			this.deniedToken = denied.lastToken();
@@ -175,7 +175,7 @@ final class KnownLock {
 				Grant grant = new Grant(this.key, holder.owner(),
 						new Acquired(holder.first(), holder.last(), lock.waiting() > 0),
 						Duration.of(left, ChronoUnit.MICROS));
-				this.listeners.tell((listener) -> listener.granted(grant));
+				this.listeners.publish((listener) -> listener.granted(grant));
 			}
 		}
 	}

@@ -105,7 +105,7 @@ final class KnownLocks {
 	<T> CompletionStage<T> use(LockKey key, Function<KnownLock, CompletionStage<T>> call) {
 		return whileOpen(() -> {
 			KnownLock lock = get(key);
-			return call.apply(lock).whenComplete((answer, failure) -> forgetIfFree(key, lock));
+			return call.apply(lock).whenComplete((response, failure) -> forgetIfFree(key, lock));
 		});
 	}
 
@@ -158,16 +158,16 @@ final class KnownLocks {
 	}
 
 	private void writeTogether(List<Round> rounds, List<Swap> swaps) {
-		CompletionStage<List<Stored>> answer = this.calls.send((store) -> store.swapAll(swaps));
+		CompletionStage<List<Stored>> response = this.calls.send((store) -> store.swapAll(swaps));
 		for (int i = 0; i < rounds.size(); i++) {
 			Round round = rounds.get(i);
 			int place = i;
-			round.await(answer, (written) -> {
+			round.await(response, (written) -> {
 				if (written.isEmpty()) {
 					round.send();
 				}
 				else {
-					round.answered(new Outcome(true, written.get(place)));
+					round.onResponse(new Outcome(true, written.get(place)));
 				}
 			});
 		}

@@ -182,7 +182,7 @@ final class OwnTickets {
 		each(owners, (entry) -> entry.state = State.UNKNOWN);
 	}
 
-	void refused(Set<String> owners) {
+	void rejected(Set<String> owners) {
 		each(owners, (entry) -> entry.state = State.NONE);
 	}
 

@@ -64,17 +64,17 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 	}
 
 	<T> CompletionStage<T> send(Function<RecordStore, CompletionStage<T>> request) {
-		CompletableFuture<T> answer = new CompletableFuture<>();
+		CompletableFuture<T> response = new CompletableFuture<>();
 		Runnable endOfLimit = this.timeline
 			.after(this.timeout.toNanos(),
-					() -> answer.completeExceptionally(LockStoreException.retryable(
+					() -> response.completeExceptionally(LockStoreException.retryable(
 							"The store did not answer within " + this.timeout.toMillis() + "ms",
 							new TimeoutException())));
 		CommandDeadline deadline = new CommandDeadline() {
 
 			@Override
 			public boolean hasPassed() {
-				return answer.isDone();
+				return response.isDone();
 			}
 
 		};
@@ -82,9 +82,9 @@ record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, Insta
 			.thenCompose((open) -> deadline.applyTo(() -> request.apply(open)))
 			.handleAsync((value, failure) -> {
 				endOfLimit.run();
-				return (failure != null) ? answer.completeExceptionally(failure) : answer.complete(value);
+				return (failure != null) ? response.completeExceptionally(failure) : response.complete(value);
 			}, this);
-		return answer;
+		return response;
 	}
 
 	CompletionStage<Outcome> swap(Swap swap, Change change) {

@@ -37,7 +37,7 @@ final class RecordCommand<T> {
 
 	private final BiFunction<LockRecord, RecordTime, T> decision;
 
-	private final CompletableFuture<Decided<T>> answer = new CompletableFuture<>();
+	private final CompletableFuture<Decided<T>> response = new CompletableFuture<>();
 
 	private @Nullable T result;
 
@@ -47,8 +47,8 @@ final class RecordCommand<T> {
 		this.decision = decision;
 	}
 
-	CompletionStage<Decided<T>> answer() {
-		return this.answer;
+	CompletionStage<Decided<T>> response() {
+		return this.response;
 	}
 
 	void decide(LockRecord lock, RecordTime time) {
@@ -57,11 +57,11 @@ final class RecordCommand<T> {
 
 	/** Completes the command with the last decision. */
 	void confirm(long version) {
-		this.answer.complete(new Decided<>(Objects.requireNonNull(this.result), version));
+		this.response.complete(new Decided<>(Objects.requireNonNull(this.result), version));
 	}
 
 	void fail(Throwable failure) {
-		this.answer.completeExceptionally(failure);
+		this.response.completeExceptionally(failure);
 	}
 
 	enum Kind {

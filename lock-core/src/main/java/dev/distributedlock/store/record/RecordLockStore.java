@@ -132,7 +132,7 @@ public class RecordLockStore implements LockStore {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.ATTEMPT, attempt.owner(),
 				(lock, time) -> lock.acquire(attempt, this.address, time));
 		return this.locks.use(attempt.key(),
-				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.answer(attempt, decided)));
+				(lock) -> lock.send(command, attempt).thenApply((decided) -> lock.respond(attempt, decided)));
 	}
 
 	@Override
@@ -140,7 +140,7 @@ public class RecordLockStore implements LockStore {
 		RecordCommand<RecordDecision> command = new RecordCommand<>(Kind.URGENT, next.owner(),
 				(lock, time) -> lock.exchange(previous, token, next, this.address, time));
 		return this.locks.use(next.key(), (lock) -> lock.send(command, next)
-			.thenApply((decided) -> new Exchange(decided.result().released(), lock.answer(next, decided))));
+			.thenApply((decided) -> new Exchange(decided.result().released(), lock.respond(next, decided))));
 	}
 
 	@Override
@@ -151,15 +151,15 @@ public class RecordLockStore implements LockStore {
 	@Override
 	public final List<CompletionStage<Boolean>> renewAll(List<RenewCommand> renewals) {
 		List<Map.Entry<LockKey, RecordCommand<?>>> commands = new ArrayList<>(renewals.size());
-		List<CompletionStage<Boolean>> answers = new ArrayList<>(renewals.size());
+		List<CompletionStage<Boolean>> responses = new ArrayList<>(renewals.size());
 		for (RenewCommand renewal : renewals) {
 			RecordCommand<Boolean> command = new RecordCommand<>(Kind.URGENT, renewal.owner(),
 					(lock, time) -> lock.renew(renewal.owner(), renewal.token(), renewal.lease(), time));
 			commands.add(Map.entry(renewal.key(), command));
-			answers.add(command.answer().thenApply(Decided::result));
+			responses.add(command.response().thenApply(Decided::result));
 		}
 		this.locks.sendTogether(commands);
-		return answers;
+		return responses;
 	}
 
 	@Override
@@ -210,7 +210,7 @@ public class RecordLockStore implements LockStore {
 	@Override
 	public final Subscription subscribe(StoreListener listener, Ticker ticker) {
 		Subscription subscription = this.listeners.add(listener, ticker);
-		StoreListeners.tell(listener, StoreListener::resumed);
+		StoreListeners.publish(listener, StoreListener::resumed);
 		return subscription;
 	}
 

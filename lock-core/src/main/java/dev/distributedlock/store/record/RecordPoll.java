@@ -103,10 +103,10 @@ public final class RecordPoll {
 	private void poll(Map<String, Watch> asked) {
 		CompletionStage<?> ignored = CompletableFuture.completedStage(asked.keySet())
 			.thenCompose(this.query)
-			.whenComplete((found, failure) -> answered(asked, found));
+			.whenComplete((found, failure) -> onResponse(asked, found));
 	}
 
-	private synchronized void answered(Map<String, Watch> asked, @Nullable Map<String, Stored> found) {
+	private synchronized void onResponse(Map<String, Watch> asked, @Nullable Map<String, Stored> found) {
 		this.pause = Math.min(MAX_NANOS, this.pause * 5 / 4);
 		if (found != null) {
 			asked.forEach((key, watch) -> {

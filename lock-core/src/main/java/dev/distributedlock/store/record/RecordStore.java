@@ -92,9 +92,9 @@ public interface RecordStore extends AutoCloseable {
 	 * @return the values by key string
 	 */
 	default CompletionStage<Map<String, Stored>> listAfter(String after, int limit) {
-		int most = 100_000;
-		return list("", after.isEmpty() ? limit : most)
-			.thenCompose((found) -> (after.isEmpty() && found.size() >= limit) ? list("", most)
+		int max = 100_000;
+		return list("", after.isEmpty() ? limit : max)
+			.thenCompose((found) -> (after.isEmpty() && found.size() >= limit) ? list("", max)
 					: CompletableFuture.completedStage(found))
 			.thenApply((found) -> found.keySet()
 				.stream()
@@ -234,7 +234,7 @@ public interface RecordStore extends AutoCloseable {
 		 * @param stored what is stored, as {@link RecordStore#read} would return it
 		 * @return the outcome
 		 */
-		public static Outcome refused(Stored stored) {
+		public static Outcome rejected(Stored stored) {
 			return new Outcome(false, stored);
 		}
 

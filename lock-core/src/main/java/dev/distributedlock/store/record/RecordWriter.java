@@ -176,7 +176,7 @@ final class RecordWriter {
 		/** What the write of the last decision does in the waiting room. */
 		private Change change = Change.NONE;
 
-		private int refusals;
+		private int rejections;
 
 		private long sentAt = nanos();
 
@@ -264,7 +264,7 @@ final class RecordWriter {
 			}
 			else if (swap != null) {
 				RecordWriter.this.tickets.sending(this.change);
-				await(RecordWriter.this.calls.swap(swap, this.change), this::answered);
+				await(RecordWriter.this.calls.swap(swap, this.change), this::onResponse);
 			}
 			else {
 				read();
@@ -299,18 +299,18 @@ final class RecordWriter {
 		 * Continues with a response from the store. If the call or the continuation
 		 * fails, the round fails.
 		 */
-		<T> void await(CompletionStage<T> answer, Consumer<T> next) {
+		<T> void await(CompletionStage<T> response, Consumer<T> next) {
 			this.sentAt = nanos();
-			CompletionStage<?> ignored = answer.thenAccept(next).exceptionally((failure) -> {
+			CompletionStage<?> ignored = response.thenAccept(next).exceptionally((failure) -> {
 				RecordWriter.this.inDoubt = !RecordWriter.this.readers.isEmpty();
 				end((command) -> command.fail(failure));
 				return null;
 			});
 		}
 
-		void answered(Outcome outcome) {
-			RecordWriter.this.contention.answered(this.sentAt, nanos());
-			RecordWriter.this.tickets.answered(this.change, outcome.written(), micros());
+		void onResponse(Outcome outcome) {
+			RecordWriter.this.contention.onResponse(this.sentAt, nanos());
+			RecordWriter.this.tickets.onResponse(this.change, outcome.written(), micros());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
 				SeenRecord written = remember(outcome.stored());
@@ -353,7 +353,7 @@ final class RecordWriter {
 
 		private void retry() {
 			requireTime();
-			long pause = RecordWriter.this.contention.pauseAfter(++this.refusals);
+			long pause = RecordWriter.this.contention.pauseAfter(++this.rejections);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
 				// The record known now would be stale after the pause, so the write would
 				// be rejected again.
@@ -366,7 +366,7 @@ final class RecordWriter {
 
 		/** A few rejected writes are normal: the last known record is often stale. */
 		private String describeTimeout() {
-			return (this.refusals >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
+			return (this.rejections >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
 					: "The store is too slow: its last response took "
 							+ TimeUnit.NANOSECONDS.toMillis(nanos() - this.sentAt) + "ms, and the command did not "
 							+ "complete within " + RecordWriter.this.calls.timeout().toMillis() + "ms";
@@ -377,13 +377,13 @@ final class RecordWriter {
 			visitIfNeeded();
 		}
 
-		private void end(Consumer<RecordCommand<?>> answer) {
+		private void end(Consumer<RecordCommand<?>> response) {
 			RecordWriter.this.busy = false;
 			RecordWriter.this.tickets.endRound(RecordWriter.this.seen);
 			if (!RecordWriter.this.arrived.isEmpty()) {
 				new Round().begin();
 			}
-			this.commands.forEach(answer);
+			this.commands.forEach(response);
 			report();
 		}
 

@@ -107,9 +107,9 @@ public final class Subscribers {
 	 * Passes a message to all listeners.
 	 * @param message calls a method of a listener
 	 */
-	public void tell(Consumer<StoreListener> message) {
+	public void publish(Consumer<StoreListener> message) {
 		message.accept(this.granted);
-		this.listeners.tell(message);
+		this.listeners.publish(message);
 	}
 
 }

@@ -381,14 +381,14 @@ final class Tickets {
 	}
 
 	/** Processes the outcome of a write. */
-	void answered(Change change, boolean written, long now) {
+	void onResponse(Change change, boolean written, long now) {
 		if (written) {
 			this.own.written(change.added().keySet(), now);
 			change.admitted().forEach((ticket) -> this.first.remove(StoredNames.unescape(ticket.owner())));
 			this.completeView = change.added().isEmpty() ? this.completeView : null;
 		}
 		else {
-			this.own.refused(change.added().keySet());
+			this.own.rejected(change.added().keySet());
 			if (change.transition() == Transition.CLOSE || !change.admitted().isEmpty()) {
 				forgetView();
 			}

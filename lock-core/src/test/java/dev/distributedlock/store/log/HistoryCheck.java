@@ -117,8 +117,8 @@ final class HistoryCheck {
 
 		private static void same(String what, Decisions expected, Decisions decisions) {
 			check(Objects.equals(expected.command(), decisions.command())
-					&& expected.answers().equals(decisions.answers()) && expected.granted().equals(decisions.granted())
-					&& expected.lost().equals(decisions.lost()),
+					&& expected.responses().equals(decisions.responses())
+					&& expected.granted().equals(decisions.granted()) && expected.lost().equals(decisions.lost()),
 					"Decided " + decisions + " for " + decisions.command() + ", but " + what + ' ' + expected);
 		}
 
@@ -133,7 +133,7 @@ final class HistoryCheck {
 
 		private void checkTokens(Decisions decisions) {
 			decisions.granted().stream().map(Granted::acquired).forEach(this::rises);
-			decisions.answers().forEach((answer) -> {
+			decisions.responses().forEach((answer) -> {
 				if (answer.result() instanceof Acquired acquired) {
 					this.history.granted(acquired.token());
 				}

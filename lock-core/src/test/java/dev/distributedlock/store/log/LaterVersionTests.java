@@ -48,7 +48,7 @@ class LaterVersionTests {
 		hello(OLD, LogCodec.VERSION);
 		hello(UPGRADED, LATER);
 		assertThat(apply(later()).command()).isNull();
-		assertThat(hello(OLD, LogCodec.VERSION).answers()).hasSize(1);
+		assertThat(hello(OLD, LogCodec.VERSION).responses()).hasSize(1);
 	}
 
 	@Test

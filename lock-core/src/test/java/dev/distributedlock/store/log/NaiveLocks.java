@@ -34,9 +34,9 @@ import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
-import dev.distributedlock.store.log.Decisions.Answer;
 import dev.distributedlock.store.log.Decisions.Granted;
 import dev.distributedlock.store.log.Decisions.Lost;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.Exchange;
 import dev.distributedlock.store.log.LogCommand.Hello;
@@ -84,7 +84,7 @@ final class NaiveLocks {
 		endLeases();
 		Numbered command = entry.command();
 		if (command != null && !this.ended.contains(command.session()) && isLatest(command)) {
-			this.decisions.answersTo(command);
+			this.decisions.startCommand(command);
 			carryOut(command.session(), command.command());
 		}
 		return this.decisions;
@@ -142,12 +142,12 @@ final class NaiveLocks {
 
 	private void carryOut(UUID session, LogCommand command) {
 		if (command instanceof Attempts attempts) {
-			attempts.attempts().forEach((attempt) -> this.decisions.add(Answer.of(false, attempt(session, attempt))));
+			attempts.attempts().forEach((attempt) -> this.decisions.add(Response.of(false, attempt(session, attempt))));
 		}
 		else if (command instanceof Exchange exchange) {
 			Hold previous = holder(exchange.next().key(), exchange.previous(), exchange.token());
 			this.holds.remove(previous);
-			this.decisions.add(Answer.of(previous != null, attempt(session, exchange.next())));
+			this.decisions.add(Response.of(previous != null, attempt(session, exchange.next())));
 		}
 		else if (command instanceof Renewals renewals) {
 			renewals.renewals().forEach((renewal) -> {
@@ -155,7 +155,7 @@ final class NaiveLocks {
 				if (hold != null) {
 					last(hold, renewal.lease().toMillis());
 				}
-				this.decisions.add(Answer.of(hold != null));
+				this.decisions.add(Response.of(hold != null));
 			});
 		}
 		else if (command instanceof Release release) {
@@ -165,10 +165,10 @@ final class NaiveLocks {
 				this.waits.removeIf((wait) -> wait.isFor(release.key(), release.owner()));
 			}
 			grantQueued(release.key());
-			this.decisions.add(Answer.of(hold != null));
+			this.decisions.add(Response.of(hold != null));
 		}
 		else if (command instanceof Read read) {
-			this.decisions.add(Answer.of(describe(read.key())));
+			this.decisions.add(Response.of(describe(read.key())));
 		}
 		else if (command instanceof Revoke revoke) {
 			List<Hold> revoked = holders(revoke.key());
@@ -176,17 +176,17 @@ final class NaiveLocks {
 			this.holds.removeAll(revoked);
 			revoked.forEach((hold) -> lose(hold, /* revoked= */ true));
 			grantQueued(revoke.key());
-			this.decisions.add(Answer.of(!revoked.isEmpty()));
+			this.decisions.add(Response.of(!revoked.isEmpty()));
 		}
 		else if (command instanceof Hello hello) {
 			this.partitions = (this.partitions != 0) ? this.partitions : hello.partitions();
-			this.decisions.add(Answer.of(this.partitions == hello.partitions()));
+			this.decisions.add(Response.of(this.partitions == hello.partitions()));
 		}
 		else {
 			this.ended.add(session);
 			this.waits.removeIf((wait) -> wait.session.equals(session));
 			grantEverywhere();
-			this.decisions.add(Answer.of(true));
+			this.decisions.add(Response.of(true));
 		}
 	}
 

@@ -37,7 +37,7 @@ import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.log.Decisions.Answer;
+import dev.distributedlock.store.log.Decisions.Response;
 import dev.distributedlock.store.log.LogCommand.Attempts;
 import dev.distributedlock.store.log.LogCommand.ListLocks;
 import dev.distributedlock.store.log.LogCommand.Numbered;
@@ -123,7 +123,7 @@ public final class SimulatedLog implements LockStore {
 
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		Answer answer = send(next.owner(), new LogCommand.Exchange(previous, token, next));
+		Response answer = send(next.owner(), new LogCommand.Exchange(previous, token, next));
 		return result(answer).thenApply((result) -> new Exchange(answer.done(), result));
 	}
 
@@ -149,12 +149,12 @@ public final class SimulatedLog implements LockStore {
 		return () -> this.listeners.remove(listener);
 	}
 
-	private static CompletionStage<AcquireResult> result(Answer answer) {
+	private static CompletionStage<AcquireResult> result(Response answer) {
 		return CompletableFuture.completedStage(answer.result());
 	}
 
 	/** Appends an entry of a process, which its owners begin with. */
-	private Answer send(String owner, LogCommand command) {
+	private Response send(String owner, LogCommand command) {
 		UUID session = UUID.nameUUIDFromBytes(owner.split("-", 2)[0].getBytes(StandardCharsets.UTF_8));
 		long number = this.numbers.merge(session, 1L, Long::sum);
 		if (this.position % SNAPSHOT_EVERY == 0) {
@@ -168,7 +168,7 @@ public final class SimulatedLog implements LockStore {
 		decisions.granted()
 			.forEach((granted) -> this.listeners.forEach((listener) -> listener.granted(
 					new StoreListener.Grant(granted.key(), granted.owner(), granted.acquired(), granted.lease()))));
-		return decisions.answers().get(0);
+		return decisions.responses().get(0);
 	}
 
 }

@@ -124,7 +124,7 @@ class GrantPollTests {
 	@Test
 	void ownerGrantedByAMessageNeedsNoPolling() {
 		Grant grant = new Grant(KEY, "owner", new Acquired(1, 1), INTERVAL);
-		this.subscribers.tell((listener) -> listener.granted(grant));
+		this.subscribers.publish((listener) -> listener.granted(grant));
 		this.poll.start();
 		assertThat(this.time.tasks).isEmpty();
 	}

@@ -209,7 +209,7 @@ final class SimulatedRecords implements Timeline {
 		if (!isUnchanged(swap) || !room.keySet().containsAll(admitted)
 				|| (change.transition() == Transition.CLOSE && room.size() > admitted.size() && !this.losesTickets)) {
 			this.bytes += Objects.requireNonNullElse(swap.next(), "").length();
-			return Outcome.refused(counted(stored(swap.key())));
+			return Outcome.rejected(counted(stored(swap.key())));
 		}
 		Outcome outcome = write(swap);
 		room.keySet().removeAll(admitted);
@@ -266,7 +266,7 @@ final class SimulatedRecords implements Timeline {
 		public CompletionStage<Outcome> swap(Swap swap, Change change) {
 			return request(() -> write(swap, change))
 				.thenCompose((outcome) -> (SimulatedRecords.this.terse && !outcome.written())
-						? read(swap.key()).thenApply(Outcome::refused) : CompletableFuture.completedStage(outcome));
+						? read(swap.key()).thenApply(Outcome::rejected) : CompletableFuture.completedStage(outcome));
 		}
 
 		@Override

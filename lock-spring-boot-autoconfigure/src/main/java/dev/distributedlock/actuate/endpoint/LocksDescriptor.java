@@ -43,8 +43,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param stored the locks of all instances, {@code null} unless requested
  * @param truncated whether the list of stored locks is incomplete, {@code null} unless
  * requested
- * @param silentStores the names of the stores that did not respond, {@code null} if all
- * did
+ * @param unavailableStores the names of the stores that did not respond, {@code null} if
+ * all did
  * @param heldTotal the number of grants, {@code null} if {@code held} is complete
  * @param waitingTotal the number of pending acquisitions, {@code null} if {@code waiting}
  * is complete
@@ -53,8 +53,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 record LocksDescriptor(String store, @Nullable String instance, List<DefinitionDescriptor> definitions,
 		List<HeldDescriptor> held, List<WaitingDescriptor> waiting, @Nullable List<String> instances,
-		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated, @Nullable List<String> silentStores,
-		@Nullable Integer heldTotal, @Nullable Integer waitingTotal,
+		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
+		@Nullable List<String> unavailableStores, @Nullable Integer heldTotal, @Nullable Integer waitingTotal,
 		@Nullable List<Deadlock> deadlocks) implements OperationResponseBody {
 
 	/**

@@ -195,9 +195,9 @@ public final class LocksEndpoint {
 
 	LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
 			@Nullable Integer limit, @Nullable Integer page, boolean showKeys) {
-		int most = (limit != null) ? limit : DEFAULT_LIMIT;
-		if (most < 1 || most > MAX_LIMIT) {
-			throw invalid("'limit' must be between 1 and " + MAX_LIMIT + " but was " + most, null);
+		int max = (limit != null) ? limit : DEFAULT_LIMIT;
+		if (max < 1 || max > MAX_LIMIT) {
+			throw invalid("'limit' must be between 1 and " + MAX_LIMIT + " but was " + max, null);
 		}
 		if (page != null && page < 1) {
 			throw invalid("'page' must be at least 1 but was " + page, null);
@@ -208,12 +208,12 @@ public final class LocksEndpoint {
 					null);
 		}
 		LockKeyDisplay display = display(showKeys);
-		long before = (page != null) ? (page - 1L) * most : 0;
+		long before = (page != null) ? (page - 1L) * max : 0;
 		// Fetch one extra lock to detect truncation.
-		int asked = 1 + ((state != null || page != null) ? MAX_LIMIT : most);
+		int asked = 1 + ((state != null || page != null) ? MAX_LIMIT : max);
 		boolean all = Boolean.TRUE.equals(cluster);
-		List<String> silent = new ArrayList<>();
-		Map<String, List<StoredLock>> found = all ? stored(name, asked, silent) : Map.of();
+		List<String> unavailable = new ArrayList<>();
+		Map<String, List<StoredLock>> found = all ? stored(name, asked, unavailable) : Map.of();
 		List<StoredLockDescriptor> stored = describe(found, state, page != null, names(name), display);
 		List<LockMonitor.Held> held = this.monitor.held()
 			.stream()
@@ -231,10 +231,10 @@ public final class LocksEndpoint {
 					.toList(),
 				held.stream().limit(MAX_LIMIT).map((grant) -> HeldDescriptor.of(grant, display)).toList(),
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
-				all ? instances(found) : null, all ? stored.stream().skip(before).limit(most).toList() : null,
-				all ? stored.size() > before + most
-						|| found.values().stream().anyMatch((locks) -> locks.size() >= asked) : null,
-				silent.isEmpty() ? null : silent, totalIfMore(held), totalIfMore(waiting), deadlocks(name));
+				all ? instances(found) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
+				all ? stored.size() > before + max || found.values().stream().anyMatch((locks) -> locks.size() >= asked)
+						: null,
+				unavailable.isEmpty() ? null : unavailable, totalIfMore(held), totalIfMore(waiting), deadlocks(name));
 	}
 
 	private @Nullable List<Deadlock> deadlocks(@Nullable String name) {
@@ -284,10 +284,10 @@ public final class LocksEndpoint {
 		return sorted.values();
 	}
 
-	private Map<String, List<StoredLock>> stored(@Nullable String name, int limit, List<String> silent) {
+	private Map<String, List<StoredLock>> stored(@Nullable String name, int limit, List<String> unavailable) {
 		try {
 			return this.monitor.stored((name != null) ? lockKey(name, null, null) : null, limit,
-					(store, failure) -> silent.add(store));
+					(store, failure) -> unavailable.add(store));
 		}
 		catch (UnsupportedOperationException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), ex);

@@ -48,7 +48,7 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 
 	private static final long CLOSE_MILLIS = 5_000;
 
-	private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	/**
 	 * Returns the application's own client.
@@ -116,7 +116,7 @@ public record LockClient<C>(C client, String target, Runnable end) implements Au
 			valid = held.stream().anyMatch(LockLease::isValid);
 			// Wait once more at the end: the release is sent just after a lease was
 			// closed.
-			LockSupport.parkNanos(LOOK_AGAIN_NANOS);
+			LockSupport.parkNanos(POLL_INTERVAL_NANOS);
 		}
 	}
 

@@ -140,7 +140,7 @@ public final class StoreProbe {
 	 * @return {@code true} if the failure is permanent
 	 */
 	public static boolean isPermanent(@Nullable Throwable failure) {
-		return failure instanceof LockStoreException refusal && !refusal.isRetryable();
+		return failure instanceof LockStoreException rejection && !rejection.isRetryable();
 	}
 
 	/**

@@ -44,7 +44,7 @@ import org.springframework.web.server.ServerWebExchange;
 final class ReactiveLockExceptionAdvice {
 
 	private static final MethodParameter RESPONSE = new MethodParameter(
-			ClassUtils.getMethod(LockExceptionHandler.class, "answer", DistributedLockException.class), -1);
+			ClassUtils.getMethod(LockExceptionHandler.class, "respond", DistributedLockException.class), -1);
 
 	private final LockExceptionHandler handler;
 
@@ -63,16 +63,16 @@ final class ReactiveLockExceptionAdvice {
 	}
 
 	@ExceptionHandler(DistributedLockException.class)
-	Mono<Void> answer(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {
+	Mono<Void> respond(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {
 		DistributedLockException ex = this.handler.unwrap(thrown);
 		Mono<HandlerResult> result = (ex == null || this.named.contain(ex, controller.getBeanType()))
 				? this.others.getObject().handleError(exchange, thrown)
-				: Mono.just(new HandlerResult(this.handler, this.handler.answer(ex), RESPONSE));
-		return result.flatMap((answer) -> this.results.orderedStream()
-			.filter((handler) -> handler.supports(answer))
+				: Mono.just(new HandlerResult(this.handler, this.handler.respond(ex), RESPONSE));
+		return result.flatMap((response) -> this.results.orderedStream()
+			.filter((handler) -> handler.supports(response))
 			.findFirst()
 			.orElseThrow()
-			.handleResult(exchange, answer));
+			.handleResult(exchange, response));
 	}
 
 }

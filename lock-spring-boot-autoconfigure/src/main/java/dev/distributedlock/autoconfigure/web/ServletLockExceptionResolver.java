@@ -64,7 +64,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 			ObjectProvider<ErrorPages> pages) {
 		this.handler = handler;
 		this.controller = new HandlerMethod(handler,
-				ClassUtils.getMethod(LockExceptionHandler.class, "answer", DistributedLockException.class));
+				ClassUtils.getMethod(LockExceptionHandler.class, "respond", DistributedLockException.class));
 		this.named = named;
 		this.resolver = resolver;
 		this.pages = pages;
@@ -80,7 +80,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 		}
 		String accepted = request.getHeader(HttpHeaders.ACCEPT);
 		return (accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE))
-				? page(request, response, this.handler.answer(ex))
+				? page(request, response, this.handler.respond(ex))
 				: this.resolver.resolveException(request, response, this.controller, thrown);
 	}
 
@@ -89,10 +89,10 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 	 * contains no secrets.
 	 */
 	private ModelAndView page(HttpServletRequest request, HttpServletResponse response,
-			ResponseEntity<ProblemDetail> answer) {
-		answer.getHeaders().forEach((name, values) -> response.setHeader(name, values.get(0)));
-		HttpStatus status = HttpStatus.valueOf(answer.getStatusCode().value());
-		String message = Objects.requireNonNull(Objects.requireNonNull(answer.getBody()).getDetail());
+			ResponseEntity<ProblemDetail> reply) {
+		reply.getHeaders().forEach((name, values) -> response.setHeader(name, values.get(0)));
+		HttpStatus status = HttpStatus.valueOf(reply.getStatusCode().value());
+		String message = Objects.requireNonNull(Objects.requireNonNull(reply.getBody()).getDetail());
 		Map<String, Object> model = Map.of("timestamp", Date.from(InstantSource.system().instant()), "status",
 				status.value(), "error", status.getReasonPhrase(), "message", message, "path", request.getRequestURI());
 		ModelAndView page = this.pages.orderedStream()

@@ -113,7 +113,7 @@ public final class JdbcFencingGuard implements FencingGuard {
 		FenceStatements statements = transactionalStatements();
 		try {
 			if (!statements.advance(this.jdbc, token.key().value(), token.value())) {
-				throw token.refusedBy("the table '" + this.table + "'",
+				throw token.rejectedBy("the table '" + this.table + "'",
 						statements.seen(this.jdbc, token.key().value()));
 			}
 		}

@@ -50,7 +50,7 @@ final class BlockingCall {
 		// Exceptions thrown by the method are not caught here, because they may come from
 		// other locks that it uses.
 		catch (LockBusyException ex) {
-			return operation.whenBusy().answer(ex);
+			return operation.whenBusy().respond(ex);
 		}
 		// The caller sees the method's exception; a release failure is added
 		// as a suppressed exception. If the method returns normally, the caller gets an

@@ -108,16 +108,16 @@ final class TransactionLine {
 	/** Applies the limits on waiting callers. Returns the action that ends the wait. */
 	private Runnable admit(Call call, LockKey busy, @Nullable RequestThreads server) {
 		String name = call.name();
-		Integer most = call.maxWaiting;
-		if (most != null && most != 0 && this.waiting.getOrDefault(name, 0) >= most) {
-			throw tooMany(name, most + " callers on this instance are already waiting for locks of this name. Next "
+		Integer max = call.maxWaiting;
+		if (max != null && max != 0 && this.waiting.getOrDefault(name, 0) >= max) {
+			throw tooMany(name, max + " callers on this instance are already waiting for locks of this name. Next "
 					+ "step: do less work under the lock, or raise distributed-lock.locks." + name + ".max-waiting");
 		}
 		if (server == null) {
 			return () -> {
 			};
 		}
-		Runnable leave = server.enter(name, busy, /* limited= */ most == null);
+		Runnable leave = server.enter(name, busy, /* limited= */ max == null);
 		if (leave == null) {
 			throw tooMany(name, server.rejection(name));
 		}

@@ -120,7 +120,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			throw wait.failed(interrupted(call, ex));
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().answer(wait.failed(ex));
+			return operation.whenBusy().respond(wait.failed(ex));
 		}
 		catch (RuntimeException ex) {
 			throw wait.failed(ex);
@@ -152,7 +152,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			lock(wait.call());
 		}
 		catch (LockBusyException ex) {
-			return operation.whenBusy().answer(wait.failed(ex));
+			return operation.whenBusy().respond(wait.failed(ex));
 		}
 		catch (RuntimeException ex) {
 			throw wait.failed(ex);

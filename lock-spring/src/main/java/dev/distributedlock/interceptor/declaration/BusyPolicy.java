@@ -77,7 +77,7 @@ public record BusyPolicy(boolean skips, @Nullable Object value) {
 	 * @return the result for the caller
 	 * @throws LockBusyException unless the call is skipped
 	 */
-	public @Nullable Object answer(LockBusyException busy) {
+	public @Nullable Object respond(LockBusyException busy) {
 		if (this.skips) {
 			return this.value;
 		}

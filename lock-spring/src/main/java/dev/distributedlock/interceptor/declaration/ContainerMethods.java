@@ -46,7 +46,7 @@ final class ContainerMethods {
 	private ContainerMethods() {
 	}
 
-	static void refuse(DeclarationSite declaration) {
+	static void reject(DeclarationSite declaration) {
 		Method method = declaration.method();
 		if (ReflectionUtils.isEqualsMethod(method) || ReflectionUtils.isHashCodeMethod(method) || isAwareSetter(method)
 				|| ANNOTATIONS.stream().anyMatch((annotation) -> AnnotatedElementUtils.isAnnotated(method, annotation))

@@ -97,12 +97,12 @@ public final class LockAnnotations {
 	 */
 	static List<DistributedLock> find(Method method, Class<?> type) {
 		List<MergedAnnotation<DistributedLock>> found = merged(method, type);
-		found.forEach((lock) -> refuseIgnoredAttributes(lock, method, type));
+		found.forEach((lock) -> rejectIgnoredAttributes(lock, method, type));
 		return found.stream().map(MergedAnnotation::synthesize).toList();
 	}
 
 	/** Up to version 6, Spring treated attributes with the same name as aliases. */
-	private static void refuseIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
+	private static void rejectIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
 		for (MergedAnnotation<?> outer = lock.getMetaSource(); outer != null; outer = outer.getMetaSource()) {
 			for (Method attribute : outer.getType().getDeclaredMethods()) {
 				if (ATTRIBUTES.contains(attribute.getName()) && !attribute.isAnnotationPresent(AliasFor.class)) {

@@ -61,20 +61,20 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 		if (unfinished == null) {
 			return result;
 		}
-		IllegalStateException refusal = new IllegalStateException(this.location + " has run, but its result is or "
+		IllegalStateException rejection = new IllegalStateException(this.location + " has run, but its result is or "
 				+ "contains a " + unfinished.getClass().getName() + ", whose work would continue without the lock. "
 				+ "Declare CompletableFuture, Mono or Flux as its return type, or return a fully "
 				+ "materialized result, such as a list or a byte[]");
 		if (unfinished instanceof AutoCloseable open) {
 			try (open) {
-				throw refusal;
+				throw rejection;
 			}
 			catch (Exception ex) {
 				// Returns the rejection, with any failure to close the result added as a
 				// suppressed exception.
 			}
 		}
-		throw refusal;
+		throw rejection;
 	}
 
 }

@@ -47,7 +47,7 @@ final class LockedMethodParser {
 
 	LockedMethod parse(List<DistributedLock> annotations, Method method, Class<?> type) {
 		DeclarationSite declaration = LockAnnotations.site(method, type);
-		ContainerMethods.refuse(declaration);
+		ContainerMethods.reject(declaration);
 		ReturnStyle style = ReturnStyle.of(declaration);
 		checkInTransaction(annotations, style, declaration);
 		boolean job = JobCheck.isJob(declaration, annotations, style);
@@ -79,10 +79,10 @@ final class LockedMethodParser {
 					"may still be running after it has returned, when the transaction that holds its lock has ended",
 					"Return the value itself.");
 		}
-		annotations.forEach((lock) -> refuseLease(lock, declaration));
+		annotations.forEach((lock) -> rejectLease(lock, declaration));
 	}
 
-	private static void refuseLease(DistributedLock lock, DeclarationSite declaration) {
+	private static void rejectLease(DistributedLock lock, DeclarationSite declaration) {
 		Map<String, Boolean> written = new LinkedHashMap<>();
 		written.put("mode", lock.mode() != LockMode.EXCLUSIVE);
 		written.put("permits", lock.permits() != 1);
@@ -90,10 +90,10 @@ final class LockedMethodParser {
 		written.put("leaseTime", !lock.leaseTime().isEmpty());
 		written.put("maxHold", !lock.maxHold().isEmpty());
 		written.put("holdAtLeast", !lock.holdAtLeast().isEmpty());
-		List<String> refused = written.keySet().stream().filter(written::get).toList();
-		if (!refused.isEmpty()) {
+		List<String> rejected = written.keySet().stream().filter(written::get).toList();
+		if (!rejected.isEmpty()) {
 			throw declaration.invalid("inTransaction", "true",
-					"declares an exclusive lock without a lease, to which " + refused + " cannot apply",
+					"declares an exclusive lock without a lease, to which " + rejected + " cannot apply",
 					"Remove either these attributes or inTransaction.");
 		}
 	}

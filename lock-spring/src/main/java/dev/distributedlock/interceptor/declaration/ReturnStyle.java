@@ -70,7 +70,7 @@ public enum ReturnStyle {
 		}
 		Class<?> inner = (suspending && UnfinishedWork.isPromisedBy(returned)) ? returned : inner(generic, DEEPEST);
 		if (inner != null) {
-			throw refused(declaration, "returns a " + returned.getName() + " of " + inner.getName());
+			throw rejected(declaration, "returns a " + returned.getName() + " of " + inner.getName());
 		}
 		if (suspending) {
 			return COROUTINE;
@@ -87,12 +87,12 @@ public enum ReturnStyle {
 			return PUBLISHER;
 		}
 		if (UnfinishedWork.isPromisedBy(returned)) {
-			throw refused(declaration, "returns a " + returned.getName());
+			throw rejected(declaration, "returns a " + returned.getName());
 		}
 		return VALUE;
 	}
 
-	private static InvalidLockDeclarationException refused(DeclarationSite declaration, String what) {
+	private static InvalidLockDeclarationException rejected(DeclarationSite declaration, String what) {
 		return declaration.invalid(what + ": the lock would be released before the work is done",
 				"Return a CompletableFuture, a Mono or a Flux, or a fully materialized result, such as a list or a "
 						+ "byte[]. Otherwise, hold a lease from LockRegistry.acquireAsync(...) until the work is "

@@ -94,7 +94,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 			checkVariable(node.toStringAST().substring(1), node.getStartPosition());
 		}
 		if (node instanceof CompoundExpression) {
-			typeOf(node, this::refuse);
+			typeOf(node, this::reject);
 		}
 		if (node instanceof StringLiteral literal) {
 			checkLiteral(String.valueOf(literal.getLiteralValue().getValue()));
@@ -237,7 +237,7 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 		return ClassUtils.resolvePrimitiveIfNecessary(owner.toClass());
 	}
 
-	private void refuse(PropertyOrFieldReference property, Class<?> type) {
+	private void reject(PropertyOrFieldReference property, Class<?> type) {
 		InvalidLockDeclarationException missing = this.declaration.invalid("key", this.source,
 				"reads the property '" + property.getName() + "' (at position " + property.getStartPosition()
 						+ "), which " + ClassUtils.getShortName(type) + " does not have",

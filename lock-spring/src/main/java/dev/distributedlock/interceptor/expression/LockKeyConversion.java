@@ -76,7 +76,7 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 			return (this.name != null) ? this.name.with(value) : LockKey.of(value);
 		}
 		catch (InvalidLockKeyException ex) {
-			throw refused(value, String.valueOf(ex.getMessage()));
+			throw rejected(value, String.valueOf(ex.getMessage()));
 		}
 	}
 
@@ -87,19 +87,19 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 			return LockKey.stringOf(given);
 		}
 		catch (InvalidLockKeyException ex) {
-			throw refused(given, String.valueOf(ex.getMessage()));
+			throw rejected(given, String.valueOf(ex.getMessage()));
 		}
 	}
 
 	private Object present(@Nullable Object value) {
 		Object given = (value instanceof Optional<?> optional) ? optional.orElse(null) : value;
 		if (given == null) {
-			throw refused(null, "Use a value that is present in every call, such as an id");
+			throw rejected(null, "Use a value that is present in every call, such as an id");
 		}
 		return given;
 	}
 
-	private InvalidLockKeyException refused(@Nullable Object value, String reason) {
+	private InvalidLockKeyException rejected(@Nullable Object value, String reason) {
 		return new InvalidLockKeyException(
 				this.subject + " evaluated to " + kind(value) + ", which does not identify a lock. " + reason + ".");
 	}

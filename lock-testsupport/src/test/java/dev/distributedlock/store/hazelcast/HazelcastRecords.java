@@ -69,7 +69,7 @@ public final class HazelcastRecords implements RecordStore {
 				}
 				entry = this.map.get(key);
 			}
-			return Outcome.refused(stored(entry));
+			return Outcome.rejected(stored(entry));
 		});
 	}
 

@@ -17,7 +17,7 @@ package dev.distributedlock.sample.demo;
 
 import java.net.URI;
 
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -51,9 +51,9 @@ final class AccidentController {
 		URI other = this.instances.others()
 			.stream()
 			.findFirst()
-			.orElseThrow(() -> refused("This requires a second instance. Start one with SERVER_PORT=8081"));
+			.orElseThrow(() -> rejected("This requires a second instance. Start one with SERVER_PORT=8081"));
 		if (!this.database.sql(SERVES_DATABASE).query(Boolean.class).single()) {
-			throw refused(
+			throw rejected(
 					"The database runs in the instance that was started first. Use the page of that one: " + other);
 		}
 		return this.instances.post(other.resolve("/api/products/" + sku + "/purchases?holdFor=1s&accident=" + kind))
@@ -62,8 +62,8 @@ final class AccidentController {
 			.join();
 	}
 
-	private static RefusedException refused(String detail) {
-		return new RefusedException(HttpStatus.CONFLICT, "Not possible now", detail);
+	private static RejectedException rejected(String detail) {
+		return new RejectedException(HttpStatus.CONFLICT, "Not possible now", detail);
 	}
 
 }

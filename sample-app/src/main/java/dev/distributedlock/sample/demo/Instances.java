@@ -42,7 +42,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class Instances {
 
-	private static final Duration ANSWER = Duration.ofSeconds(60);
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(60);
 
 	private final HttpClient client = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
@@ -67,12 +67,13 @@ final class Instances {
 		return this.properties.instances()
 			.stream()
 			.distinct()
-			.filter((instance) -> !instance.equals(self()) && answers(instance))
+			.filter((instance) -> !instance.equals(self()) && responds(instance))
 			.toList();
 	}
 
 	CompletableFuture<HttpResponse<String>> post(URI uri) {
-		return this.client.sendAsync(HttpRequest.newBuilder(uri).timeout(ANSWER).POST(BodyPublishers.noBody()).build(),
+		return this.client.sendAsync(
+				HttpRequest.newBuilder(uri).timeout(RESPONSE_TIMEOUT).POST(BodyPublishers.noBody()).build(),
 				BodyHandlers.ofString());
 	}
 
@@ -80,7 +81,7 @@ final class Instances {
 		return URI.create("http://127.0.0.1:" + this.environment.getRequiredProperty("local.server.port"));
 	}
 
-	private boolean answers(URI instance) {
+	private boolean responds(URI instance) {
 		HttpRequest request = HttpRequest.newBuilder(instance.resolve("/api/products")).build();
 		try {
 			return this.client.sendAsync(request, BodyHandlers.discarding())

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 import dev.distributedlock.sample.product.Inventory;
 import dev.distributedlock.sample.product.PurchaseService;
 
@@ -40,7 +40,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class RaceController {
 
-	private static final int MOST = 1000;
+	private static final int MAX_PURCHASES = 1000;
 
 	private final Instances instances;
 
@@ -57,18 +57,18 @@ final class RaceController {
 	@PostMapping("/api/products/{sku}/races")
 	Race race(@PathVariable String sku, @RequestParam(defaultValue = "200") int purchases,
 			@RequestParam(defaultValue = "true") boolean locked) {
-		if (purchases < 1 || purchases > MOST) {
-			throw new RefusedException(HttpStatus.BAD_REQUEST, "Invalid number of purchases",
-					"'purchases' must be between 1 and " + MOST + " but was " + purchases);
+		if (purchases < 1 || purchases > MAX_PURCHASES) {
+			throw new RejectedException(HttpStatus.BAD_REQUEST, "Invalid number of purchases",
+					"'purchases' must be between 1 and " + MAX_PURCHASES + " but was " + purchases);
 		}
 		this.service.refill(this.inventory.skuOf(sku));
 		List<URI> sellers = this.instances.all();
 		String path = (locked ? "/api" : "/api/unlocked") + "/products/" + sku + "/purchases";
 		long start = System.nanoTime();
-		List<CompletableFuture<Integer>> answers = IntStream.range(0, purchases)
+		List<CompletableFuture<Integer>> responses = IntStream.range(0, purchases)
 			.mapToObj((buyer) -> buy(sellers.get(buyer % sellers.size()).resolve(path)))
 			.toList();
-		List<Integer> statuses = answers.stream().map(CompletableFuture::join).toList();
+		List<Integer> statuses = responses.stream().map(CompletableFuture::join).toList();
 		long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
 		long bought = statuses.stream().filter((status) -> status == HttpStatus.CREATED.value()).count();
 		long refused = statuses.stream().filter((status) -> status == HttpStatus.CONFLICT.value()).count();

@@ -24,7 +24,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.fencing.FencingToken;
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 import dev.distributedlock.sample.ShopProperties;
 import dev.distributedlock.sample.Work;
 import dev.distributedlock.sample.product.Inventory;
@@ -74,7 +74,7 @@ final class SlowPurchaseController {
 			@RequestParam @DurationFormat(style = Style.SIMPLE) Duration holdFor,
 			@RequestParam(defaultValue = "NONE") Accident accident) {
 		if (holdFor.isNegative() || holdFor.compareTo(LONGEST) > 0) {
-			throw new RefusedException(HttpStatus.BAD_REQUEST, "Invalid hold",
+			throw new RejectedException(HttpStatus.BAD_REQUEST, "Invalid hold",
 					"'holdFor' must be between 0s and " + LONGEST + " but was " + holdFor);
 		}
 		// Same name and key as PurchaseService.purchase, so this is the same lock.
@@ -101,12 +101,12 @@ final class SlowPurchaseController {
 		return new SlowPurchase(sku, left, this.instance, lease.token(), holdFor);
 	}
 
-	private RefusedException lost(String sku, LockLease lease, String outcome, Exception cause) {
-		RefusedException refused = new RefusedException(HttpStatus.CONFLICT, "Lock lost",
+	private RejectedException lost(String sku, LockLease lease, String outcome, Exception cause) {
+		RejectedException rejected = new RejectedException(HttpStatus.CONFLICT, "Lock lost",
 				"The lock of '" + sku + "' was lost while it was held; " + outcome, cause);
 		Map.of("seller", this.instance, "token", lease.token(), "leaseLost", true)
-			.forEach((name, value) -> refused.getBody().setProperty(name, value));
-		return refused;
+			.forEach((name, value) -> rejected.getBody().setProperty(name, value));
+		return rejected;
 	}
 
 	/**

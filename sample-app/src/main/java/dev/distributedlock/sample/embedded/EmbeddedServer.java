@@ -90,7 +90,7 @@ final class EmbeddedServer implements AutoCloseable {
 		try {
 			EmbeddedServer server = new EmbeddedServer(program, directory);
 			try {
-				server.startUnlessAnswering();
+				server.startUnlessRunning();
 			}
 			catch (IOException | RuntimeException ex) {
 				server.close();
@@ -110,7 +110,7 @@ final class EmbeddedServer implements AutoCloseable {
 	private void watch() {
 		try {
 			while (!this.left.await(1, TimeUnit.SECONDS)) {
-				look();
+				check();
 			}
 		}
 		catch (InterruptedException ex) {
@@ -118,10 +118,10 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 	}
 
-	private void look() {
+	private void check() {
 		try {
-			if (!this.program.answers()) {
-				startUnlessAnswering();
+			if (!this.program.responds()) {
+				startUnlessRunning();
 			}
 		}
 		catch (IOException | RuntimeException ex) {
@@ -129,12 +129,12 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 	}
 
-	private void startUnlessAnswering() throws IOException {
+	private void startUnlessRunning() throws IOException {
 		starting.lock();
 		try (FileChannel file = openStartLock(); FileLock exclusive = file.lock()) {
-			if (exclusive.isValid() && !this.program.answers() && this.left.getCount() > 0) {
+			if (exclusive.isValid() && !this.program.responds() && this.left.getCount() > 0) {
 				this.guard.start();
-				awaitAnswer();
+				awaitResponse();
 				logger.info("Started {} on this machine", this.program);
 			}
 		}
@@ -164,9 +164,9 @@ final class EmbeddedServer implements AutoCloseable {
 		}
 	}
 
-	private void awaitAnswer() throws IOException {
+	private void awaitResponse() throws IOException {
 		long start = System.nanoTime();
-		while (!this.program.answers()) {
+		while (!this.program.responds()) {
 			if (System.nanoTime() - start > START_TIMEOUT.toNanos() || Thread.currentThread().isInterrupted()) {
 				throw new IOException(this.program + " did not respond within " + START_TIMEOUT
 						+ "; is another server using the port?");

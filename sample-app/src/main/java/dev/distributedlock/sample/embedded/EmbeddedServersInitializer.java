@@ -77,7 +77,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 	 */
 	private static void useDatabaseWithoutRedis(ConfigurableEnvironment environment) {
 		boolean wanted = environment.getProperty("distributed-lock.store", "redis").equals("redis")
-				&& programs(environment).stream().anyMatch((redis) -> !redis.answers());
+				&& programs(environment).stream().anyMatch((redis) -> !redis.responds());
 		if (wanted && RedisProgram.find().isEmpty()) {
 			logger.info(WITHOUT_REDIS);
 			// The shop page also shows this message.

@@ -18,7 +18,7 @@ package dev.distributedlock.sample.embedded;
 import java.io.IOException;
 import java.time.Duration;
 
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
@@ -46,7 +46,7 @@ final class OutageController {
 	void outage() throws IOException, InterruptedException {
 		EmbeddedServer own = this.servers.getIfUnique();
 		if (own == null) {
-			throw new RefusedException(HttpStatus.CONFLICT, "Not possible now",
+			throw new RejectedException(HttpStatus.CONFLICT, "Not possible now",
 					"The locks are not in a single server that the shop starts itself. Stop the store manually");
 		}
 		own.stopFor(OUTAGE);

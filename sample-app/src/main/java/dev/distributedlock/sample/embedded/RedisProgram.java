@@ -90,7 +90,7 @@ record RedisProgram(int port, boolean durable) implements ServerProgram {
 
 	/** An authentication error also counts as a response. */
 	@Override
-	public boolean answers() {
+	public boolean responds() {
 		try (Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), this.port), TIMEOUT_MILLIS);
 			socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -42,6 +42,6 @@ interface ServerProgram {
 	 * Checks once whether the server responds.
 	 * @return {@code true} if it responds
 	 */
-	boolean answers();
+	boolean responds();
 
 }

@@ -56,7 +56,7 @@ record ZooKeeperProgram(int port) implements ServerProgram {
 	}
 
 	@Override
-	public boolean answers() {
+	public boolean responds() {
 		try (Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), this.port), TIMEOUT_MILLIS);
 			socket.setSoTimeout(TIMEOUT_MILLIS);

@@ -44,7 +44,7 @@ class ChargeBook {
 	 * order's lock.
 	 */
 	@Transactional
-	public Optional<Charge> look(long orderId) {
+	public Optional<Charge> find(long orderId) {
 		this.guard.check();
 		return all(orderId).stream().findFirst();
 	}

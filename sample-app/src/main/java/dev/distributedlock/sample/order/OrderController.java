@@ -18,7 +18,7 @@ package dev.distributedlock.sample.order;
 import java.math.BigDecimal;
 import java.util.List;
 
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpStatus;
@@ -42,7 +42,7 @@ final class OrderController {
 	Charge pay(@PathVariable long id, @RequestBody PaymentRequest request) {
 		BigDecimal amount = request.amount();
 		if (amount == null || amount.signum() <= 0 || amount.stripTrailingZeros().scale() > 2) {
-			throw new RefusedException(HttpStatus.BAD_REQUEST, "Invalid amount",
+			throw new RejectedException(HttpStatus.BAD_REQUEST, "Invalid amount",
 					"'amount' must be positive, with two decimals at most, but was " + amount);
 		}
 		return this.payments.pay(id, amount);

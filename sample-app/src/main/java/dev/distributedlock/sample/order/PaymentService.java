@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 import dev.distributedlock.annotation.DistributedLock;
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 import dev.distributedlock.sample.ShopProperties;
 import dev.distributedlock.sample.Work;
 
@@ -52,18 +52,18 @@ public class PaymentService {
 	 * @param id the order
 	 * @param amount the amount
 	 * @return the only charge of the order
-	 * @throws RefusedException if the order was charged with a different amount
+	 * @throws RejectedException if the order was charged with a different amount
 	 */
 	@DistributedLock(name = "payment", key = "#id")
 	public Charge pay(long id, BigDecimal amount) {
-		Optional<Charge> earlier = this.charges.look(id);
+		Optional<Charge> earlier = this.charges.find(id);
 		if (earlier.isEmpty()) {
 			this.work.perform();
 			return this.charges.write(new Charge(null, id, amount, this.instance, Instant.now()));
 		}
 		Charge charge = earlier.get();
 		if (charge.amount().compareTo(amount) != 0) {
-			throw new RefusedException(HttpStatus.CONFLICT, "Already paid",
+			throw new RejectedException(HttpStatus.CONFLICT, "Already paid",
 					"Order " + id + " was charged with " + charge.amount() + ", not " + amount);
 		}
 		return charge;

@@ -21,7 +21,7 @@ import java.util.List;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
-import dev.distributedlock.sample.RefusedException;
+import dev.distributedlock.sample.RejectedException;
 import dev.distributedlock.sample.ShopProperties;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +58,7 @@ public class Inventory {
 	 * keys.
 	 * @param spelling the SKU as a request spells it
 	 * @return the SKU
-	 * @throws RefusedException if the product is unknown
+	 * @throws RejectedException if the product is unknown
 	 */
 	public String skuOf(String spelling) {
 		return this.products.findSku(spelling).orElseThrow(() -> unknown(spelling));
@@ -70,7 +70,7 @@ public class Inventory {
 	 * @param sku the product
 	 * @param token the fencing token of the seller, {@code null} if it has no lock
 	 * @return the number, more than zero
-	 * @throws RefusedException if it is sold out or unknown
+	 * @throws RejectedException if it is sold out or unknown
 	 * @throws StaleTokenException if a later holder of the lock has begun
 	 */
 	@Transactional
@@ -78,7 +78,7 @@ public class Inventory {
 		fence(token);
 		Product product = find(sku);
 		if (product.stock() <= 0) {
-			throw new RefusedException(HttpStatus.CONFLICT, "Sold out",
+			throw new RejectedException(HttpStatus.CONFLICT, "Sold out",
 					"'" + sku + "' is sold out: all " + product.initialStock() + " are gone");
 		}
 		return product.stock();
@@ -141,8 +141,8 @@ public class Inventory {
 		return this.products.findById(sku).orElseThrow(() -> unknown(sku));
 	}
 
-	private static RefusedException unknown(String sku) {
-		return new RefusedException(HttpStatus.NOT_FOUND, "Unknown product", "There is no product '" + sku + "'");
+	private static RejectedException unknown(String sku) {
+		return new RejectedException(HttpStatus.NOT_FOUND, "Unknown product", "There is no product '" + sku + "'");
 	}
 
 	private void fence(@Nullable FencingToken token) {

@@ -47,12 +47,12 @@ class EmbeddedServerTests {
 	@Test
 	void livesAsLongAsItsLastMember() {
 		RedisVersion.REDIS_6.assumePresent();
-		assertThat(this.program.answers()).isFalse();
+		assertThat(this.program.responds()).isFalse();
 		try (EmbeddedServer second = joinAfterFirst()) {
 			Awaitility.await("Redis outlives its first member")
 				.during(Duration.ofSeconds(1))
 				.atMost(Duration.ofSeconds(60))
-				.until(this.program::answers);
+				.until(this.program::responds);
 			assertThat(second).isNotNull();
 		}
 		awaitEnd();
@@ -66,7 +66,7 @@ class EmbeddedServerTests {
 			ask("SHUTDOWN NOSAVE");
 			Awaitility.await("the watch looks every second")
 				.atMost(Duration.ofSeconds(60))
-				.until(this.program::answers);
+				.until(this.program::responds);
 			assertThat(ask("INFO server")).doesNotContain(first).contains("run_id:");
 			assertThat(redis).isNotNull();
 		}
@@ -85,10 +85,10 @@ class EmbeddedServerTests {
 			Awaitility.await("the watch, which looks every second, does not start it")
 				.during(Duration.ofSeconds(2))
 				.atMost(Duration.ofSeconds(30))
-				.until(() -> !this.program.answers());
+				.until(() -> !this.program.responds());
 			// Ends the outage.
 			redis.close();
-			Awaitility.await("it is started again").atMost(Duration.ofSeconds(30)).until(this.program::answers);
+			Awaitility.await("it is started again").atMost(Duration.ofSeconds(30)).until(this.program::responds);
 			assertThat(other).isNotNull();
 		}
 		awaitEnd();
@@ -128,7 +128,7 @@ class EmbeddedServerTests {
 	private void awaitEnd() {
 		Awaitility.await("the last member takes Redis along")
 			.atMost(Duration.ofSeconds(60))
-			.until(() -> !this.program.answers());
+			.until(() -> !this.program.responds());
 	}
 
 	private String ask(String command) throws IOException {

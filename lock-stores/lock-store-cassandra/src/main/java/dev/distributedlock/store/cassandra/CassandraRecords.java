@@ -103,7 +103,7 @@ final class CassandraRecords implements RecordStore {
 		}
 		// The clock keeps versions increasing if the row has expired.
 		return row(swap.key().value(), this.quorum).thenCompose((row) -> (row.value() != null)
-				? CompletableFuture.completedStage(Outcome.refused(row.stored())) : write(this.others, swap,
+				? CompletableFuture.completedStage(Outcome.rejected(row.stored())) : write(this.others, swap,
 						row.version(), Math.max(row.version() + 1, InstantSource.system().millis())));
 	}
 
@@ -120,7 +120,7 @@ final class CassandraRecords implements RecordStore {
 	private CompletionStage<Outcome> write(InFlight lane, Swap swap, long seen, long version) {
 		return send(lane, WRITE, this.quorum, version, swap.next(), swap.key().value(), (seen != 0) ? seen : null)
 			.thenApply((result) -> result.wasApplied() ? swap.written(version)
-					: Outcome.refused(Columns.of(result.one()).stored()))
+					: Outcome.rejected(Columns.of(result.one()).stored()))
 			.exceptionallyCompose((failure) -> CassandraFailure.isDoubtful(failure)
 					? settle(swap, seen, version, failure) : CompletableFuture.failedStage(failure));
 	}
@@ -135,7 +135,7 @@ final class CassandraRecords implements RecordStore {
 			}
 			// A later version may follow this write or another one.
 			return (seen <= row.version() && row.version() <= version)
-					? CompletableFuture.completedStage(Outcome.refused(row.stored()))
+					? CompletableFuture.completedStage(Outcome.rejected(row.stored()))
 					: CompletableFuture.failedStage(failure);
 		});
 	}
@@ -194,7 +194,7 @@ final class CassandraRecords implements RecordStore {
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return send(this.others, WRITE, this.quorum, 0L, null, "probe", -1L)
-			.thenApply((refused) -> ClusterCheck.details(this.session, this.options))
+			.thenApply((rejected) -> ClusterCheck.details(this.session, this.options))
 			.exceptionallyCompose(this::failed);
 	}
 

@@ -42,13 +42,13 @@ final class InFlight {
 
 	/** Sends a request in turn; an exception while sending fails the stage. */
 	<T> CompletionStage<T> send(Supplier<CompletionStage<T>> request) {
-		CompletableFuture<T> answer = new CompletableFuture<>();
-		this.waiting.add(() -> start(request, answer));
+		CompletableFuture<T> response = new CompletableFuture<>();
+		this.waiting.add(() -> start(request, response));
 		drain();
-		return answer;
+		return response;
 	}
 
-	private <T> void start(Supplier<CompletionStage<T>> request, CompletableFuture<T> answer) {
+	private <T> void start(Supplier<CompletionStage<T>> request, CompletableFuture<T> response) {
 		try {
 			request.get().whenComplete((result, failure) -> {
 				this.running.decrementAndGet();
@@ -58,17 +58,17 @@ final class InFlight {
 				}
 				finally {
 					if (failure != null) {
-						answer.completeExceptionally(failure);
+						response.completeExceptionally(failure);
 					}
 					else {
-						answer.complete(result);
+						response.complete(result);
 					}
 				}
 			});
 		}
 		catch (RuntimeException | Error ex) {
 			this.running.decrementAndGet();
-			answer.completeExceptionally(ex);
+			response.completeExceptionally(ex);
 		}
 	}
 

@@ -112,11 +112,11 @@ final class ConsulCalls {
 	}
 
 	private CompletionStage<ConsulResponse> send(int lane, String path, @Nullable String body) {
-		CompletableFuture<ConsulResponse> answer = limited(this.timeout);
-		CompletionStage<?> before = this.lanes.getAndSet(lane, answer);
+		CompletableFuture<ConsulResponse> response = limited(this.timeout);
+		CompletionStage<?> before = this.lanes.getAndSet(lane, response);
 		CompletionStage<?> ignored = Objects.requireNonNullElse(before, CompletableFuture.completedStage(null))
-			.whenComplete((done, failure) -> start(this.client, path, body, answer));
-		return answer;
+			.whenComplete((done, failure) -> start(this.client, path, body, response));
+		return response;
 	}
 
 	/**
@@ -130,15 +130,15 @@ final class ConsulCalls {
 		if (!this.watches.tryAcquire()) {
 			return this.timer.after(WATCH.toNanos(), () -> callback.accept(null));
 		}
-		CompletableFuture<ConsulResponse> answer = limited(WATCH.plus(WATCH));
-		CompletionStage<?> ignored = answer.whenComplete((changed, failure) -> {
+		CompletableFuture<ConsulResponse> response = limited(WATCH.plus(WATCH));
+		CompletionStage<?> ignored = response.whenComplete((changed, failure) -> {
 			this.watches.release();
 			if (!(failure instanceof CancellationException)) {
 				this.timer.after((failure != null) ? PAUSE.toNanos() : 0, () -> callback.accept(changed));
 			}
 		});
-		start(this.watcher, path + "index=" + index + "&wait=" + WATCH.toSeconds() + 's', null, answer);
-		return () -> answer.cancel(false);
+		start(this.watcher, path + "index=" + index + "&wait=" + WATCH.toSeconds() + 's', null, response);
+		return () -> response.cancel(false);
 	}
 
 	/** Stops the thread once all in-flight requests have completed. */
@@ -148,16 +148,16 @@ final class ConsulCalls {
 
 	/** Returns a future that fails when the timeout elapses. */
 	private CompletableFuture<ConsulResponse> limited(Duration limit) {
-		CompletableFuture<ConsulResponse> answer = new CompletableFuture<>();
+		CompletableFuture<ConsulResponse> response = new CompletableFuture<>();
 		Runnable cancel = this.timer.after(limit.toNanos(),
-				() -> answer.completeExceptionally(LockStoreException.retryable("Consul did not respond in time")));
-		CompletionStage<?> ignored = answer.whenComplete((done, failure) -> cancel.run());
-		return answer;
+				() -> response.completeExceptionally(LockStoreException.retryable("Consul did not respond in time")));
+		CompletionStage<?> ignored = response.whenComplete((done, failure) -> cancel.run());
+		return response;
 	}
 
 	private void start(HttpClient client, String path, @Nullable String body,
-			CompletableFuture<ConsulResponse> answer) {
-		if (answer.isDone()) {
+			CompletableFuture<ConsulResponse> response) {
+		if (response.isDone()) {
 			return;
 		}
 		try {
@@ -168,13 +168,13 @@ final class ConsulCalls {
 				request.PUT(BodyPublishers.ofString(body));
 			}
 			CompletableFuture<HttpResponse<String>> sent = client.sendAsync(request.build(), BodyHandlers.ofString());
-			CompletionStage<?> ignored = answer.whenComplete((done, failure) -> sent.cancel(true));
+			CompletionStage<?> ignored = response.whenComplete((done, failure) -> sent.cancel(true));
 			ignored = sent.thenApply(ConsulResponse::of)
-				.handle((found, failure) -> (failure != null) ? answer.completeExceptionally(failure(failure))
-						: answer.complete(found));
+				.handle((found, failure) -> (failure != null) ? response.completeExceptionally(failure(failure))
+						: response.complete(found));
 		}
 		catch (RuntimeException | Error ex) {
-			answer.completeExceptionally(failure(ex));
+			response.completeExceptionally(failure(ex));
 		}
 	}
 

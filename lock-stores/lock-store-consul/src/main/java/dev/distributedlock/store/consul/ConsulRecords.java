@@ -69,17 +69,18 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		operations.addAll(operations(swap));
 		operations.addAll((next != null) ? room.operations(change, next) : List.of(room.removeAll()));
 		return this.calls.send(TRANSACTION, Operations.transaction(operations))
-			.thenCompose((answer) -> answer.isDone() ? CompletableFuture.completedStage(written(swap, answer.pairs()))
-					: read(swap.key()).thenApply(Outcome::refused));
+			.thenCompose(
+					(response) -> response.isDone() ? CompletableFuture.completedStage(written(swap, response.pairs()))
+							: read(swap.key()).thenApply(Outcome::rejected));
 	}
 
 	@Override
 	public CompletionStage<List<Stored>> swapAll(List<Swap> swaps) {
 		String operations = Operations
 			.transaction(swaps.stream().flatMap((swap) -> operations(swap).stream()).toList());
-		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((answer) -> {
-			Map<String, Stored> pairs = answer.pairs();
-			return answer.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
+		return this.calls.sendRenewals(TRANSACTION, operations).thenApply((response) -> {
+			Map<String, Stored> pairs = response.pairs();
+			return response.isDone() ? swaps.stream().map((swap) -> written(swap, pairs).stored()).toList() : List.of();
 		});
 	}
 
@@ -106,16 +107,16 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		List<String> operations = new ArrayList<>(room.operations(visit));
 		operations.add(Operations.get(name(visit.key().value())));
 		return this.calls.send(TRANSACTION + "?consistent", Operations.transaction(operations))
-			.thenCompose((answer) -> answer.isDone()
+			.thenCompose((response) -> response.isDone()
 					? CompletableFuture
-						.completedStage(room.view(stored(visit.key(), answer.pairs()), answer, visit.limit()))
-					: read(visit.key()).thenApply((stored) -> room.view(stored, answer, 0)));
+						.completedStage(room.view(stored(visit.key(), response.pairs()), response, visit.limit()))
+					: read(visit.key()).thenApply((stored) -> room.view(stored, response, 0)));
 	}
 
 	@Override
 	public CompletionStage<Stored> read(LockKey key) {
 		return this.calls.send(KEYS + name(key.value()) + "?consistent", null)
-			.thenApply((answer) -> stored(key, answer.pairs()));
+			.thenApply((response) -> stored(key, response.pairs()));
 	}
 
 	@Override
@@ -142,7 +143,7 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 	@Override
 	public CompletionStage<Map<String, Stored>> list(String start, int limit) {
 		return this.calls.send(KEYS + name(start) + "?recurse", null)
-			.thenApply((answer) -> answer.pairs()
+			.thenApply((response) -> response.pairs()
 				.entrySet()
 				.stream()
 				.limit(limit)
@@ -154,7 +155,7 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 	public CompletionStage<Map<String, Object>> probe() {
 		// Cannot collide with a lock, because lock keys never contain a period.
 		return this.calls.send(TRANSACTION, Operations.transaction(List.of(Operations.delete(this.prefix + ".probe"))))
-			.thenApply((answer) -> Map.of());
+			.thenApply((response) -> Map.of());
 	}
 
 	@Override
@@ -196,11 +197,11 @@ final class ConsulRecords implements RecordStore, WaitingRoom {
 		synchronized void after(long index) {
 			if (!this.closed) {
 				String path = KEYS + this.name + '?';
-				this.endOfQuery = ConsulRecords.this.calls.watch(path, index, (answer) -> {
-					if (answer != null) {
-						this.changed.accept(answer.pairs().getOrDefault(this.name, Stored.NONE), index == 0);
+				this.endOfQuery = ConsulRecords.this.calls.watch(path, index, (response) -> {
+					if (response != null) {
+						this.changed.accept(response.pairs().getOrDefault(this.name, Stored.NONE), index == 0);
 					}
-					after((answer != null) ? answer.index() : 0);
+					after((response != null) ? response.index() : 0);
 				});
 			}
 		}

@@ -43,18 +43,18 @@ record ConsulResponse(int status, String body, long index) {
 
 	/** Reads a response, and throws an exception if it reports a failure. */
 	static ConsulResponse of(HttpResponse<String> response) {
-		ConsulResponse answer = new ConsulResponse(response.statusCode(), response.body(),
+		ConsulResponse reply = new ConsulResponse(response.statusCode(), response.body(),
 				response.headers().firstValueAsLong("X-Consul-Index").orElse(0));
-		boolean denied = answer.status == 403 || answer.problem().startsWith("Permission denied");
-		if (answer.isDone() || (!denied && (answer.status == 404 || answer.status == 409))) {
-			return answer;
+		boolean denied = reply.status == 403 || reply.problem().startsWith("Permission denied");
+		if (reply.isDone() || (!denied && (reply.status == 404 || reply.status == 409))) {
+			return reply;
 		}
-		String text = answer.problem().isEmpty() ? answer.body : answer.problem();
+		String text = reply.problem().isEmpty() ? reply.body : reply.problem();
 		String reason = text.substring(0, Math.min(text.length(), 200)).strip();
 		throw new LockStoreException(
-				"Consul responded with " + answer.status + " (" + reason + ')'
+				"Consul responded with " + reply.status + " (" + reason + ')'
 						+ (denied ? ": check the ACL token and its rules" : ""),
-				null, /* retryable= */ !denied && answer.status >= 429);
+				null, /* retryable= */ !denied && reply.status >= 429);
 	}
 
 	boolean isDone() {

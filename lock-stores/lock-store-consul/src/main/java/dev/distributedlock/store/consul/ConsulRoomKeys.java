@@ -88,9 +88,9 @@ final class ConsulRoomKeys {
 		return operations;
 	}
 
-	View view(Stored stored, ConsulResponse answer, int limit) {
-		Map<String, Stored> pairs = answer.pairs();
-		Map<String, Long> created = answer.creations();
+	View view(Stored stored, ConsulResponse response, int limit) {
+		Map<String, Stored> pairs = response.pairs();
+		Map<String, Long> created = response.creations();
 		List<Ticket> first = pairs.entrySet()
 			.stream()
 			.filter((pair) -> pair.getKey().startsWith(this.tickets))

@@ -43,12 +43,12 @@ final class EtcdFailure {
 		if (cause instanceof LockStoreException known) {
 			return known;
 		}
-		EtcdException answered = find(cause);
-		if (answered == null) {
+		EtcdException reported = find(cause);
+		if (reported == null) {
 			return LockStoreException.retryable("etcd cannot be reached" + root(cause), cause);
 		}
-		return new LockStoreException("etcd responded with " + answered.getErrorCode() + hint(answered), cause,
-				isRetryable(answered));
+		return new LockStoreException("etcd responded with " + reported.getErrorCode() + hint(reported), cause,
+				isRetryable(reported));
 	}
 
 	/**
@@ -56,8 +56,8 @@ final class EtcdFailure {
 	 */
 	private static @Nullable EtcdException find(Throwable failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t instanceof EtcdException answered) {
-				return answered;
+			if (t instanceof EtcdException reported) {
+				return reported;
 			}
 			if (t instanceof StatusException || t instanceof StatusRuntimeException) {
 				return EtcdExceptionFactory.toEtcdException(t);
@@ -66,11 +66,11 @@ final class EtcdFailure {
 		return null;
 	}
 
-	private static boolean isRetryable(EtcdException answered) {
-		return switch (answered.getErrorCode()) {
+	private static boolean isRetryable(EtcdException reported) {
+		return switch (reported.getErrorCode()) {
 			case PERMISSION_DENIED, INVALID_ARGUMENT, UNIMPLEMENTED, DATA_LOSS -> false;
-			case UNAUTHENTICATED -> isInterrupted(answered);
-			case RESOURCE_EXHAUSTED -> !isFull(answered);
+			case UNAUTHENTICATED -> isInterrupted(reported);
+			case RESOURCE_EXHAUSTED -> !isFull(reported);
 			default -> true;
 		};
 	}
@@ -88,17 +88,17 @@ final class EtcdFailure {
 		return false;
 	}
 
-	private static boolean isFull(EtcdException answered) {
-		return text(answered).contains("space exceeded");
+	private static boolean isFull(EtcdException reported) {
+		return text(reported).contains("space exceeded");
 	}
 
-	private static String hint(EtcdException answered) {
-		return switch (answered.getErrorCode()) {
-			case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> isRetryable(answered) ? ""
+	private static String hint(EtcdException reported) {
+		return switch (reported.getErrorCode()) {
+			case PERMISSION_DENIED, UNAUTHENTICATED, INVALID_ARGUMENT -> isRetryable(reported) ? ""
 					: ": check the client's credentials and its role's permissions for the lock prefix";
 			case RESOURCE_EXHAUSTED ->
-				isFull(answered) ? ": its database is full; compact and defragment it, then disarm the alarm" : "";
-			case UNAVAILABLE -> root(answered);
+				isFull(reported) ? ": its database is full; compact and defragment it, then disarm the alarm" : "";
+			case UNAVAILABLE -> root(reported);
 			default -> "";
 		};
 	}
@@ -112,8 +112,8 @@ final class EtcdFailure {
 		return " (" + ((root.getMessage() != null) ? root.getMessage() : root.getClass().getSimpleName()) + ')';
 	}
 
-	private static String text(EtcdException answered) {
-		return String.valueOf(answered.getMessage()).toLowerCase(Locale.ROOT);
+	private static String text(EtcdException reported) {
+		return String.valueOf(reported.getMessage()).toLowerCase(Locale.ROOT);
 	}
 
 }

@@ -79,8 +79,8 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 			.Then(inRoom)
 			.Else(get(swap.key()))
 			.commit())
-			.thenApply((answer) -> answer.isSucceeded() ? swap.written(answer.getHeader().getRevision())
-					: Outcome.refused(stored(answer.getGetResponses().get(0))));
+			.thenApply((reply) -> reply.isSucceeded() ? swap.written(reply.getHeader().getRevision())
+					: Outcome.rejected(stored(reply.getGetResponses().get(0))));
 	}
 
 	@Override
@@ -89,8 +89,8 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 			.If(swaps.stream().map(this::unchanged).toArray(Cmp[]::new))
 			.Then(swaps.stream().map(this::write).toArray(Op[]::new))
 			.commit())
-			.thenApply((answer) -> answer.isSucceeded()
-					? swaps.stream().map((swap) -> new Stored(answer.getHeader().getRevision(), swap.next())).toList()
+			.thenApply((reply) -> reply.isSucceeded()
+					? swaps.stream().map((swap) -> new Stored(reply.getHeader().getRevision(), swap.next())).toList()
 					: List.of());
 	}
 
@@ -128,11 +128,11 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 			.If(room.isOpen())
 			.Then(operations.toArray(Op[]::new))
 			.Else(get(visit.key()))
-			.commit()).thenApply((answer) -> {
-				List<GetResponse> found = answer.getGetResponses();
+			.commit()).thenApply((reply) -> {
+				List<GetResponse> found = reply.getGetResponses();
 				List<Ticket> first = (found.size() > 1) ? found.get(1).getKvs().stream().map(room::ticket).toList()
 						: List.of();
-				return new View(stored(found.get(0)), first, Long.toString(answer.getHeader().getRevision()));
+				return new View(stored(found.get(0)), first, Long.toString(reply.getHeader().getRevision()));
 			});
 	}
 
@@ -191,8 +191,8 @@ final class EtcdRecords implements RecordStore, WaitingRoom {
 			// Never runs, but a full etcd rejects only transactions that may write.
 			.Else(Op.put(probe, ByteSequence.EMPTY, PutOption.DEFAULT))
 			.commit())
-			.thenApply((answer) -> Map.of("revision", answer.getHeader().getRevision(), "term",
-					answer.getHeader().getRaftTerm()));
+			.thenApply((reply) -> Map.of("revision", reply.getHeader().getRevision(), "term",
+					reply.getHeader().getRaftTerm()));
 	}
 
 	private <T> CompletionStage<T> call(Function<KV, CompletionStage<T>> call) {

@@ -70,7 +70,7 @@ final class Attempts {
 		if (batch.get(0).equals(attempt)) {
 			send(command.key(), batch);
 		}
-		return attempt.answer;
+		return attempt.response;
 	}
 
 	private void send(LockKey key, List<Attempt> batch) {
@@ -106,14 +106,14 @@ final class Attempts {
 	}
 
 	private record Attempt(AcquireCommand command, boolean again, CommandDeadline deadline,
-			CompletableFuture<Exchange> answer) {
+			CompletableFuture<Exchange> response) {
 
 		private void complete(@Nullable Exchange result, @Nullable Throwable failure) {
 			if (result != null) {
-				this.answer.complete(result);
+				this.response.complete(result);
 			}
 			else {
-				this.answer.completeExceptionally((failure != null) ? failure : CommandDeadline.exceeded());
+				this.response.completeExceptionally((failure != null) ? failure : CommandDeadline.exceeded());
 			}
 		}
 

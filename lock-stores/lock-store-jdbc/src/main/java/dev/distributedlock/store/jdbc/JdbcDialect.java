@@ -43,7 +43,7 @@ enum JdbcDialect {
 	 */
 
 	/** PostgreSQL and databases with the same protocol. */
-	POSTGRESQL("(extract(epoch from statement_timestamp())*1000000)::bigint", GrantAnswer.ROW) {
+	POSTGRESQL("(extract(epoch from statement_timestamp())*1000000)::bigint", TokenSource.ROW) {
 
 		@Override
 		String grant(String table) {
@@ -95,7 +95,7 @@ enum JdbcDialect {
 	},
 
 	/** MySQL 8 and later. */
-	MYSQL("timestampdiff(microsecond,'1970-01-01',utc_timestamp(6))", GrantAnswer.GENERATED_KEY) {
+	MYSQL("timestampdiff(microsecond,'1970-01-01',utc_timestamp(6))", TokenSource.GENERATED_KEY) {
 
 		@Override
 		String storage() {
@@ -111,7 +111,7 @@ enum JdbcDialect {
 	},
 
 	/** MariaDB 10.5 and later. */
-	MARIADB(MYSQL.now, GrantAnswer.GENERATED_KEY) {
+	MARIADB(MYSQL.now, TokenSource.GENERATED_KEY) {
 
 		@Override
 		String storage() {
@@ -126,7 +126,7 @@ enum JdbcDialect {
 	},
 
 	/** H2 2. */
-	H2("cast(extract(epoch from current_timestamp(6))*1000000 as bigint)", GrantAnswer.ROW) {
+	H2("cast(extract(epoch from current_timestamp(6))*1000000 as bigint)", TokenSource.ROW) {
 
 		@Override
 		String returningToken(String statement) {
@@ -147,7 +147,7 @@ enum JdbcDialect {
 	},
 
 	/** SQL Server 2016 and later, Azure SQL. */
-	SQLSERVER("datediff_big(microsecond,'1970-01-01',sysutcdatetime())", GrantAnswer.ROW) {
+	SQLSERVER("datediff_big(microsecond,'1970-01-01',sysutcdatetime())", TokenSource.ROW) {
 
 		@Override
 		String returningToken(String statement) {
@@ -191,7 +191,7 @@ enum JdbcDialect {
 			+ "+extract(hour from (sys_extract_utc(systimestamp)-timestamp '1970-01-01 00:00:00'))*3600000000"
 			+ "+extract(minute from (sys_extract_utc(systimestamp)-timestamp '1970-01-01 00:00:00'))*60000000"
 			+ "+trunc(extract(second from (sys_extract_utc(systimestamp)-timestamp '1970-01-01 00:00:00'))*1000000))",
-			GrantAnswer.OUT_PARAMETER) {
+			TokenSource.OUT_PARAMETER) {
 
 		@Override
 		String returningToken(String statement) {
@@ -215,11 +215,11 @@ enum JdbcDialect {
 
 	private final String now;
 
-	private final GrantAnswer answer;
+	private final TokenSource tokenSource;
 
-	JdbcDialect(String now, GrantAnswer answer) {
+	JdbcDialect(String now, TokenSource tokenSource) {
 		this.now = now;
-		this.answer = answer;
+		this.tokenSource = tokenSource;
 	}
 
 	/**
@@ -284,13 +284,13 @@ enum JdbcDialect {
 	}
 
 	/** Returns how {@link #grant} reports the first token. */
-	GrantAnswer answer() {
-		return this.answer;
+	TokenSource tokenSource() {
+		return this.tokenSource;
 	}
 
 	/** Marks the expression whose value is to be returned. */
-	private String told(String token) {
-		return (this.answer == GrantAnswer.GENERATED_KEY) ? "last_insert_id(" + token + ")" : token;
+	private String returned(String token) {
+		return (this.tokenSource == TokenSource.GENERATED_KEY) ? "last_insert_id(" + token + ")" : token;
 	}
 
 	/** Extends a statement to return the first token that it has written. */
@@ -305,8 +305,8 @@ enum JdbcDialect {
 	 */
 	String grant(String table) {
 		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
-		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + told(first) + ",last_token=("
-				+ first + ")+?,held_since=" + now() + ",held_until=" + now()
+		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + returned(first)
+				+ ",last_token=(" + first + ")+?,held_since=" + now() + ",held_until=" + now()
 				+ "+?,version=version+1 where id=? and state is null and (owner is null or held_until<=" + now() + ")");
 	}
 
@@ -316,8 +316,8 @@ enum JdbcDialect {
 	 */
 	String grantNew(String table) {
 		String now = now();
-		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + told(now) + "," + now + "+?,"
-				+ now + "," + now + "+?," + now + ",?,?)");
+		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + returned(now) + "," + now
+				+ "+?," + now + "," + now + "+?," + now + ",?,?)");
 	}
 
 	/** Returns the statement that creates the row of a lock. Parameters: id and name. */
@@ -387,7 +387,7 @@ enum JdbcDialect {
 	}
 
 	/** How the token of a grant is returned. */
-	enum GrantAnswer {
+	enum TokenSource {
 
 		/** As a result set, which is empty if the lock was not granted. */
 		ROW,

@@ -107,16 +107,16 @@ public final class JdbcLockStore implements LockStore {
 	 * @throws LockStoreException if the database product cannot be determined
 	 */
 	public JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options) {
-		Duration answerLimit = options.commandTimeout().plus(GRACE);
+		Duration responseTimeout = options.commandTimeout().plus(GRACE);
 		this.options = options;
-		this.workers = new Workers(dataSource, options.workers(), answerLimit, options.table(), this.timer);
+		this.workers = new Workers(dataSource, options.workers(), responseTimeout, options.table(), this.timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
 		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
 		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), 1, this::receivesNoMessages,
 				this::observe);
 		this.channel = (this.dialect.canNotify() && options.notifications())
-				? new PostgresChannel(() -> Session.open(dataSource, answerLimit), this.workers::isStarving, this.timer,
-						this.subscribers, this.poll::start)
+				? new PostgresChannel(() -> Session.open(dataSource, responseTimeout), this.workers::isStarving,
+						this.timer, this.subscribers, this.poll::start)
 				: null;
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
@@ -136,9 +136,9 @@ public final class JdbcLockStore implements LockStore {
 		}
 	}
 
-	private static <T> T await(CompletionStage<T> answer) {
+	private static <T> T await(CompletionStage<T> response) {
 		try {
-			return answer.toCompletableFuture().join();
+			return response.toCompletableFuture().join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof LockStoreException cause) ? cause : ex;
@@ -196,7 +196,7 @@ public final class JdbcLockStore implements LockStore {
 	}
 
 	private CompletionStage<Map<LockKey, Observed>> observe(Set<LockKey> keys) {
-		return this.workers.call(Urgency.LOOK, (connection) -> this.lockRows.observe(connection, keys));
+		return this.workers.call(Urgency.LOOKUP, (connection) -> this.lockRows.observe(connection, keys));
 	}
 
 	private boolean receivesNoMessages() {
@@ -262,7 +262,7 @@ public final class JdbcLockStore implements LockStore {
 				// Nobody listens on this channel. Without this check, a database that
 				// lacks the function would fail only when a lock with waiters is
 				// released.
-				this.table.tell(connection, new LockTable.Message("dl_probe", ""));
+				this.table.publish(connection, new LockTable.Message("dl_probe", ""));
 			}
 			DatabaseMetaData metadata = connection.getMetaData();
 			Map<String, Object> details = new TreeMap<>();
@@ -301,7 +301,7 @@ public final class JdbcLockStore implements LockStore {
 	public void resume() {
 		setSuspended(false);
 		// The next call should find an open connection.
-		this.workers.call(Urgency.LOOK, (connection) -> true);
+		this.workers.call(Urgency.LOOKUP, (connection) -> true);
 	}
 
 	private void setSuspended(boolean suspended) {

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public record LocationProbe(Location locks, Location application, Outcome outcome) {
 
-	private static final Duration ANSWER = Duration.ofSeconds(10);
+	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
 	/**
 	 * Runs a probe, and deletes its row.
@@ -49,13 +49,13 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 	 * @throws SQLException if a statement was rejected, or the database failed
 	 */
 	public static LocationProbe run(DataSource locks, DataSource application, String table) throws SQLException {
-		Session reader = Session.open(application, ANSWER);
+		Session reader = Session.open(application, RESPONSE_TIMEOUT);
 		try {
 			if (locks.equals(application)) {
 				// A small pool may not have a second connection to spare.
 				return run(reader.connection(), reader.connection(), table);
 			}
-			Session writer = Session.open(locks, ANSWER);
+			Session writer = Session.open(locks, RESPONSE_TIMEOUT);
 			try {
 				return run(writer.connection(), reader.connection(), table);
 			}

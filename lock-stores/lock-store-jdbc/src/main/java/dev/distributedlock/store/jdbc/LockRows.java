@@ -65,7 +65,7 @@ final class LockRows {
 
 	static final int MAX_CONFLICTS = 100;
 
-	private static final int PATIENT_CONFLICTS = 2;
+	private static final int CONFLICTS_WITHOUT_PAUSE = 2;
 
 	private static final long MIN_PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(300);
 
@@ -234,14 +234,14 @@ final class LockRows {
 	/** Renews several locks, and returns for each whether the grant is still held. */
 	List<Boolean> renew(Connection connection, List<RenewCommand> commands) throws SQLException {
 		List<Boolean> renewed = this.table.renew(connection, commands);
-		List<Boolean> answers = new ArrayList<>(renewed.size());
+		List<Boolean> responses = new ArrayList<>(renewed.size());
 		for (int i = 0; i < renewed.size(); i++) {
 			RenewCommand command = commands.get(i);
 			// Shared locks are not in the columns that the statement checks.
-			answers.add(renewed.get(i) || changeLease(connection, command.key(),
+			responses.add(renewed.get(i) || changeLease(connection, command.key(),
 					(lock, time) -> lock.renew(command.owner(), command.token(), command.lease(), time)));
 		}
-		return answers;
+		return responses;
 	}
 
 	private boolean changeLease(Connection connection, LockKey key, BiFunction<LockRecord, RecordTime, Boolean> decide)
@@ -336,16 +336,16 @@ final class LockRows {
 	 */
 	List<StoredLock> list(Connection connection, @Nullable LockKey within, int limit) throws SQLException {
 		String name = (within != null) ? Names.name(within) : null;
-		long most = limit;
+		long max = limit;
 		while (true) {
-			Map<String, Reading> found = this.table.list(connection, name, (int) Math.min(most, Integer.MAX_VALUE));
+			Map<String, Reading> found = this.table.list(connection, name, (int) Math.min(max, Integer.MAX_VALUE));
 			List<StoredLock> locks = used(found, within);
-			if (locks.size() >= limit || found.size() < most) {
+			if (locks.size() >= limit || found.size() < max) {
 				return locks.stream().limit(limit).toList();
 			}
 			// Rows of shared locks with expired leases displaced other rows from the
 			// result.
-			most *= 2;
+			max *= 2;
 		}
 	}
 
@@ -366,7 +366,7 @@ final class LockRows {
 				(lock, time) -> lock.revoke(token, time), Ended::granted);
 		for (RecordHolder holder : revocation.holders()) {
 			if (!this.address.startsWith(LockTable.NOWHERE)) {
-				this.table.tell(connection,
+				this.table.publish(connection,
 						new Message(PostgresChannel.REVOCATIONS, GrantMessage.revoked(key, holder.owner())));
 			}
 		}
@@ -374,7 +374,7 @@ final class LockRows {
 	}
 
 	static void pauseAfter(int conflicts) {
-		if (conflicts > PATIENT_CONFLICTS) {
+		if (conflicts > CONFLICTS_WITHOUT_PAUSE) {
 			long longest = Math.min(MAX_PAUSE_NANOS, MIN_PAUSE_NANOS << Math.min(conflicts, 10));
 			LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_PAUSE_NANOS, longest));
 		}

@@ -128,7 +128,7 @@ final class LockStatements {
 	 * atomically (PostgreSQL). Parameters: those of {@link #write}, then channel and text
 	 * of each message.
 	 */
-	String writeAndTell(int messages) {
+	String writeAndNotify(int messages) {
 		return "with w as (" + this.write + " returning 1) select pg_notify(c,p) from w,(values "
 				+ String.join(",", Collections.nCopies(messages, "(?,?)")) + ") m(c,p)";
 	}

@@ -94,7 +94,7 @@ final class LockTable {
 
 	private OptionalLong grant(Connection connection, String sql, AcquireCommand command, String id)
 			throws SQLException {
-		return switch (this.dialect.answer()) {
+		return switch (this.dialect.tokenSource()) {
 			case ROW -> {
 				try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 					bindGrant(statement, sql, command, id);
@@ -277,7 +277,7 @@ final class LockTable {
 				return written;
 			}
 		}
-		String sql = this.statements.writeAndTell(heard.size());
+		String sql = this.statements.writeAndNotify(heard.size());
 		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 			row.bind(statement, id);
 			int parameter = 10;
@@ -285,9 +285,9 @@ final class LockTable {
 				statement.setString(parameter++, message.channel());
 				statement.setString(parameter++, message.text());
 			}
-			try (ResultSet told = statement.executeQuery()) {
+			try (ResultSet notified = statement.executeQuery()) {
 				this.dialect.requireWrite(statement);
-				return told.next();
+				return notified.next();
 			}
 		}
 	}
@@ -301,7 +301,7 @@ final class LockTable {
 	}
 
 	/** Sends a message, if an instance can receive it. */
-	void tell(Connection connection, Message message) throws SQLException {
+	void publish(Connection connection, Message message) throws SQLException {
 		if (!isHeard(message)) {
 			return;
 		}

@@ -50,7 +50,7 @@ final class PostgresChannel implements AutoCloseable {
 	 */
 	static final String REVOCATIONS = "dl_revocations";
 
-	private static final int PATIENCE_MILLIS = 200;
+	private static final int POLL_MILLIS = 200;
 
 	private static final long CHECK_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -179,7 +179,7 @@ final class PostgresChannel implements AutoCloseable {
 			statement.execute("listen " + REVOCATIONS);
 			this.pause = MIN_PAUSE_NANOS;
 			this.alive = true;
-			this.subscribers.tell(StoreListener::resumed);
+			this.subscribers.publish(StoreListener::resumed);
 			receive(own, own.connection().unwrap(PGConnection.class));
 			// The connection may go back to a pool, where nobody would read the messages.
 			statement.execute("unlisten *");
@@ -189,11 +189,11 @@ final class PostgresChannel implements AutoCloseable {
 	private void receive(Session own, PGConnection messages) throws SQLException {
 		long heard = this.ticker.nanos();
 		while (!this.closed && !this.suspended && !this.starving.getAsBoolean()) {
-			PGNotification[] some = messages.getNotifications(PATIENCE_MILLIS);
+			PGNotification[] some = messages.getNotifications(POLL_MILLIS);
 			if (some != null && some.length > 0) {
 				heard = this.ticker.nanos();
 				for (PGNotification message : some) {
-					this.subscribers.tell(GrantMessage.read(message.getParameter()));
+					this.subscribers.publish(GrantMessage.read(message.getParameter()));
 				}
 			}
 			else if (this.ticker.nanos() - heard > CHECK_NANOS) {
@@ -209,7 +209,7 @@ final class PostgresChannel implements AutoCloseable {
 	void setSuspended(boolean suspended) {
 		this.suspended = suspended;
 		try {
-			if (suspended && this.connected.tryLock(5L * PATIENCE_MILLIS, TimeUnit.MILLISECONDS)) {
+			if (suspended && this.connected.tryLock(5L * POLL_MILLIS, TimeUnit.MILLISECONDS)) {
 				this.connected.unlock();
 			}
 		}
@@ -229,7 +229,7 @@ final class PostgresChannel implements AutoCloseable {
 		LockSupport.unpark(running);
 		try {
 			// It returns its connection cleanly, unless the database hangs.
-			running.join(2 * PATIENCE_MILLIS);
+			running.join(2 * POLL_MILLIS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

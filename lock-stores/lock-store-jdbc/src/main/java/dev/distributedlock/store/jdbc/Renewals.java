@@ -33,7 +33,7 @@ import dev.distributedlock.store.jdbc.Workers.Urgency;
  */
 final class Renewals {
 
-	private static final int MOST = 500;
+	private static final int MAX_SIZE = 500;
 
 	private final LockRows lockRows;
 
@@ -53,7 +53,7 @@ final class Renewals {
 	 * would receive more renewals the slower it gets.
 	 */
 	List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-		List<CompletionStage<Boolean>> answers = new ArrayList<>(commands.size());
+		List<CompletionStage<Boolean>> responses = new ArrayList<>(commands.size());
 		List<Renewal> fresh = new ArrayList<>(commands.size());
 		boolean sent = false;
 		try {
@@ -64,15 +64,15 @@ final class Renewals {
 					fresh.add(same);
 					this.queued.put(command.owner(), same);
 				}
-				answers.add(same.answer);
+				responses.add(same.response);
 			}
 			// Always in the same order, so that two instances do not deadlock.
 			fresh.sort(Comparator.comparing((renewal) -> Names.id(renewal.command.key())));
-			for (int from = 0; from < fresh.size(); from += MOST) {
-				renew(fresh.subList(from, Math.min(from + MOST, fresh.size())));
+			for (int from = 0; from < fresh.size(); from += MAX_SIZE) {
+				renew(fresh.subList(from, Math.min(from + MAX_SIZE, fresh.size())));
 			}
 			sent = true;
-			return answers;
+			return responses;
 		}
 		finally {
 			if (!sent) {
@@ -91,11 +91,11 @@ final class Renewals {
 			batch.forEach(this::begin);
 			if (ex == null) {
 				for (int i = 0; i < batch.size(); i++) {
-					batch.get(i).answer.complete(renewed.get(i));
+					batch.get(i).response.complete(renewed.get(i));
 				}
 			}
 			else if (batch.size() == 1) {
-				batch.get(0).answer.completeExceptionally(ex);
+				batch.get(0).response.completeExceptionally(ex);
 			}
 			else {
 				batch.forEach((renewal) -> renew(List.of(renewal)));
@@ -107,7 +107,7 @@ final class Renewals {
 		this.queued.remove(renewal.command.owner(), renewal);
 	}
 
-	private record Renewal(RenewCommand command, CompletableFuture<Boolean> answer) {
+	private record Renewal(RenewCommand command, CompletableFuture<Boolean> response) {
 
 		private boolean includes(RenewCommand other) {
 			return this.command.key().equals(other.key()) && this.command.token() == other.token()

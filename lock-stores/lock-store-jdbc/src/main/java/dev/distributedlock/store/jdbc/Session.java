@@ -40,15 +40,15 @@ final class Session {
 
 	private final boolean autoCommit;
 
-	private final Duration answerLimit;
+	private final Duration responseTimeout;
 
 	private final boolean pooled;
 
 	private final int prepareThreshold;
 
-	private Session(Connection connection, Duration answerLimit) throws SQLException {
+	private Session(Connection connection, Duration responseTimeout) throws SQLException {
 		this.connection = connection;
-		this.answerLimit = answerLimit;
+		this.responseTimeout = responseTimeout;
 		this.autoCommit = connection.getAutoCommit();
 		if (!this.autoCommit) {
 			connection.setAutoCommit(true);
@@ -140,7 +140,7 @@ final class Session {
 				if (this.pooled) {
 					PostgresPooler.prepareAfter(this.connection, this.prepareThreshold);
 				}
-				limit(this.connection, this.answerLimit);
+				limit(this.connection, this.responseTimeout);
 				if (!this.autoCommit) {
 					this.connection.setAutoCommit(false);
 				}

@@ -65,15 +65,15 @@ final class Workers implements AutoCloseable {
 
 	private static final long CHECK_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
-	private static final long REFUSAL_NANOS = Duration.ofSeconds(1).toNanos();
+	private static final long REJECTION_NANOS = Duration.ofSeconds(1).toNanos();
 
 	private static final long CLOSE_NANOS = Duration.ofMillis(500).toNanos();
 
 	private final DataSource dataSource;
 
-	private final int most;
+	private final int max;
 
-	private final Duration answerLimit;
+	private final Duration responseTimeout;
 
 	private final String table;
 
@@ -97,7 +97,7 @@ final class Workers implements AutoCloseable {
 	private @Nullable Thread opening;
 
 	@GuardedBy("this")
-	private long refusedUntil;
+	private long rejectedUntil;
 
 	private volatile boolean closed;
 
@@ -117,19 +117,19 @@ final class Workers implements AutoCloseable {
 
 	/**
 	 * Creates the workers, none of which has started yet.
-	 * @param most the maximum number of workers
-	 * @param answerLimit the timeout for each database response
+	 * @param max the maximum number of workers
+	 * @param responseTimeout the timeout for each database response
 	 * @param table the lock table, for messages
 	 */
-	Workers(DataSource dataSource, int most, Duration answerLimit, String table, Ticker ticker) {
+	Workers(DataSource dataSource, int max, Duration responseTimeout, String table, Ticker ticker) {
 		this.dataSource = dataSource;
-		this.most = most;
-		this.answerLimit = answerLimit;
+		this.max = max;
+		this.responseTimeout = responseTimeout;
 		this.table = table;
 		this.ticker = ticker;
-		this.refusedUntil = ticker.nanos();
-		this.failedAt = this.refusedUntil;
-		this.brokenAt = this.refusedUntil;
+		this.rejectedUntil = ticker.nanos();
+		this.failedAt = this.rejectedUntil;
+		this.brokenAt = this.rejectedUntil;
 	}
 
 	/**
@@ -142,7 +142,7 @@ final class Workers implements AutoCloseable {
 		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
 				new CompletableFuture<>());
 		add(call);
-		return call.answer;
+		return call.response;
 	}
 
 	private void add(Call<?> call) {
@@ -162,7 +162,7 @@ final class Workers implements AutoCloseable {
 		while (!this.idle.isEmpty() && mayBegin(this.calls.peek())) {
 			this.idle.pop().take(this.calls.remove());
 		}
-		boolean allowed = this.workers.isEmpty() || (this.workers.size() < this.most && !isRefused());
+		boolean allowed = this.workers.isEmpty() || (this.workers.size() < this.max && !isRejected());
 		if (!this.calls.isEmpty() && this.idle.isEmpty() && allowed) {
 			start();
 		}
@@ -171,17 +171,17 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private boolean mayBegin(@Nullable Call<?> call) {
 		int busy = this.workers.size() - this.idle.size();
-		return call != null && busy < Math.max(1, this.most - call.urgency.spared);
+		return call != null && busy < Math.max(1, this.max - call.urgency.spared);
 	}
 
 	@GuardedBy("this")
-	private boolean isRefused() {
-		return this.ticker.nanos() - this.refusedUntil < 0;
+	private boolean isRejected() {
+		return this.ticker.nanos() - this.rejectedUntil < 0;
 	}
 
 	/** Returns whether the database has refused the only connection. */
 	synchronized boolean isStarving() {
-		return this.workers.isEmpty() && isRefused();
+		return this.workers.isEmpty() && isRejected();
 	}
 
 	@GuardedBy("this")
@@ -198,11 +198,11 @@ final class Workers implements AutoCloseable {
 	private void run() {
 		Session session;
 		try {
-			session = Session.open(this.dataSource, this.answerLimit);
+			session = Session.open(this.dataSource, this.responseTimeout);
 		}
 		// Kotlin code can throw undeclared checked exceptions.
 		catch (Throwable ex) {
-			refused(ex);
+			rejected(ex);
 			return;
 		}
 		Worker worker = new Worker(session);
@@ -217,14 +217,14 @@ final class Workers implements AutoCloseable {
 		}
 	}
 
-	private void refused(Throwable failure) {
+	private void rejected(Throwable failure) {
 		List<Call<?>> lost;
 		synchronized (this) {
 			this.opening = null;
-			this.refusedUntil = this.ticker.nanos() + REFUSAL_NANOS;
+			this.rejectedUntil = this.ticker.nanos() + REJECTION_NANOS;
 			lost = this.workers.isEmpty() ? removeCalls() : List.of();
 		}
-		lost.forEach((call) -> call.answer.completeExceptionally(SqlProblem.exception(failure, this.table)));
+		lost.forEach((call) -> call.response.completeExceptionally(SqlProblem.exception(failure, this.table)));
 	}
 
 	@GuardedBy("this")
@@ -262,7 +262,7 @@ final class Workers implements AutoCloseable {
 				start();
 			}
 		}
-		if (call != null && !call.answer.isDone()) {
+		if (call != null && !call.response.isDone()) {
 			// The call has not started.
 			add(call);
 		}
@@ -314,7 +314,7 @@ final class Workers implements AutoCloseable {
 	/** How urgent a call is. Less urgent calls leave workers free for the others. */
 	enum Urgency {
 
-		RENEWAL(0), RELEASE(1), LOOK(1), ATTEMPT(2);
+		RENEWAL(0), RELEASE(1), LOOKUP(1), ATTEMPT(2);
 
 		private final int spared;
 
@@ -333,10 +333,10 @@ final class Workers implements AutoCloseable {
 	}
 
 	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
-			CompletableFuture<T> answer) {
+			CompletableFuture<T> response) {
 
 		private void fail(String reason) {
-			this.answer.completeExceptionally(LockStoreException.retryable(reason));
+			this.response.completeExceptionally(LockStoreException.retryable(reason));
 		}
 
 	}
@@ -395,15 +395,16 @@ final class Workers implements AutoCloseable {
 
 		private <T> boolean run(Call<T> next) {
 			try {
-				var ignored = next.deadline.hasPassed() ? next.answer.completeExceptionally(CommandDeadline.exceeded())
-						: next.answer.complete(this.session.run(next.work));
+				var ignored = next.deadline.hasPassed()
+						? next.response.completeExceptionally(CommandDeadline.exceeded())
+						: next.response.complete(this.session.run(next.work));
 				rest(this);
 				return true;
 			}
 			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
 				Workers.this.failedAt = Workers.this.ticker.nanos();
-				next.answer.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
+				next.response.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
 				return false;
 			}
 		}

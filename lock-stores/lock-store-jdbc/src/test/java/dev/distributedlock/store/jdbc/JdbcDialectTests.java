@@ -63,7 +63,7 @@ class JdbcDialectTests {
 	@ParameterizedTest
 	@EnumSource(JdbcDialect.class)
 	void statementsHaveTheParametersThatAreSet(JdbcDialect dialect) {
-		int out = (dialect.answer() == JdbcDialect.GrantAnswer.OUT_PARAMETER) ? 1 : 0;
+		int out = (dialect.tokenSource() == JdbcDialect.TokenSource.OUT_PARAMETER) ? 1 : 0;
 		LockStatements statements = new LockStatements(dialect, "locks");
 		assertThat(parameters(statements.grant)).isEqualTo(((dialect == JdbcDialect.POSTGRESQL) ? 6 : 5) + out);
 		assertThat(parameters(statements.grantNew)).isEqualTo(6 + out);
@@ -75,7 +75,7 @@ class JdbcDialectTests {
 		assertThat(parameters(statements.list(true, 10))).isZero();
 		assertThat(parameters(statements.list(false, 10))).isEqualTo(2);
 		assertThat(parameters(statements.write)).isEqualTo(9);
-		assertThat(parameters(statements.writeAndTell(2))).isEqualTo(13);
+		assertThat(parameters(statements.writeAndNotify(2))).isEqualTo(13);
 		assertThat(parameters(statements.rangeEnd(10))).isEqualTo(1);
 		assertThat(parameters(statements.purge(5))).isEqualTo(2);
 		assertThat(parameters(statements.probe)).isZero();

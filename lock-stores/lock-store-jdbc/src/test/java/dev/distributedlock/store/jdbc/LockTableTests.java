@@ -66,7 +66,7 @@ class LockTableTests {
 		LockTable table = new LockTable(JdbcDialect.POSTGRESQL, "locks", LEASE);
 		Message message = new Message(LockTable.NOWHERE, "granted");
 		table.write(connection, "id", new LockRow(1, null, null, 0, 0, 0, 0, null), List.of(message));
-		table.tell(connection, message);
+		table.publish(connection, message);
 		then(statement).should(never()).executeQuery();
 		then(statement).should(never()).execute();
 		then(statement).should().executeUpdate();

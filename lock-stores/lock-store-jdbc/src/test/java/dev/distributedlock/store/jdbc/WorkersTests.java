@@ -168,7 +168,7 @@ class WorkersTests {
 		}
 		assertThat(this.workers.isStarving()).isTrue();
 		this.allowed = 1;
-		call(Urgency.LOOK).join();
+		call(Urgency.LOOKUP).join();
 		assertThat(this.workers.isStarving()).isFalse();
 	}
 

@@ -136,7 +136,7 @@ final class EntryReader implements AutoCloseable {
 	}
 
 	private void read(Uuid topic, KafkaTopics topics, Consumer<byte[], byte[]> reading) {
-		long looked = this.ticker.nanos();
+		long checkedAt = this.ticker.nanos();
 		CompletableFuture<Uuid> current = CompletableFuture.completedFuture(topic);
 		while (!this.reader.isClosed()) {
 			for (ConsumerRecord<byte[], byte[]> message : reading.poll(POLL)) {
@@ -144,8 +144,8 @@ final class EntryReader implements AutoCloseable {
 			}
 			if (current.isDone()) {
 				checkSame(topic, current);
-				if (this.ticker.nanos() - looked >= POLL_NANOS) {
-					looked = this.ticker.nanos();
+				if (this.ticker.nanos() - checkedAt >= POLL_NANOS) {
+					checkedAt = this.ticker.nanos();
 					current = topics.currentId().toCompletableFuture();
 				}
 			}

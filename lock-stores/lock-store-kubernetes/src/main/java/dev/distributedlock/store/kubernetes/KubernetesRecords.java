@@ -66,7 +66,7 @@ final class KubernetesRecords implements RecordStore {
 					: call.send("POST", this.leases.path(), body);
 			// For a creation, 404 means that the namespace does not exist.
 			if (response.is(ApiResponse.CONFLICT) || (exists && response.is(ApiResponse.NOT_FOUND))) {
-				return Outcome.refused(get(call, swap.key()));
+				return Outcome.rejected(get(call, swap.key()));
 			}
 			Json lease = body(response);
 			return new Outcome(true, (swap.next() != null) ? written(lease) : Stored.NONE);

@@ -156,7 +156,7 @@ class LeasesIntegrationTests {
 		Stored seen = write(Stored.NONE, "held");
 		cluster.call("DELETE", this.leases.path(KEY), "");
 		Swap late = new Swap(KEY, seen, "renewed");
-		assertThat(join(this.records.swap(late))).isEqualTo(Outcome.refused(Stored.NONE));
+		assertThat(join(this.records.swap(late))).isEqualTo(Outcome.rejected(Stored.NONE));
 
 		String withoutUid = this.leases.body(late).replaceFirst("\"uid\":\"[^\"]+\",", "");
 		assertThat(cluster.call("PUT", this.leases.path(KEY), withoutUid).statusCode())

@@ -45,7 +45,7 @@ final class MongoFailure {
 	 */
 	private static boolean isMistake(Exception failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t instanceof MongoCommandException refusal && MISTAKES.contains(refusal.getErrorCode())) {
+			if (t instanceof MongoCommandException rejection && MISTAKES.contains(rejection.getErrorCode())) {
 				return true;
 			}
 		}
@@ -53,9 +53,9 @@ final class MongoFailure {
 	}
 
 	private static String describe(Exception failure) {
-		if (failure instanceof MongoCommandException refusal) {
+		if (failure instanceof MongoCommandException rejection) {
 			// The full message would echo the whole command, including the lock key.
-			return refusal.getErrorCodeName() + ": " + refusal.getErrorMessage().replaceFirst("(?s) ?\\{.*", "");
+			return rejection.getErrorCodeName() + ": " + rejection.getErrorMessage().replaceFirst("(?s) ?\\{.*", "");
 		}
 		// What follows begins a sentence.
 		return String.valueOf((failure instanceof MongoException) ? failure.getMessage() : failure)

@@ -321,7 +321,7 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 		}
 		catch (RuntimeException ex) {
 			// An operator may have chosen a different TTL.
-			if (!(ex instanceof MongoCommandException refusal && refusal.getErrorCode() == OTHER_INDEX_OPTIONS)) {
+			if (!(ex instanceof MongoCommandException rejection && rejection.getErrorCode() == OTHER_INDEX_OPTIONS)) {
 				throw MongoFailure.of(ex);
 			}
 		}

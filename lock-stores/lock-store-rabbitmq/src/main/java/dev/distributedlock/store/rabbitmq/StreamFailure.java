@@ -29,7 +29,7 @@ import dev.distributedlock.LockStoreException;
  */
 final class StreamFailure {
 
-	private static final Set<Short> NEED_A_HUMAN = Set.of(Constants.RESPONSE_CODE_ACCESS_REFUSED,
+	private static final Set<Short> NON_RETRYABLE = Set.of(Constants.RESPONSE_CODE_ACCESS_REFUSED,
 			Constants.RESPONSE_CODE_VIRTUAL_HOST_ACCESS_FAILURE, Constants.RESPONSE_CODE_FRAME_TOO_LARGE,
 			Constants.RESPONSE_CODE_PRECONDITION_FAILED, Constants.RESPONSE_CODE_SASL_MECHANISM_NOT_SUPPORTED);
 
@@ -44,7 +44,7 @@ final class StreamFailure {
 	/** Returns the exception for the server's response to a published entry. */
 	static LockStoreException of(short code) {
 		return new LockStoreException("RabbitMQ did not accept an entry: code " + code, null,
-				!NEED_A_HUMAN.contains(code));
+				!NON_RETRYABLE.contains(code));
 	}
 
 	private static boolean needsAHuman(Exception thrown) {
@@ -54,7 +54,7 @@ final class StreamFailure {
 			}
 		}
 		return thrown instanceof AuthenticationFailureException || thrown instanceof StreamDoesNotExistException
-				|| (thrown instanceof StreamException answer && NEED_A_HUMAN.contains(answer.getCode()));
+				|| (thrown instanceof StreamException response && NON_RETRYABLE.contains(response.getCode()));
 	}
 
 	private static String reason(Throwable thrown) {

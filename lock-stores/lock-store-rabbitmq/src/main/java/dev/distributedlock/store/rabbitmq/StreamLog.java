@@ -85,7 +85,7 @@ final class StreamLog implements ReplicatedLog {
 	private final LogReader reader;
 
 	/** Marks of snapshots that belong to a log which this one has replaced. */
-	private final Set<Mark> strangers = new HashSet<>();
+	private final Set<Mark> foreign = new HashSet<>();
 
 	/** An entry of this log that was found in the place of such a mark. */
 	private @Nullable Mark present;
@@ -183,7 +183,7 @@ final class StreamLog implements ReplicatedLog {
 
 	/** Restores the latest snapshot, and returns the entry after which to start. */
 	private @Nullable Mark restore() throws InterruptedException {
-		Snapshot newest = this.snapshots.load(this::isStranger);
+		Snapshot newest = this.snapshots.load(this::isForeign);
 		follower().restore((newest != null) ? newest.state() : null);
 		return (newest != null) ? newest.mark() : null;
 	}
@@ -192,8 +192,8 @@ final class StreamLog implements ReplicatedLog {
 	 * Returns whether a snapshot belongs to another log. Most are recognized together,
 	 * because there may be thousands, and looking one up in the log is slow.
 	 */
-	private boolean isStranger(Mark mark) {
-		return this.strangers.contains(mark) || (this.present != null && mark.contradicts(this.present));
+	private boolean isForeign(Mark mark) {
+		return this.foreign.contains(mark) || (this.present != null && mark.contradicts(this.present));
 	}
 
 	private void follow(@Nullable Mark start, boolean resumed) throws InterruptedException {
@@ -217,7 +217,7 @@ final class StreamLog implements ReplicatedLog {
 			}
 			if (unexpected != null && !resumed) {
 				if (!begun && start != null && unexpected.position() <= start.position()) {
-					this.strangers.add(start);
+					this.foreign.add(start);
 					// Otherwise, a replica may only lack the latest entries of this log.
 					if (start.contradicts(unexpected)) {
 						this.present = unexpected;

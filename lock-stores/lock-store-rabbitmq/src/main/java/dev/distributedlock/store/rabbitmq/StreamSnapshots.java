@@ -72,12 +72,12 @@ final class StreamSnapshots {
 
 	/**
 	 * Reads the latest snapshot; blocks.
-	 * @param strangers recognizes the marks of snapshots that belong to another log
+	 * @param foreign recognizes the marks of snapshots that belong to another log
 	 */
-	@Nullable Snapshot load(Predicate<Mark> strangers) throws InterruptedException {
+	@Nullable Snapshot load(Predicate<Mark> foreign) throws InterruptedException {
 		long end = findEnd();
 		for (long start : new long[] { Math.max(0, end - RECENT), 0 }) {
-			Parts parts = new Parts(strangers);
+			Parts parts = new Parts(foreign);
 			read(OffsetSpecification.offset(start), (offset, body) -> {
 				parts.add(body);
 				return offset >= end;
@@ -165,14 +165,14 @@ final class StreamSnapshots {
 	/** Joins the parts; a part may arrive twice. */
 	static final class Parts {
 
-		private final Predicate<Mark> strangers;
+		private final Predicate<Mark> foreign;
 
 		private final Map<Mark, Map<Integer, byte[]>> found = new HashMap<>();
 
 		private @Nullable Snapshot newest;
 
-		Parts(Predicate<Mark> strangers) {
-			this.strangers = strangers;
+		Parts(Predicate<Mark> foreign) {
+			this.foreign = foreign;
 		}
 
 		@Nullable Snapshot newest() {
@@ -192,7 +192,7 @@ final class StreamSnapshots {
 			if (parts.size() == count) {
 				// The stream may contain more snapshots than fit into memory.
 				this.found.remove(mark);
-				if (!this.strangers.test(mark)) {
+				if (!this.foreign.test(mark)) {
 					ByteArrayOutputStream state = new ByteArrayOutputStream();
 					parts.values().forEach(state::writeBytes);
 					this.newest = new Snapshot(mark, state.toByteArray());

@@ -208,7 +208,7 @@ final class EmbeddedPeer implements AutoCloseable {
 	 * while the transfer waits for it.
 	 */
 	static Optional<RaftPeerId> successor(Division leader, Duration recently) {
-		Set<RaftPeerId> answering = leader.getInfo()
+		Set<RaftPeerId> responding = leader.getInfo()
 			.getRoleInfoProto()
 			.getLeaderInfo()
 			.getFollowerInfoList()
@@ -222,7 +222,7 @@ final class EmbeddedPeer implements AutoCloseable {
 			.map((info) -> RaftPeerId.valueOf(info.getServer().getId()))
 			.filter((id) -> !id.equals(leader.getId()) && isVoter(leader, id))
 			// After a pause of this process, none of them has responded recently.
-			.max(Comparator.comparing(answering::contains));
+			.max(Comparator.comparing(responding::contains));
 	}
 
 	private static boolean isVoter(Division division, RaftPeerId id) {

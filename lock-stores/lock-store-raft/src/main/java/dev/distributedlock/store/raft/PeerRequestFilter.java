@@ -56,15 +56,15 @@ final class PeerRequestFilter implements ServerInterceptor {
 			ServerCallHandler<Q, A> next) {
 		SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
 		if (AdminProtocolServiceGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName())) {
-			return refuse(call, "Remote administration of the Raft group is not allowed");
+			return reject(call, "Remote administration of the Raft group is not allowed");
 		}
 		if (session != null && !isOfPeer(session)) {
-			return refuse(call, "The certificate of this client does not match any peer host");
+			return reject(call, "The certificate of this client does not match any peer host");
 		}
 		return next.startCall(call, headers);
 	}
 
-	private static <Q, A> ServerCall.Listener<Q> refuse(ServerCall<Q, A> call, String reason) {
+	private static <Q, A> ServerCall.Listener<Q> reject(ServerCall<Q, A> call, String reason) {
 		call.close(Status.PERMISSION_DENIED.withDescription(reason), new Metadata());
 		return new ServerCall.Listener<>() {
 		};

@@ -54,7 +54,7 @@ final class Storage {
 		}
 		String found = Files.readString(owner);
 		if (!found.equals(expected)) {
-			throw refusal(folder + " belongs to " + oneLine(found) + ", but this instance is configured as "
+			throw rejection(folder + " belongs to " + oneLine(found) + ", but this instance is configured as "
 					+ oneLine(expected) + ". The peers are fixed as long as the log exists. To change them, stop all "
 					+ "instances, delete the storage of all of them, and start them with the same new list");
 		}
@@ -62,7 +62,7 @@ final class Storage {
 
 	static void requirePersistent(Path folder, String type) {
 		if (VOLATILE.contains(type)) {
-			throw refusal(folder + " is lost with this machine or container (" + type + "), and an instance that "
+			throw rejection(folder + " is lost with this machine or container (" + type + "), and an instance that "
 					+ "loses confirmed entries allows a lock to be granted twice. Use a directory on a "
 					+ "persistent disk or volume. For tests, distributed-lock.raft.volatile-storage=true allows "
 					+ "this one");
@@ -83,7 +83,7 @@ final class Storage {
 		}
 	}
 
-	private static LockStoreException refusal(String message) {
+	private static LockStoreException rejection(String message) {
 		return LockStoreException.nonRetryable(message);
 	}
 

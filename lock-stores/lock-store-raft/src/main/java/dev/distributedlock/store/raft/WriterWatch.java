@@ -37,7 +37,7 @@ final class WriterWatch {
 
 	private long flushed = Long.MIN_VALUE;
 
-	private int looks;
+	private int checks;
 
 	/**
 	 * Checks the writer's progress.
@@ -49,17 +49,17 @@ final class WriterWatch {
 	boolean isStuck(long flushed, LongSupplier last) {
 		if (flushed != this.flushed) {
 			this.flushed = flushed;
-			this.looks = 0;
+			this.checks = 0;
 		}
-		if (this.looks > 0 || last.getAsLong() > flushed) {
-			this.looks++;
+		if (this.checks > 0 || last.getAsLong() > flushed) {
+			this.checks++;
 		}
-		return this.looks >= POLLS;
+		return this.checks >= POLLS;
 	}
 
 	/** Returns whether an entry was waiting at the last check. */
 	boolean isWaiting() {
-		return this.looks > 0;
+		return this.checks > 0;
 	}
 
 }

@@ -120,7 +120,7 @@ final class BatchedScripts {
 			long place = takePlace(places);
 			if (place == 0) {
 				if (this.lookPlanned.compareAndSet(false, true)) {
-					this.later.execute(this::look);
+					this.later.execute(this::check);
 				}
 				return;
 			}
@@ -135,7 +135,7 @@ final class BatchedScripts {
 	}
 
 	/** Sends the queued calls if the in-flight scripts take too long to respond. */
-	private void look() {
+	private void check() {
 		this.lookPlanned.set(false);
 		sendWaiting(MAX_IN_FLIGHT);
 	}
@@ -163,9 +163,9 @@ final class BatchedScripts {
 		}
 	}
 
-	private List<ScriptCall> next(int most) {
+	private List<ScriptCall> next(int max) {
 		List<ScriptCall> calls = new ArrayList<>();
-		while (calls.size() < most) {
+		while (calls.size() < max) {
 			WaitingCall next = this.waiting.poll();
 			if (next == null) {
 				break;
@@ -174,19 +174,19 @@ final class BatchedScripts {
 				calls.add(next.call());
 			}
 			else {
-				next.call().answer().fail(CommandDeadline.exceeded());
+				next.call().response().fail(CommandDeadline.exceeded());
 			}
 		}
 		return calls;
 	}
 
 	private void send(ScriptCall call, long place) {
-		this.transport.send(call.answering((reply, failure) -> {
+		this.transport.send(call.withResponse((reply, failure) -> {
 			// Done first, so that the next calls are in flight while these callers
 			// continue.
 			freePlace(place);
 			sendWaiting(MAX_IN_FLIGHT);
-			call.answer().accept(reply, failure);
+			call.response().accept(reply, failure);
 		}));
 	}
 
@@ -201,7 +201,7 @@ final class BatchedScripts {
 		return new ScriptCall(LockScript.MANY, keys, arguments.toArray(new String[0]), (reply, failure) -> {
 			if (failure == null) {
 				for (int i = 0; i < calls.size(); i++) {
-					answer(calls.get(i), reply.get(i));
+					respond(calls.get(i), reply.get(i));
 				}
 			}
 			else if (RedisErrors.isCrossSlot(failure)) {
@@ -209,19 +209,19 @@ final class BatchedScripts {
 				calls.forEach(this.transport::send);
 			}
 			else {
-				calls.forEach((call) -> call.answer().fail(failure));
+				calls.forEach((call) -> call.response().fail(failure));
 			}
 		});
 	}
 
 	/** Completes a call with its part of a batch reply. */
 	@SuppressWarnings("unchecked")
-	private static void answer(ScriptCall call, Object part) {
+	private static void respond(ScriptCall call, Object part) {
 		if (part instanceof String error) {
-			call.answer().fail(RedisErrors.exception(couldNot(call), RedisErrors.code(error), error, null));
+			call.response().fail(RedisErrors.exception(couldNot(call), RedisErrors.code(error), error, null));
 		}
 		else {
-			call.answer().accept((part instanceof List<?> parts) ? (List<Object>) parts : List.of(part), null);
+			call.response().accept((part instanceof List<?> parts) ? (List<Object>) parts : List.of(part), null);
 		}
 	}
 

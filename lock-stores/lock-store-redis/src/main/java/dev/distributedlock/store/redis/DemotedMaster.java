@@ -86,7 +86,7 @@ final class DemotedMaster {
 				// In a small pool, a connection counts as idle before its response has
 				// arrived.
 				CompletionStage<String> last = connection.async(RedisCommands.PING);
-				CompletionStage<?> ignored = last.handle((answer, failure) -> connection.closeIdleAsync());
+				CompletionStage<?> ignored = last.handle((response, failure) -> connection.closeIdleAsync());
 			}
 		}
 	}

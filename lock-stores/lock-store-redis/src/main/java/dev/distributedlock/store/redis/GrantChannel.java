@@ -119,8 +119,8 @@ final class GrantChannel {
 
 	private CompletionStage<Void> start() {
 		return this.contact.make()
-			.thenCompose(
-					(made) -> this.topic.addListenerAsync(String.class, (channel, text) -> this.listeners.told(text)))
+			.thenCompose((made) -> this.topic.addListenerAsync(String.class,
+					(channel, text) -> this.listeners.onMessage(text)))
 			.thenCompose((id) -> this.topic.addListenerAsync(new Resumption()))
 			// otherwise the next start would add a second listener, and all messages
 			// would arrive twice

@@ -73,7 +73,7 @@ final class GrantListeners {
 	}
 
 	/** Handles a message. */
-	void told(String message) {
+	void onMessage(String message) {
 		Consumer<StoreListener> news;
 		try {
 			news = parse(message);
@@ -82,13 +82,13 @@ final class GrantListeners {
 			logger.debug("Ignoring a message that is not a grant");
 			return;
 		}
-		this.listeners.tell(news);
+		this.listeners.publish(news);
 	}
 
 	/** Reports that messages on a channel may have been missed until now. */
 	void resumed(String channel) {
 		this.failing.remove(channel);
-		this.listeners.tell(StoreListener::resumed);
+		this.listeners.publish(StoreListener::resumed);
 	}
 
 	/**

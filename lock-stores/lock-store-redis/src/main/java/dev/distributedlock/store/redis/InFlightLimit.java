@@ -87,9 +87,9 @@ final class InFlightLimit {
 	}
 
 	private ScriptCall counted(ScriptCall call) {
-		return call.answering((reply, failure) -> {
+		return call.withResponse((reply, failure) -> {
 			try {
-				call.answer().accept(reply, failure);
+				call.response().accept(reply, failure);
 			}
 			finally {
 				synchronized (this) {
@@ -105,7 +105,7 @@ final class InFlightLimit {
 			try {
 				ScriptCall call = counted(next.call());
 				if (next.isOverdue(this.ticker.nanos())) {
-					call.answer().fail(CommandDeadline.exceeded());
+					call.response().fail(CommandDeadline.exceeded());
 				}
 				else {
 					this.sender.accept(call);

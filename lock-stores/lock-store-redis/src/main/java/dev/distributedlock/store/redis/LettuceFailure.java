@@ -45,10 +45,10 @@ final class LettuceFailure {
 			return known;
 		}
 		String what = "Redis could not " + action + ": ";
-		RedisCommandExecutionException answer = answer(cause);
-		if (answer != null) {
+		RedisCommandExecutionException response = errorReply(cause);
+		if (response != null) {
 			// Redis echoes the arguments of unknown commands, which include keys.
-			String text = String.valueOf(answer.getMessage()).replaceFirst("(?s),? with args beginning with.*", "");
+			String text = String.valueOf(response.getMessage()).replaceFirst("(?s),? with args beginning with.*", "");
 			return RedisErrors.exception(what, RedisErrors.code(text), text, new RedisCommandExecutionException(text));
 		}
 		if (isTimeout(cause)) {
@@ -62,8 +62,8 @@ final class LettuceFailure {
 
 	/** Returns whether a server rejected a write because it is a replica. */
 	static boolean isReadOnly(Throwable failure) {
-		RedisCommandExecutionException answer = answer(failure);
-		return answer != null && RedisErrors.isReadOnly(String.valueOf(answer.getMessage()));
+		RedisCommandExecutionException response = errorReply(failure);
+		return response != null && RedisErrors.isReadOnly(String.valueOf(response.getMessage()));
 	}
 
 	/** Returns whether a failure is a timeout. */
@@ -75,10 +75,10 @@ final class LettuceFailure {
 	/**
 	 * Returns the server's error response, which may have been received while connecting.
 	 */
-	private static @Nullable RedisCommandExecutionException answer(Throwable failure) {
+	private static @Nullable RedisCommandExecutionException errorReply(Throwable failure) {
 		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t instanceof RedisCommandExecutionException answer) {
-				return answer;
+			if (t instanceof RedisCommandExecutionException response) {
+				return response;
 			}
 		}
 		return null;

@@ -136,7 +136,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		CompletionStage<C> opening = connection;
 		opening.whenComplete((opened, ex) -> {
 			if (ex != null) {
-				call.answer().fail(LettuceFailure.of(call.script().action(), ex));
+				call.response().fail(LettuceFailure.of(call.script().action(), ex));
 			}
 			else {
 				run(call, opened, /* bySha1= */ true, MAX_REJECTIONS);
@@ -150,23 +150,23 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	private void run(ScriptCall call, C connection, boolean bySha1, int rejections) {
 		LockScript script = call.script();
-		CompletionStage<List<Object>> answer;
+		CompletionStage<List<Object>> response;
 		try {
 			String[] names = call.keys().toArray(new String[0]);
 			RedisClusterAsyncCommands<String, String> sender = this.async.apply(connection);
-			answer = bySha1 ? sender.evalsha(script.sha1(), ScriptOutputType.MULTI, names, call.arguments())
+			response = bySha1 ? sender.evalsha(script.sha1(), ScriptOutputType.MULTI, names, call.arguments())
 					: sender.eval(script.text(), ScriptOutputType.MULTI, names, call.arguments());
 		}
 		catch (Throwable ex) {
 			failed(call, connection, ex);
 			return;
 		}
-		answer.whenComplete((reply, ex) -> {
+		response.whenComplete((reply, ex) -> {
 			if (ex == null) {
 				if (RedisErrors.isReadOnly(script, reply)) {
 					leaveReplica(call, connection);
 				}
-				call.answer().accept(reply, null);
+				call.response().accept(reply, null);
 			}
 			else if (bySha1 && RedisErrors.unwrapped(ex) instanceof RedisNoScriptException) {
 				run(call, connection, /* bySha1= */ false, rejections);
@@ -196,7 +196,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		else if (LettuceFailure.isTimeout(ex) && leave(way(call), connection) && this.messages.isOpen()) {
 			resubscribe();
 		}
-		call.answer().fail(LettuceFailure.of(call.script().action(), ex));
+		call.response().fail(LettuceFailure.of(call.script().action(), ex));
 	}
 
 	private void leaveReplica(ScriptCall call, C connection) {
@@ -308,7 +308,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 			@Override
 			public void message(String from, String text) {
-				LettuceTransport.this.listeners.told(text);
+				LettuceTransport.this.listeners.onMessage(text);
 			}
 
 			// Also called after the client has reconnected automatically.

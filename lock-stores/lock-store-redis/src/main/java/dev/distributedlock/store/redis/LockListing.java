@@ -53,8 +53,8 @@ final class LockListing {
 	 */
 	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
 		// More than needed, because some of the leases end before the locks are read.
-		int most = (int) Math.min(2L * limit, Integer.MAX_VALUE);
-		return this.transport.keys(this.keys.locks(within), most).thenCompose((names) -> {
+		int max = (int) Math.min(2L * limit, Integer.MAX_VALUE);
+		return this.transport.keys(this.keys.locks(within), max).thenCompose((names) -> {
 			// The pattern matches only names that are longer than the first key.
 			Set<String> all = new TreeSet<>(names);
 			if (within != null) {

@@ -51,26 +51,26 @@ final class QueuePositions {
 		if (now - generation.since > ROTATE_AFTER) {
 			// If two threads rotate at the same time, one generation is lost; the server
 			// then searches.
-			generation = new Generation(generation.young, now);
+			generation = new Generation(generation.recent, now);
 			this.current = generation;
 		}
-		generation.young.put(owner, place);
+		generation.recent.put(owner, place);
 	}
 
 	/** Returns the position of an owner, or an empty string if it is not known. */
 	String of(String owner) {
 		Generation generation = this.current;
-		if (generation.young.isEmpty() && generation.old.isEmpty()) {
+		if (generation.recent.isEmpty() && generation.old.isEmpty()) {
 			// No attempt of this instance has ever been denied.
 			return "";
 		}
-		String place = generation.young.get(owner);
+		String place = generation.recent.get(owner);
 		return (place != null) ? place : generation.old.getOrDefault(owner, "");
 	}
 
 	private static final class Generation {
 
-		private final Map<String, String> young = new ConcurrentHashMap<>();
+		private final Map<String, String> recent = new ConcurrentHashMap<>();
 
 		private final Map<String, String> old;
 

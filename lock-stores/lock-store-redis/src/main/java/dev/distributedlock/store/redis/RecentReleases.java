@@ -118,7 +118,7 @@ final class RecentReleases implements StoreListener {
 		synchronized (this) {
 			Release previous = this.latest.peekFirst();
 			if (previous != null) {
-				this.activeNanos += Math.min(now - previous.answeredAt, MAX_GAP_NANOS);
+				this.activeNanos += Math.min(now - previous.respondedAt, MAX_GAP_NANOS);
 			}
 			if (this.latest.size() == LIMIT) {
 				this.latest.removeLast();
@@ -246,18 +246,18 @@ final class RecentReleases implements StoreListener {
 
 		private final Supplier<CompletionStage<?>> repetition;
 
-		private final long answeredAt;
+		private final long respondedAt;
 
 		private final long activeNanos;
 
 		/** The token of the last blocking grant for which this release was resent. */
 		private long triedFor = LockStore.ANY_GRANT;
 
-		Release(LockKey key, long token, Supplier<CompletionStage<?>> repetition, long answeredAt, long activeNanos) {
+		Release(LockKey key, long token, Supplier<CompletionStage<?>> repetition, long respondedAt, long activeNanos) {
 			this.key = key;
 			this.token = token;
 			this.repetition = repetition;
-			this.answeredAt = answeredAt;
+			this.respondedAt = respondedAt;
 			this.activeNanos = activeNanos;
 		}
 
@@ -267,7 +267,7 @@ final class RecentReleases implements StoreListener {
 		 */
 		boolean mayEnd(LockKey lock, long granted, long grantedAt) {
 			return (this.token == granted || (this.token == LockStore.ANY_GRANT && this.triedFor != granted
-					&& this.answeredAt - grantedAt > 0)) && this.key.equals(lock);
+					&& this.respondedAt - grantedAt > 0)) && this.key.equals(lock);
 		}
 
 	}

@@ -115,8 +115,8 @@ final class RedisErrors {
 	 * not fail: in a batch, each lock has its own result.
 	 */
 	static boolean isReadOnly(LockScript script, @Nullable Object reply) {
-		return (script == LockScript.RENEW || script == LockScript.MANY) && reply instanceof List<?> answers
-				&& answers.stream().anyMatch((answer) -> answer instanceof String text && isReadOnly(text));
+		return (script == LockScript.RENEW || script == LockScript.MANY) && reply instanceof List<?> responses
+				&& responses.stream().anyMatch((response) -> response instanceof String text && isReadOnly(text));
 	}
 
 	/**

@@ -41,7 +41,7 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.Colocation.Scope;
-import dev.distributedlock.store.redis.ScriptCall.Answer;
+import dev.distributedlock.store.redis.ScriptCall.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,10 +142,11 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
 				'\n' + instance(command) + "\n1", channel + '\n' + countsListeners() + '\n' + command.key().value() };
 		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		Answer answer = Answer.completing(result, (reply) -> (reply.size() == 1 && reply.get(0) instanceof Long token)
-				? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply));
+		Response response = Response.completing(result,
+				(reply) -> (reply.size() == 1 && reply.get(0) instanceof Long token)
+						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply));
 		this.batched.send(new ScriptCall(LockScript.TAKE, keys(command.key()), arguments,
-				notingDenial(command, channel, answer)));
+				notingDenial(command, channel, response)));
 		return result;
 	}
 
@@ -165,7 +166,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				Integer.toString(command.maxHolders()), Long.toString(command.tokenFloor()) };
 		CompletableFuture<T> result = new CompletableFuture<>();
 		this.transport.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
-				notingDenial(command, channel, Answer.completing(result, reader))));
+				notingDenial(command, channel, Response.completing(result, reader))));
 		return result;
 	}
 
@@ -173,7 +174,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	 * Returns a receiver that first records the queue position that an attempt may have
 	 * been given, and any signs of a failover.
 	 */
-	private Answer notingDenial(AcquireCommand command, String channel, Answer next) {
+	private Response notingDenial(AcquireCommand command, String channel, Response next) {
 		return (reply, failure) -> {
 			boolean denied = !reply.isEmpty() && DENIED.equals(reply.get(0));
 			if (command.waiting() && (denied || reply.isEmpty())) {
@@ -228,20 +229,20 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
 		int epoch = this.releases.epoch();
-		Answer answer = Answer.completing(result, (reply) -> {
+		Response response = Response.completing(result, (reply) -> {
 			noteRelease(key, owner, token, epoch);
 			return (Long) reply.get(0) == 1;
 		});
 		release(key, owner, token, this.places.of(owner), (reply, failure) -> {
 			noteReplica(failure);
-			answer.accept(reply, failure);
+			response.accept(reply, failure);
 		});
 		return result;
 	}
 
-	private void release(LockKey key, String owner, long token, String place, Answer answer) {
+	private void release(LockKey key, String owner, long token, String place, Response response) {
 		String[] arguments = { grant(owner, token), countsListeners() + '\n' + key.value() + '\n' + place };
-		this.batched.send(new ScriptCall(LockScript.RELEASE, keys(key), arguments, answer));
+		this.batched.send(new ScriptCall(LockScript.RELEASE, keys(key), arguments, response));
 	}
 
 	/**
@@ -253,7 +254,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		// whole queue.
 		this.releases.add(key, token, epoch, () -> {
 			CompletableFuture<List<Object>> repeated = new CompletableFuture<>();
-			release(key, owner, token, owner, Answer.completing(repeated, (reply) -> reply));
+			release(key, owner, token, owner, Response.completing(repeated, (reply) -> reply));
 			return repeated;
 		});
 	}

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.redis.ScriptCall.Answer;
+import dev.distributedlock.store.redis.ScriptCall.Response;
 
 /**
  * What the store needs from a Redis client: running scripts on the master of their keys,
@@ -50,7 +50,7 @@ interface RedisTransport {
 	 */
 	default CompletionStage<List<Object>> list(LockScript script, List<String> keys, String... arguments) {
 		CompletableFuture<List<Object>> result = new CompletableFuture<>();
-		send(new ScriptCall(script, keys, arguments, Answer.completing(result, (reply) -> reply)));
+		send(new ScriptCall(script, keys, arguments, Response.completing(result, (reply) -> reply)));
 		return result;
 	}
 

@@ -132,17 +132,17 @@ final class RedissonTransport implements RedisTransport {
 
 	private void run(ScriptCall call, boolean bySha1) {
 		boolean alone = !this.replicated.has(call.script());
-		CompletionStage<Object> answer;
+		CompletionStage<Object> response;
 		try {
-			answer = this.mapping.send(() -> alone ? eval(this.scripts, call, bySha1) : this.replicated.run(call));
+			response = this.mapping.send(() -> alone ? eval(this.scripts, call, bySha1) : this.replicated.run(call));
 		}
 		catch (Throwable ex) {
 			failed(call, ex);
 			return;
 		}
-		answer.whenComplete((value, ex) -> {
+		response.whenComplete((value, ex) -> {
 			if (ex == null) {
-				answered(call, value);
+				onResponse(call, value);
 			}
 			else if (alone && bySha1 && RedisFailure.isNoScript(ex)) {
 				run(call, /* bySha1= */ false);
@@ -163,12 +163,12 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	@SuppressWarnings("unchecked")
-	private void answered(ScriptCall call, Object value) {
+	private void onResponse(ScriptCall call, Object value) {
 		if (RedisErrors.isReadOnly(call.script(), value)) {
 			leaveReplica(call);
 		}
 		// Redisson does not wrap a single value in a list.
-		call.answer()
+		call.response()
 			.accept((value instanceof List<?> parts) ? (List<Object>) parts : Collections.singletonList(value), null);
 	}
 
@@ -176,7 +176,7 @@ final class RedissonTransport implements RedisTransport {
 		if (RedisFailure.isReadOnly(ex)) {
 			leaveReplica(call);
 		}
-		call.answer().fail(RedisFailure.of(call.script().action(), ex));
+		call.response().fail(RedisFailure.of(call.script().action(), ex));
 	}
 
 	private void leaveReplica(ScriptCall call) {

@@ -110,7 +110,7 @@ final class Renewals {
 	private void onReply(List<Renewal> renewals, @Nullable List<Object> reply, @Nullable Throwable failure) {
 		if (reply != null) {
 			for (int i = 0; i < renewals.size(); i++) {
-				renewals.get(i).answer(reply.get(i));
+				renewals.get(i).respond(reply.get(i));
 			}
 		}
 		else if (failure != null && renewals.size() > 1 && RedisErrors.isCrossSlot(failure)) {
@@ -137,7 +137,7 @@ final class Renewals {
 			this(command, new CompletableFuture<>());
 		}
 
-		private void answer(Object reply) {
+		private void respond(Object reply) {
 			if (reply instanceof Long renewed) {
 				this.outcome.complete(renewed == 1);
 			}

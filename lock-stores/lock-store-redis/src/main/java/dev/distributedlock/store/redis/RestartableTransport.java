@@ -156,9 +156,9 @@ final class RestartableTransport<C> implements RedisTransport {
 	@Override
 	public void send(ScriptCall call) {
 		this.inFlight.incrementAndGet();
-		ScriptCall counted = call.answering((reply, failure) -> {
+		ScriptCall counted = call.withResponse((reply, failure) -> {
 			try {
-				call.answer().accept(reply, failure);
+				call.response().accept(reply, failure);
 			}
 			finally {
 				// Done afterwards, because the receiver may send queued commands.
@@ -170,7 +170,7 @@ final class RestartableTransport<C> implements RedisTransport {
 			current = connected();
 		}
 		catch (RuntimeException | Error ex) {
-			counted.answer()
+			counted.response()
 				.fail(LockStoreException.retryable("Redis could not " + call.script().action() + ": no client", ex));
 			return;
 		}

@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  * @param script the script
  * @param keys its keys, which must belong to one slot in a cluster
  * @param arguments its arguments
- * @param answer receives the outcome
+ * @param response receives the outcome
  */
 @SuppressWarnings("ArrayRecordComponent")
-record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answer answer) {
+record ScriptCall(LockScript script, List<String> keys, String[] arguments, Response response) {
 
 	/** Returns the same call with another receiver. */
-	ScriptCall answering(Answer other) {
+	ScriptCall withResponse(Response other) {
 		return new ScriptCall(this.script, this.keys, this.arguments, other);
 	}
 
@@ -42,7 +42,7 @@ record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answ
 	 * Receives the outcome of a script, once, usually on a client thread.
 	 */
 	@FunctionalInterface
-	interface Answer {
+	interface Response {
 
 		/**
 		 * Receives a reply or a failure.
@@ -59,7 +59,7 @@ record ScriptCall(LockScript script, List<String> keys, String[] arguments, Answ
 		/**
 		 * Returns a receiver that completes a future with what it reads from the reply.
 		 */
-		static <T> Answer completing(CompletableFuture<T> result, Function<List<Object>, T> reader) {
+		static <T> Response completing(CompletableFuture<T> result, Function<List<Object>, T> reader) {
 			return (reply, failure) -> {
 				try {
 					var ignored = (failure != null) ? result.completeExceptionally(failure)

@@ -57,7 +57,7 @@ class GrantListenersTests {
 	void grantIsDelivered() {
 		GrantListeners listeners = new GrantListeners(/* replicated= */ false);
 		listeners.add(this.listener);
-		listeners.told(GRANT);
+		listeners.onMessage(GRANT);
 		assertThat(this.heard).containsExactly("granted to owner");
 	}
 
@@ -66,8 +66,8 @@ class GrantListenersTests {
 	void grantThatReplicasMustHaveIsOnlyAHint() {
 		GrantListeners listeners = new GrantListeners(/* replicated= */ true);
 		listeners.add(this.listener);
-		listeners.told(GRANT);
-		listeners.told("-owner\norders:42");
+		listeners.onMessage(GRANT);
+		listeners.onMessage("-owner\norders:42");
 		assertThat(this.heard).containsExactly("may be free: orders:42", "revoked from owner");
 	}
 
@@ -78,7 +78,7 @@ class GrantListenersTests {
 		listeners.add(this.listener);
 		first.close();
 		first.close();
-		listeners.told(GRANT);
+		listeners.onMessage(GRANT);
 		assertThat(this.heard).hasSize(1);
 	}
 

@@ -43,7 +43,7 @@ class InFlightLimitTests {
 
 	private final InFlightLimit limit = new InFlightLimit((call) -> {
 		if (this.answersImmediately) {
-			call.answer().accept(List.of(), null);
+			call.response().accept(List.of(), null);
 		}
 		else {
 			this.inFlight.add(call);
@@ -103,7 +103,7 @@ class InFlightLimitTests {
 	}
 
 	private void answerOne() {
-		this.inFlight.remove(0).answer().accept(List.of(), null);
+		this.inFlight.remove(0).response().accept(List.of(), null);
 	}
 
 }

@@ -35,7 +35,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
-import dev.distributedlock.store.redlock.Poll.Answers;
+import dev.distributedlock.store.redlock.Poll.Responses;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -105,14 +105,15 @@ final class Election {
 		ballot.renewed(this.quorum.endOf(lease));
 		AcquireCommand proposal = proposal(ballot, lease);
 		return this.quorum.<AcquireResult>ask((store) -> ask(store, proposal, ballot), this::isDecided)
-			.thenCompose((answers) -> {
-				if (isGranted(answers)) {
-					return agree(ballot, answers);
+			.thenCompose((responses) -> {
+				if (isGranted(responses)) {
+					return agree(ballot, responses);
 				}
-				if (isAnswered(answers) && answers.value(first(answers)) instanceof Acquired && pause <= MAX_PAUSE) {
+				if (hasResponded(responses) && responses.value(first(responses)) instanceof Acquired
+						&& pause <= MAX_PAUSE) {
 					return later(pause).thenCompose((now) -> attempt(ballot, 2 * pause));
 				}
-				return refuse(answers);
+				return reject(responses);
 			});
 	}
 
@@ -142,7 +143,7 @@ final class Election {
 	private CompletionStage<AcquireResult> ask(int store, AcquireCommand proposal, Ballot ballot) {
 		Member member = this.quorum.members().get(store);
 		if (!member.mayVote()) {
-			return tooYoung(member);
+			return recentlyStarted(member);
 		}
 		long end = this.quorum.endOf(this.quorum.storeTimeout());
 		return member.store().acquire(proposal).whenComplete((result, failure) -> {
@@ -162,11 +163,11 @@ final class Election {
 		}).thenCompose((result) -> {
 			// It may have restarted while the command was in flight.
 			boolean valid = result instanceof Denied || member.mayVote();
-			return valid ? CompletableFuture.completedStage(result) : tooYoung(member);
+			return valid ? CompletableFuture.completedStage(result) : recentlyStarted(member);
 		});
 	}
 
-	private static CompletionStage<AcquireResult> tooYoung(Member member) {
+	private static CompletionStage<AcquireResult> recentlyStarted(Member member) {
 		return Quorum.failed(
 				"The store '" + member.store().name() + "' started too recently to vote: it may have lost its grants",
 				null);
@@ -176,33 +177,33 @@ final class Election {
 	 * Returns whether further responses cannot change the outcome, or can only come from
 	 * stores that were previously unresponsive.
 	 */
-	private boolean isDecided(Answers<AcquireResult> answers) {
-		boolean denied = this.quorum.isBlocking(answers.count(Denied.class::isInstance));
-		return isGranted(answers) || (isAnswered(answers) && answers.missing()
-			.allMatch((store) -> this.silent.contains(store) || (denied && store > first(answers))));
+	private boolean isDecided(Responses<AcquireResult> responses) {
+		boolean denied = this.quorum.isBlocking(responses.count(Denied.class::isInstance));
+		return isGranted(responses) || (hasResponded(responses) && responses.missing()
+			.allMatch((store) -> this.silent.contains(store) || (denied && store > first(responses))));
 	}
 
 	/** Returns the first store that has responded. */
-	private static int first(Answers<AcquireResult> answers) {
-		return answers.where((result) -> true).findFirst().orElseThrow();
+	private static int first(Responses<AcquireResult> responses) {
+		return responses.where((result) -> true).findFirst().orElseThrow();
 	}
 
-	private boolean isGranted(Answers<AcquireResult> answers) {
-		return answers.count(Acquired.class::isInstance) >= this.quorum.majority();
+	private boolean isGranted(Responses<AcquireResult> responses) {
+		return responses.count(Acquired.class::isInstance) >= this.quorum.majority();
 	}
 
-	private boolean isAnswered(Answers<AcquireResult> answers) {
-		return answers.count((result) -> true) >= this.quorum.majority();
+	private boolean hasResponded(Responses<AcquireResult> responses) {
+		return responses.count((result) -> true) >= this.quorum.majority();
 	}
 
-	private CompletionStage<AcquireResult> agree(Ballot ballot, Answers<AcquireResult> answers) {
-		int[] voters = answers.where(Acquired.class::isInstance).toArray();
+	private CompletionStage<AcquireResult> agree(Ballot ballot, Responses<AcquireResult> responses) {
+		int[] voters = responses.where(Acquired.class::isInstance).toArray();
 		long first = Arrays.stream(voters)
-			.mapToLong((voter) -> ((Acquired) answers.value(voter)).token())
+			.mapToLong((voter) -> ((Acquired) responses.value(voter)).token())
 			.max()
 			.orElseThrow();
 		long last = first + ballot.command().tokens() - 1;
-		int equal = answers.count((result) -> result instanceof Acquired acquired && acquired.token() == first
+		int equal = responses.count((result) -> result instanceof Acquired acquired && acquired.token() == first
 				&& acquired.lastToken() >= last);
 		CompletionStage<Boolean> written = (equal >= this.quorum.majority()) ? CompletableFuture.completedStage(true)
 				: writeBack(ballot, voters, last);
@@ -212,8 +213,8 @@ final class Election {
 			if (done && ballot.granted(grant)) {
 				return CompletableFuture.completedStage(grant);
 			}
-			return done ? released(answers.failure())
-					: Quorum.failed("The token could not be written to a majority of the stores", answers.failure());
+			return done ? released(responses.failure())
+					: Quorum.failed("The token could not be written to a majority of the stores", responses.failure());
 		});
 	}
 
@@ -223,8 +224,8 @@ final class Election {
 
 	/** Stores the tokens of a grant in a majority. */
 	private CompletionStage<Boolean> writeBack(Ballot ballot, int[] voters, long last) {
-		Predicate<Answers<Boolean>> isWritten = (
-				answers) -> answers.count(Boolean::booleanValue) >= this.quorum.majority();
+		Predicate<Responses<Boolean>> isWritten = (
+				responses) -> responses.count(Boolean::booleanValue) >= this.quorum.majority();
 		return Poll
 			.<Boolean>ask(voters.length,
 					(i) -> this.quorum.store(voters[i]).raiseTokens(ballot.key(), ballot.id(), last), isWritten,
@@ -232,14 +233,14 @@ final class Election {
 			.thenApply(isWritten::test);
 	}
 
-	private CompletionStage<AcquireResult> refuse(Answers<AcquireResult> answers) {
-		if (!isAnswered(answers)) {
+	private CompletionStage<AcquireResult> reject(Responses<AcquireResult> responses) {
+		if (!hasResponded(responses)) {
 			return Quorum.failed(
-					"Only " + answers.count((result) -> true) + " of " + this.quorum.size() + " stores responded",
-					answers.failure());
+					"Only " + responses.count((result) -> true) + " of " + this.quorum.size() + " stores responded",
+					responses.failure());
 		}
-		LockHolder holder = answers.where((result) -> result instanceof Denied denied && denied.holder() != null)
-			.mapToObj((store) -> Objects.requireNonNull(((Denied) answers.value(store)).holder()))
+		LockHolder holder = responses.where((result) -> result instanceof Denied denied && denied.holder() != null)
+			.mapToObj((store) -> Objects.requireNonNull(((Denied) responses.value(store)).holder()))
 			// The grant has the largest token of its votes.
 			.max(Comparator.comparingLong(LockHolder::token))
 			.orElse(null);

@@ -44,9 +44,9 @@ final class Poll<T> {
 	 * outside it. Responses that arrive after the decision have no effect here.
 	 */
 
-	private final Predicate<Answers<T>> decided;
+	private final Predicate<Responses<T>> decided;
 
-	private final CompletableFuture<Answers<T>> outcome = new CompletableFuture<>();
+	private final CompletableFuture<Responses<T>> outcome = new CompletableFuture<>();
 
 	private final @Nullable Object[] values;
 
@@ -54,7 +54,7 @@ final class Poll<T> {
 
 	private int open;
 
-	private Poll(int stores, Predicate<Answers<T>> decided) {
+	private Poll(int stores, Predicate<Responses<T>> decided) {
 		this.decided = decided;
 		this.values = new @Nullable Object[stores];
 		this.failures = new @Nullable Throwable[stores];
@@ -70,56 +70,56 @@ final class Poll<T> {
 	 * @param timeout how long to wait for responses
 	 * @return the decisive responses, or those that arrived in time; never fails
 	 */
-	static <T> CompletableFuture<Answers<T>> ask(int stores, IntFunction<CompletionStage<T>> question,
-			Predicate<Answers<T>> decided, Timeline time, Duration timeout) {
+	static <T> CompletableFuture<Responses<T>> ask(int stores, IntFunction<CompletionStage<T>> question,
+			Predicate<Responses<T>> decided, Timeline time, Duration timeout) {
 		Poll<T> poll = new Poll<>(stores, decided);
 		Runnable timer = time.after(timeout.toNanos(), poll::close);
 		for (int i = 0; i < stores; i++) {
 			int store = i;
-			CompletionStage<T> answer;
+			CompletionStage<T> response;
 			try {
-				answer = question.apply(store);
+				response = question.apply(store);
 			}
 			catch (RuntimeException | Error ex) {
-				answer = CompletableFuture.failedStage(ex);
+				response = CompletableFuture.failedStage(ex);
 			}
-			answer.whenComplete((value, failure) -> poll.answered(store, value, failure));
+			response.whenComplete((value, failure) -> poll.onResponse(store, value, failure));
 		}
-		CompletionStage<Answers<T>> end = poll.outcome;
-		end.whenComplete((answers, failure) -> timer.run());
+		CompletionStage<Responses<T>> end = poll.outcome;
+		end.whenComplete((responses, failure) -> timer.run());
 		return poll.outcome;
 	}
 
-	private void answered(int store, @Nullable T value, @Nullable Throwable failure) {
-		Answers<T> answers;
+	private void onResponse(int store, @Nullable T value, @Nullable Throwable failure) {
+		Responses<T> responses;
 		synchronized (this) {
 			this.values[store] = value;
 			this.failures[store] = (value != null || failure != null) ? failure
 					: new IllegalStateException("It returned no result");
 			this.open--;
-			answers = answers();
+			responses = responses();
 		}
-		if (answers.open == 0 || this.decided.test(answers)) {
-			this.outcome.complete(answers);
+		if (responses.open == 0 || this.decided.test(responses)) {
+			this.outcome.complete(responses);
 		}
 	}
 
 	private void close() {
-		Answers<T> answers;
+		Responses<T> responses;
 		synchronized (this) {
 			for (int i = 0; i < this.values.length; i++) {
 				if (this.values[i] == null && this.failures[i] == null) {
 					this.failures[i] = new TimeoutException("It did not respond in time");
 				}
 			}
-			answers = answers();
+			responses = responses();
 		}
-		this.outcome.complete(answers);
+		this.outcome.complete(responses);
 	}
 
 	@SuppressWarnings("unchecked")
-	private Answers<T> answers() {
-		return new Answers<>((List<@Nullable T>) Arrays.asList(this.values.clone()),
+	private Responses<T> responses() {
+		return new Responses<>((List<@Nullable T>) Arrays.asList(this.values.clone()),
 				Arrays.asList(this.failures.clone()), this.open);
 	}
 
@@ -131,7 +131,7 @@ final class Poll<T> {
 	 * @param failures the failure of each store, {@code null} if there is none
 	 * @param open how many have not responded yet
 	 */
-	record Answers<T>(List<@Nullable T> values, List<@Nullable Throwable> failures, int open) {
+	record Responses<T>(List<@Nullable T> values, List<@Nullable Throwable> failures, int open) {
 
 		/** Returns how many stores gave a response that matches a condition. */
 		int count(Predicate<? super T> condition) {

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.redlock.Poll.Answers;
+import dev.distributedlock.store.redlock.Poll.Responses;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -78,24 +78,24 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 	}
 
 	/** Asks all stores at the same time, until their responses are decisive. */
-	<T> CompletableFuture<Answers<T>> ask(IntFunction<CompletionStage<T>> question, Predicate<Answers<T>> decided) {
+	<T> CompletableFuture<Responses<T>> ask(IntFunction<CompletionStage<T>> question, Predicate<Responses<T>> decided) {
 		return Poll.ask(size(), question, decided, this.time, this.storeTimeout);
 	}
 
 	/** Returns the majority's result; fails if there is no majority. */
 	CompletionStage<Boolean> vote(IntFunction<CompletionStage<Boolean>> question) {
-		return ask(question, (answers) -> verdict(answers) != null).thenCompose((answers) -> {
-			Boolean verdict = verdict(answers);
+		return ask(question, (responses) -> verdict(responses) != null).thenCompose((responses) -> {
+			Boolean verdict = verdict(responses);
 			return (verdict != null) ? CompletableFuture.completedStage(verdict)
-					: failed("No majority of the " + size() + " stores responded", answers.failure());
+					: failed("No majority of the " + size() + " stores responded", responses.failure());
 		});
 	}
 
-	private @Nullable Boolean verdict(Answers<Boolean> answers) {
-		if (answers.count(Boolean::booleanValue) >= majority()) {
+	private @Nullable Boolean verdict(Responses<Boolean> responses) {
+		if (responses.count(Boolean::booleanValue) >= majority()) {
 			return true;
 		}
-		return isBlocking(answers.count((answer) -> !answer)) ? false : null;
+		return isBlocking(responses.count((response) -> !response)) ? false : null;
 	}
 
 	static <T> CompletionStage<T> failed(String reason, @Nullable Throwable cause) {

@@ -218,14 +218,14 @@ public final class RedlockLockStore implements LockStore {
 	@Override
 	public CompletionStage<Optional<LockHolder>> holder(LockKey key) {
 		return this.quorum
-			.<Optional<LockHolder>>ask((store) -> this.quorum.store(store).holder(key), (answers) -> false)
-			.thenCompose((answers) -> {
-				if (answers.count((holder) -> true) < this.quorum.majority()) {
+			.<Optional<LockHolder>>ask((store) -> this.quorum.store(store).holder(key), (responses) -> false)
+			.thenCompose((responses) -> {
+				if (responses.count((holder) -> true) < this.quorum.majority()) {
 					return Quorum.failed("No majority of the " + this.quorum.size() + " stores responded",
-							answers.failure());
+							responses.failure());
 				}
-				List<LockHolder> holders = answers.where(Optional::isPresent)
-					.mapToObj((store) -> answers.value(store).orElseThrow())
+				List<LockHolder> holders = responses.where(Optional::isPresent)
+					.mapToObj((store) -> responses.value(store).orElseThrow())
 					.toList();
 				return CompletableFuture.completedStage(holders.stream()
 					.filter((one) -> holders.stream()
@@ -237,14 +237,14 @@ public final class RedlockLockStore implements LockStore {
 
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
-		return this.quorum.<Map<String, Object>>ask((store) -> this.quorum.store(store).probe(), (answers) -> false)
-			.thenCompose((answers) -> {
-				int voters = answers.where((facts) -> true)
+		return this.quorum.<Map<String, Object>>ask((store) -> this.quorum.store(store).probe(), (responses) -> false)
+			.thenCompose((responses) -> {
+				int voters = responses.where((facts) -> true)
 					.filter((store) -> this.quorum.members().get(store).mayVote())
 					.toArray().length;
 				if (voters < this.quorum.majority()) {
 					return Quorum.failed("Only " + voters + " of " + this.quorum.size() + " stores can vote",
-							answers.failure());
+							responses.failure());
 				}
 				return CompletableFuture.completedStage(Map.of("stores", voters + " of " + this.quorum.size()));
 			});

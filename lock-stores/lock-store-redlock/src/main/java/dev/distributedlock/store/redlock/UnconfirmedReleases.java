@@ -49,7 +49,7 @@ final class UnconfirmedReleases {
 	private @Nullable Runnable end;
 
 	// of the latest retry; used by the task only
-	private CompletableFuture<Boolean> answer = CompletableFuture.completedFuture(true);
+	private CompletableFuture<Boolean> response = CompletableFuture.completedFuture(true);
 
 	UnconfirmedReleases(Quorum quorum, int store) {
 		this.quorum = quorum;
@@ -83,9 +83,9 @@ final class UnconfirmedReleases {
 	private void repeat() {
 		Ballot first = first();
 		// The store may take longer than the pause.
-		if (first != null && this.answer.isDone()) {
+		if (first != null && this.response.isDone()) {
 			CompletionStage<Boolean> sent = send(first);
-			this.answer = sent.toCompletableFuture();
+			this.response = sent.toCompletableFuture();
 			sent.thenRun(() -> takeOthers(first).forEach(this::release));
 		}
 	}

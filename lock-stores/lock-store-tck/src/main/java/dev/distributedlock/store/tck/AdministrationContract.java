@@ -124,7 +124,7 @@ public interface AdministrationContract extends StoreSubject {
 	}
 
 	@Test
-	default void ownerIsToldOfARevocation() {
+	default void ownerIsNotifiedOfARevocation() {
 		if (!store().traits().has(StoreFeature.REVOCATION)) {
 			return;
 		}

@@ -65,7 +65,7 @@ public interface BatchRenewalsContract extends StoreSubject {
 	}
 
 	@Test
-	default void eachRenewalOfABatchHasItsOwnAnswer() {
+	default void eachRenewalOfABatchHasItsOwnResult() {
 		List<RenewCommand> batch = new ArrayList<>();
 		List<Boolean> expected = new ArrayList<>();
 		for (int i = 0; i < 41; i++) {
@@ -100,7 +100,7 @@ public interface BatchRenewalsContract extends StoreSubject {
 	}
 
 	@Test
-	default void emptyBatchIsAnswered() {
+	default void emptyBatchCompletes() {
 		assertThat(renewed(List.of())).isEmpty();
 	}
 

@@ -37,7 +37,7 @@ public interface HolderLookupContract extends DeadlockContract {
 	}
 
 	@Test
-	default void holderIsToldToEveryInstance() {
+	default void holderIsReportedToEveryInstance() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		long token = acquire(key, owner, LONG);
@@ -82,7 +82,7 @@ public interface HolderLookupContract extends DeadlockContract {
 	}
 
 	@Test
-	default void deniedAttemptTellsTheHolder() {
+	default void deniedAttemptReportsTheHolder() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		long token = acquire(key, owner, LONG);

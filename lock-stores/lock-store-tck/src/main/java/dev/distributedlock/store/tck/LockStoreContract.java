@@ -131,7 +131,7 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 	}
 
 	@Test
-	void renewalOfAnotherGrantToTheOwnerIsRefused() {
+	void renewalOfAnotherGrantToTheOwnerIsRejected() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		long lost = acquire(key, owner, LONG);
@@ -147,7 +147,7 @@ public abstract class LockStoreContract implements BatchRenewalsContract, Overlo
 	}
 
 	@Test
-	void releaseOfAnotherGrantToTheOwnerIsRefused() {
+	void releaseOfAnotherGrantToTheOwnerIsRejected() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		long lost = acquire(key, owner, LONG);

@@ -40,7 +40,7 @@ public interface LossContract extends StoreSubject {
 	void evict(LockKey key);
 
 	@Test
-	default void lossIsToldToTheInstanceOfTheOwner() {
+	default void lossIsReportedToTheInstanceOfTheOwner() {
 		LockKey key = newKey();
 		LockKey released = newKey();
 		List<String> lost = new CopyOnWriteArrayList<>();

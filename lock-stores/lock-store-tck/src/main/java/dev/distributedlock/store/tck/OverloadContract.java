@@ -61,7 +61,7 @@ public interface OverloadContract extends StoreSubject {
 
 			CompletableFuture<?>[] calls = IntStream.range(0, burst())
 				.mapToObj((i) -> registry.acquireAsync(tryOnce()).thenCompose(LockLease::closeAsync))
-				.map((call) -> call.toCompletableFuture().exceptionally((refused) -> null))
+				.map((call) -> call.toCompletableFuture().exceptionally((rejected) -> null))
 				.toArray(CompletableFuture<?>[]::new);
 			await(CompletableFuture.allOf(calls));
 

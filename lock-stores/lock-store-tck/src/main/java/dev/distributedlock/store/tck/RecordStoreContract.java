@@ -165,10 +165,10 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		return outcome.stored();
 	}
 
-	private void isRefused(LockKey key, Stored seen, Stored actual) {
-		assertThat(await(this.records.swap(new Swap(key, seen, "late")))).isEqualTo(Outcome.refused(actual));
+	private void isRejected(LockKey key, Stored seen, Stored actual) {
+		assertThat(await(this.records.swap(new Swap(key, seen, "late")))).isEqualTo(Outcome.rejected(actual));
 		if (seen.exists()) {
-			assertThat(await(this.records.swap(new Swap(key, seen, null)))).isEqualTo(Outcome.refused(actual));
+			assertThat(await(this.records.swap(new Swap(key, seen, null)))).isEqualTo(Outcome.rejected(actual));
 		}
 		assertThat(await(this.records.read(key))).isEqualTo(actual);
 	}
@@ -177,12 +177,12 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 	void valueIsChangedOnlyIfItIsTheOneThatWasSeen() {
 		LockKey key = newKey();
 		Stored created = write(key, Stored.NONE, "$one\n\"1\"");
-		isRefused(key, Stored.NONE, created);
+		isRejected(key, Stored.NONE, created);
 		Stored replaced = write(key, created, "two");
 		assertThat(replaced.version()).isGreaterThan(created.version());
-		isRefused(key, created, replaced);
+		isRejected(key, created, replaced);
 		assertThat(write(key, replaced, null)).isEqualTo(Stored.NONE);
-		isRefused(key, replaced, Stored.NONE);
+		isRejected(key, replaced, Stored.NONE);
 	}
 
 	/**
@@ -196,7 +196,7 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 		write(key, first, null);
 		Stored second = write(key, Stored.NONE, "same");
 		assertThat(second.version()).isGreaterThan(first.version());
-		isRefused(key, first, second);
+		isRejected(key, first, second);
 	}
 
 	@Test
@@ -271,7 +271,7 @@ public abstract class RecordStoreContract extends LockStoreContract implements S
 				.acquire(new AcquireCommand(key, owners.get(i), "reader", LONG, false, 1, LockRequest.SHARED)))
 			.toList()
 			.stream()
-			.map((answer) -> ((Acquired) await(answer)).token())
+			.map((response) -> ((Acquired) await(response)).token())
 			.toList();
 
 		assertThat(tokens).doesNotHaveDuplicates();

@@ -199,7 +199,7 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	@Test
-	default void everyStrangerIsRefused() {
+	default void everyOtherOwnerIsRejected() {
 		LockKey key = newKey();
 		AcquireCommand holder = tries(key, LockRequest.SHARED);
 		granted(store(), holder);
@@ -220,9 +220,9 @@ public interface SharedGrantsContract extends StoreSubject {
 		for (long other : List.of(token - 1, token / 10, second)) {
 			assertThat(await(store().renew(key, one.owner(), other, LONG))).isFalse();
 			assertThat(await(store().release(key, one.owner(), other))).isFalse();
-			Exchange refused = await(store().exchange(one.owner(), other, next));
-			assertThat(refused.released()).isFalse();
-			assertThat(refused.next()).isInstanceOf(Denied.class);
+			Exchange rejected = await(store().exchange(one.owner(), other, next));
+			assertThat(rejected.released()).isFalse();
+			assertThat(rejected.next()).isInstanceOf(Denied.class);
 		}
 		isKeptForAtMost(key, Duration.ofSeconds(30));
 		assertThat(await(store().renew(key, one.owner(), token, LONG))).isTrue();
@@ -236,15 +236,15 @@ public interface SharedGrantsContract extends StoreSubject {
 	}
 
 	@Test
-	default void denialAndLookupTellHowManyHold() {
+	default void denialAndLookupReportTheNumberOfHolders() {
 		LockKey key = newKey();
 		List<AcquireCommand> holders = List.of(tries(key, among(3)), tries(key, among(3)), tries(key, among(3)));
 		List<Long> tokens = holders.stream().map((command) -> granted(store(), command).token()).toList();
 		Denied denied = denied(otherInstance(), tries(key, beyond(3)));
-		LockHolder told = Objects.requireNonNull(denied.holder());
-		assertThat(told.others()).isEqualTo(2);
-		assertThat(told.instance()).isEqualTo("instance-1");
-		assertThat(tokens).contains(told.token());
+		LockHolder reported = Objects.requireNonNull(denied.holder());
+		assertThat(reported.others()).isEqualTo(2);
+		assertThat(reported.instance()).isEqualTo("instance-1");
+		assertThat(tokens).contains(reported.token());
 		assertThat(denied.lastToken()).isGreaterThanOrEqualTo(tokens.get(2));
 		LockHolder found = await(otherInstance().holder(key)).orElseThrow();
 		assertThat(found.others()).isEqualTo(2);
@@ -266,9 +266,9 @@ public interface SharedGrantsContract extends StoreSubject {
 		assertThat(exchange.next()).isInstanceOf(Acquired.class);
 		assertThat(await(store().release(key, one.owner()))).as("released already").isFalse();
 		AcquireCommand writer = tries(key, ALONE);
-		Exchange refused = await(store().exchange(next.owner(), LockStore.ANY_GRANT, writer));
-		assertThat(refused.released()).isTrue();
-		assertThat(refused.next()).isInstanceOf(Denied.class);
+		Exchange rejected = await(store().exchange(next.owner(), LockStore.ANY_GRANT, writer));
+		assertThat(rejected.released()).isTrue();
+		assertThat(rejected.next()).isInstanceOf(Denied.class);
 		Exchange last = await(store().exchange(two.owner(), LockStore.ANY_GRANT, writer));
 		assertThat(last.next()).isInstanceOf(Acquired.class);
 		await(store().release(key, writer.owner()));

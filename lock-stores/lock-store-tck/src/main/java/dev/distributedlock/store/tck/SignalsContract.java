@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 public interface SignalsContract extends StoreSubject {
 
 	@Test
-	default void instanceThatWaitsIsToldOfARelease() {
+	default void waitingInstanceIsNotifiedOfARelease() {
 		LockKey key = newKey();
 		Set<LockKey> free = ConcurrentHashMap.newKeySet();
 		StoreListener listener = new StoreListener() {

@@ -93,11 +93,11 @@ public interface StoreSubject {
 	/**
 	 * Checks that the server keeps a lock for at most the given time.
 	 * @param key the lock
-	 * @param most the upper bound
+	 * @param max the upper bound
 	 */
-	default void isKeptForAtMost(LockKey key, Duration most) {
+	default void isKeptForAtMost(LockKey key, Duration max) {
 		assertThat(storeView().holds(key)).as(key.value()).isTrue();
-		assertThat(storeView().remaining(key).orElseThrow()).as(key.value()).isLessThanOrEqualTo(most);
+		assertThat(storeView().remaining(key).orElseThrow()).as(key.value()).isLessThanOrEqualTo(max);
 	}
 
 	/**

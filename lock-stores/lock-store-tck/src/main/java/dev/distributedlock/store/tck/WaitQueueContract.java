@@ -53,7 +53,7 @@ public interface WaitQueueContract extends StoreSubject {
 	}
 
 	@Test
-	default void subscriptionTellsWhenItIsActive() {
+	default void subscriptionReportsWhenItIsActive() {
 		Recorder recorder = new Recorder();
 		try (Subscription subscription = subscribe(store(), recorder)) {
 			assertThat(recorder.resumed.get()).isPositive();
@@ -61,7 +61,7 @@ public interface WaitQueueContract extends StoreSubject {
 	}
 
 	@Test
-	default void releaseGrantsToTheWaiterAndTellsIt() {
+	default void releaseGrantsToTheWaiterAndNotifiesIt() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder recorder = new Recorder();
@@ -133,7 +133,7 @@ public interface WaitQueueContract extends StoreSubject {
 	}
 
 	@Test
-	default void repeatedAttemptOfTheGranteeAnswersTheSameAndClaims() {
+	default void repeatedAttemptOfTheGranteeReturnsTheSameGrantAndClaimsIt() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder recorder = new Recorder();
@@ -280,9 +280,9 @@ public interface WaitQueueContract extends StoreSubject {
 		String owner = newOwner();
 		AcquireCommand next = new AcquireCommand(key, newOwner(), "instance-1", LONG, false);
 		long token = acquire(key, owner, LONG);
-		Exchange refused = await(store().exchange(owner, token + 1, next));
-		assertThat(refused.released()).isFalse();
-		assertThat(refused.next()).isInstanceOf(Denied.class);
+		Exchange rejected = await(store().exchange(owner, token + 1, next));
+		assertThat(rejected.released()).isFalse();
+		assertThat(rejected.next()).isInstanceOf(Denied.class);
 		Exchange exchange = await(store().exchange(owner, token, next));
 		assertThat(exchange.released()).isTrue();
 		assertThat(exchange.next()).isInstanceOf(Acquired.class);
@@ -290,7 +290,7 @@ public interface WaitQueueContract extends StoreSubject {
 	}
 
 	@Test
-	default void everyListenerOfAnInstanceIsTold() {
+	default void everyListenerOfAnInstanceIsNotified() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder one = new Recorder();
@@ -329,7 +329,7 @@ public interface WaitQueueContract extends StoreSubject {
 	}
 
 	@Test
-	default void closedSubscriptionIsToldNothing() {
+	default void closedSubscriptionIsNotNotified() {
 		LockKey key = newKey();
 		String owner = newOwner();
 		Recorder closed = new Recorder();
@@ -348,7 +348,7 @@ public interface WaitQueueContract extends StoreSubject {
 	@Test
 	default void subscriptionWorksAgainAfterTheLastOneWasClosed() {
 		for (int i = 0; i < 3; i++) {
-			releaseGrantsToTheWaiterAndTellsIt();
+			releaseGrantsToTheWaiterAndNotifiesIt();
 		}
 	}
 
@@ -402,11 +402,11 @@ public interface WaitQueueContract extends StoreSubject {
 			return this.grants.stream().anyMatch((grant) -> grant.owner().equals(owner));
 		}
 
-		Grant awaitGrant(String owner, Duration patience) {
+		Grant awaitGrant(String owner, Duration timeout) {
 			// Polls frequently, because the grant expires within seconds unless the test
 			// continues.
 			Awaitility.await("the grant")
-				.atMost(patience)
+				.atMost(timeout)
 				.pollInterval(Duration.ofMillis(20))
 				.until(() -> isGranted(owner));
 			return this.grants.stream().filter((grant) -> grant.owner().equals(owner)).findFirst().orElseThrow();

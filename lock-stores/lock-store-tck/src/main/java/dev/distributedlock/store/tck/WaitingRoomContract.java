@@ -99,7 +99,7 @@ public interface WaitingRoomContract extends StoreSubject {
 		List<Ticket> first = view(key, 2).first();
 		await(room().visit(new Visit(key, Map.of(), Set.of("b"), 0)));
 
-		assertThat(await(room().swap(new Swap(key, opened, "next"), admit(first)))).isEqualTo(Outcome.refused(opened));
+		assertThat(await(room().swap(new Swap(key, opened, "next"), admit(first)))).isEqualTo(Outcome.rejected(opened));
 		assertThat(view(key, 10).first()).extracting(Ticket::owner).containsExactly("a", "c");
 
 		assertThat(await(room().swap(new Swap(key, opened, "next"), admit(first.subList(0, 1)))).written()).isTrue();
@@ -118,7 +118,7 @@ public interface WaitingRoomContract extends StoreSubject {
 			View outdated = view(key, 10);
 			write(key, "b", "value");
 
-			assertThat(await(room().swap(swap, close(outdated)))).isEqualTo(Outcome.refused(swap.seen()));
+			assertThat(await(room().swap(swap, close(outdated)))).isEqualTo(Outcome.rejected(swap.seen()));
 			assertThat(await(room().swap(swap, close(view(key, 10)))).written()).isTrue();
 
 			assertThat(write(key, "late", "value").stored().value()).isEqualTo(next);

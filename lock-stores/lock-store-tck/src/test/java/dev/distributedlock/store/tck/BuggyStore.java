@@ -393,10 +393,10 @@ final class BuggyStore implements LockStore {
 		RENEW_WITHOUT_OWNER_CHECK("onlyTheOwnerRenews"),
 
 		/** Release frees the lock of its owner by whichever grant. */
-		RELEASE_BY_OWNER_ONLY("releaseOfAnotherGrantToTheOwnerIsRefused"),
+		RELEASE_BY_OWNER_ONLY("releaseOfAnotherGrantToTheOwnerIsRejected"),
 
 		/** Renewal prolongs the lock of its owner by whichever grant. */
-		RENEW_BY_OWNER_ONLY("renewalOfAnotherGrantToTheOwnerIsRefused"),
+		RENEW_BY_OWNER_ONLY("renewalOfAnotherGrantToTheOwnerIsRejected"),
 
 		/** Renewal sets the lease, shorter or not. */
 		RENEW_SHRINKS("renewalNeverShortensALease"),
@@ -435,7 +435,7 @@ final class BuggyStore implements LockStore {
 		RELEASE_LEAVES_AN_ENTRY("releaseLeavesNothingBehind"),
 
 		/** A denied attempt does not tell the holder. */
-		HOLDER_UNKNOWN_ON_DENIAL("deniedAttemptTellsTheHolder"),
+		HOLDER_UNKNOWN_ON_DENIAL("deniedAttemptReportsTheHolder"),
 
 		/** Lookup answers after the release as well. */
 		HOLDER_OUTLIVES_THE_LOCK("freeLockHasNoHolder"),
@@ -444,7 +444,7 @@ final class BuggyStore implements LockStore {
 		MESSAGES_FOR_NOTHING("nothingIsSentForALockThatNobodyWaitsFor"),
 
 		/** Who waits is not granted the lock. */
-		NO_GRANTS("releaseGrantsToTheWaiterAndTellsIt"),
+		NO_GRANTS("releaseGrantsToTheWaiterAndNotifiesIt"),
 
 		/** The queue is a stack. */
 		LAST_COMES_FIRST("grantsComeInTheOrderOfTheFirstAttempts"),
@@ -474,10 +474,10 @@ final class BuggyStore implements LockStore {
 		EXCHANGE_BY_OWNER_ONLY("exchangeOfAnotherGrantToTheOwnerReleasesNothing"),
 
 		/** A subscription never says that it is active. */
-		NEVER_RESUMES("subscriptionTellsWhenItIsActive"),
+		NEVER_RESUMES("subscriptionReportsWhenItIsActive"),
 
 		/** Closed listeners are still told. */
-		CLOSED_LISTENERS_ARE_TOLD("closedSubscriptionIsToldNothing"),
+		CLOSED_LISTENERS_ARE_TOLD("closedSubscriptionIsNotNotified"),
 
 		/** An instance lists only locks that it has asked for itself. */
 		LISTS_ITS_OWN_LOCKS("locksAreListedWithTheirHoldersToEveryInstance"),
@@ -492,7 +492,7 @@ final class BuggyStore implements LockStore {
 		REVOKES_NOTHING("revokedGrantIsOver"),
 
 		/** The owner of a revoked grant is not told. */
-		REVOKES_SILENTLY("ownerIsToldOfARevocation"),
+		REVOKES_SILENTLY("ownerIsNotifiedOfARevocation"),
 
 		/** The token of a later section does not identify the grant. */
 		REVOKES_BY_FIRST_TOKEN("revokedGrantIsOver"),
@@ -507,10 +507,10 @@ final class BuggyStore implements LockStore {
 		BATCH_WITH_ONE_LEASE_FOR_ALL("everyLockOfALargeBatchIsRenewed"),
 
 		/** A batch prolongs the locks of its owners by whichever grants. */
-		BATCH_BY_OWNER_ONLY("eachRenewalOfABatchHasItsOwnAnswer"),
+		BATCH_BY_OWNER_ONLY("eachRenewalOfABatchHasItsOwnResult"),
 
 		/** The answers of a batch are not in the order of its commands. */
-		BATCH_ANSWERS_OUT_OF_ORDER("eachRenewalOfABatchHasItsOwnAnswer"),
+		BATCH_ANSWERS_OUT_OF_ORDER("eachRenewalOfABatchHasItsOwnResult"),
 
 		/** A lock is free before its minimum hold time is over. */
 		SHORTENING_FREES("shortenedLeaseEndsAfterItsRestAndNoEarlier"),

@@ -120,7 +120,7 @@ class SharedGrantsContractFindsBugsTests {
 		EXCHANGES_ANY_GRANT("anotherGrantToAHolderIsNotTouched"),
 
 		/** A denial tells of one holder only. */
-		DENIAL_COUNTS_ONE("denialAndLookupTellHowManyHold"),
+		DENIAL_COUNTS_ONE("denialAndLookupReportTheNumberOfHolders"),
 
 		/** Whoever can share the lock does not wait for those in front. */
 		READERS_OVERTAKE("readersDoNotOvertakeAWriterThatWaits"),

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ZooKeeperNodes {
 
-	private static final Set<Code> REFUSALS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
+	private static final Set<Code> REJECTIONS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
 
 	private final CuratorFramework curator;
 
@@ -57,12 +57,12 @@ final class ZooKeeperNodes {
 
 	/** Writes atomically. */
 	CompletionStage<Transaction> write(List<Op> operations) {
-		return this.<Transaction>send((client, answer) -> client.multi(operations, (code, path, context, results) -> {
-			if (REFUSALS.stream().anyMatch((refusal) -> refusal.intValue() == code)) {
-				answer.complete(new Transaction(Code.get(code), List.of()));
+		return this.<Transaction>send((client, response) -> client.multi(operations, (code, path, context, results) -> {
+			if (REJECTIONS.stream().anyMatch((rejection) -> rejection.intValue() == code)) {
+				response.complete(new Transaction(Code.get(code), List.of()));
 			}
 			else {
-				answer.read(code,
+				response.read(code,
 						() -> new Transaction(Code.OK,
 								results.stream()
 									.filter(SetDataResult.class::isInstance)
@@ -73,8 +73,8 @@ final class ZooKeeperNodes {
 	}
 
 	CompletionStage<@Nullable Node> read(String path) {
-		return send((client, answer) -> client.getData(path, false,
-				(code, asked, context, data, state) -> answer.read(code, () -> new Node(text(data), state)), null));
+		return send((client, response) -> client.getData(path, false,
+				(code, asked, context, data, state) -> response.read(code, () -> new Node(text(data), state)), null));
 	}
 
 	private static String text(byte @Nullable [] data) {
@@ -82,8 +82,8 @@ final class ZooKeeperNodes {
 	}
 
 	CompletionStage<@Nullable List<ACL>> acl(String path) {
-		return send((client, answer) -> client.getACL(path, new Stat(),
-				(code, asked, context, acl, state) -> answer.read(code, () -> acl), null));
+		return send((client, response) -> client.getACL(path, new Stat(),
+				(code, asked, context, acl, state) -> response.read(code, () -> acl), null));
 	}
 
 	/**
@@ -92,15 +92,16 @@ final class ZooKeeperNodes {
 	 * @param nameBytes the assumed length of a name in the response
 	 */
 	CompletionStage<@Nullable List<String>> children(String path, int count, int nameBytes) {
-		return send((client, answer) -> {
-			int longestAnswer = client.getClientConfig()
+		return send((client, response) -> {
+			int maxResponseSize = client.getClientConfig()
 				.getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
 			// The client closes its connection when it receives a longer response.
-			if (count > longestAnswer / nameBytes) {
-				answer.completeExceptionally(ZooKeeperFailure.tooManyToList(count));
+			if (count > maxResponseSize / nameBytes) {
+				response.completeExceptionally(ZooKeeperFailure.tooManyToList(count));
 			}
 			else {
-				client.getChildren(path, false, (code, asked, context, names) -> answer.read(code, () -> names), null);
+				client.getChildren(path, false, (code, asked, context, names) -> response.read(code, () -> names),
+						null);
 			}
 		});
 	}
@@ -110,16 +111,16 @@ final class ZooKeeperNodes {
 	 * yet, especially after the client has switched servers.
 	 */
 	CompletionStage<?> sync(String path) {
-		return send(
-				(client, answer) -> client.sync(path, (code, asked, context) -> answer.read(code, () -> true), null));
+		return send((client, response) -> client.sync(path, (code, asked, context) -> response.read(code, () -> true),
+				null));
 	}
 
 	/** Returns whether the server reports no ensemble members. */
 	CompletionStage<Boolean> namesNoMembers() {
 		// Clients may not be allowed to read the members.
 		return this
-			.<Boolean>send((client, answer) -> client.getConfig(false,
-					(code, path, context, members, state) -> answer
+			.<Boolean>send((client, response) -> client.getConfig(false,
+					(code, path, context, members, state) -> response
 						.complete(code == Code.OK.intValue() && text(members).isEmpty()),
 					null))
 			.thenApply(Boolean.TRUE::equals);
@@ -132,22 +133,22 @@ final class ZooKeeperNodes {
 				changed.run();
 			}
 		};
-		send((client, answer) -> client.addWatch(path, watcher, AddWatchMode.PERSISTENT,
+		send((client, response) -> client.addWatch(path, watcher, AddWatchMode.PERSISTENT,
 				(code, asked, context) -> changed.run(), null));
 		// Removing only one watcher would leave the watch on the server.
-		return () -> send((client, answer) -> client.removeAllWatches(path, WatcherType.Any,
-				/* local= */ true, (code, asked, context) -> answer.complete(code), null));
+		return () -> send((client, response) -> client.removeAllWatches(path, WatcherType.Any,
+				/* local= */ true, (code, asked, context) -> response.complete(code), null));
 	}
 
-	private <T> CompletionStage<@Nullable T> send(BiConsumer<ZooKeeper, Answer<T>> command) {
-		Answer<T> answer = new Answer<>();
+	private <T> CompletionStage<@Nullable T> send(BiConsumer<ZooKeeper, Response<T>> command) {
+		Response<T> response = new Response<>();
 		try {
-			command.accept(this.curator.getZookeeperClient().getZooKeeper(), answer);
+			command.accept(this.curator.getZookeeperClient().getZooKeeper(), response);
 		}
 		catch (Exception ex) {
-			answer.completeExceptionally(ZooKeeperFailure.notConnected(ex));
+			response.completeExceptionally(ZooKeeperFailure.notConnected(ex));
 		}
-		return answer;
+		return response;
 	}
 
 	/**
@@ -168,7 +169,7 @@ final class ZooKeeperNodes {
 	record Transaction(Code code, List<Stat> written) {
 	}
 
-	private static final class Answer<T> extends CompletableFuture<@Nullable T> {
+	private static final class Response<T> extends CompletableFuture<@Nullable T> {
 
 		void read(int code, Supplier<T> value) {
 			if (code == Code.OK.intValue()) {

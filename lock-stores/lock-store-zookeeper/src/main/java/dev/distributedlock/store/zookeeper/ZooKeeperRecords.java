@@ -90,7 +90,7 @@ final class ZooKeeperRecords implements RecordStore, WaitingRoom {
 				this.home.forget();
 			}
 			// The rejection came from the leader, so this server is up to date.
-			return get(swap.key().value()).thenApply(Outcome::refused);
+			return get(swap.key().value()).thenApply(Outcome::rejected);
 		});
 	}
 

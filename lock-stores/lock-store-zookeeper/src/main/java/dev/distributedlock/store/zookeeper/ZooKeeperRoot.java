@@ -104,22 +104,22 @@ final class ZooKeeperRoot {
 	}
 
 	private CompletionStage<?> create() {
-		CompletableFuture<Object> answer = new CompletableFuture<>();
+		CompletableFuture<Object> response = new CompletableFuture<>();
 		try {
 			this.client.create().creatingParentsIfNeeded().inBackground((same, event) -> {
 				int code = event.getResultCode();
 				if (code == Code.OK.intValue() || code == Code.NODEEXISTS.intValue()) {
-					answer.complete(this.parent);
+					response.complete(this.parent);
 				}
 				else {
-					answer.completeExceptionally(ZooKeeperFailure.of(code));
+					response.completeExceptionally(ZooKeeperFailure.of(code));
 				}
 			}).forPath(this.parent, new byte[0]);
 		}
 		catch (Exception ex) {
-			answer.completeExceptionally(ZooKeeperFailure.notConnected(ex));
+			response.completeExceptionally(ZooKeeperFailure.notConnected(ex));
 		}
-		return answer;
+		return response;
 	}
 
 	/**

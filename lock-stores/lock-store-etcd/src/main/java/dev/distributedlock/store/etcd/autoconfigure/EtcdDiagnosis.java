@@ -53,8 +53,8 @@ final class EtcdDiagnosis {
 				failure);
 	}
 
-	private static String check(Status.Code answer) {
-		return switch (answer) {
+	private static String check(Status.Code response) {
+		return switch (response) {
 			case RESOURCE_EXHAUSTED -> "Free space in etcd: 'etcdctl compact', 'etcdctl defrag', then 'etcdctl alarm "
 					+ "disarm'. Start the servers with '--auto-compaction-retention=5m', so it does not fill again. If the "
 					+ "data is needed, raise '--quota-backend-bytes'.";

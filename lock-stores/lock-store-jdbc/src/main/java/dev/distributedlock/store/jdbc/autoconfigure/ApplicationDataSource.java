@@ -153,7 +153,7 @@ public final class ApplicationDataSource {
 			task.run();
 		}
 		try {
-			return task.get(LockDataSource.FIRST_ANSWER.toSeconds(), TimeUnit.SECONDS);
+			return task.get(LockDataSource.FIRST_RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (TimeoutException ex) {
 			throw new ExecutionException(ex);

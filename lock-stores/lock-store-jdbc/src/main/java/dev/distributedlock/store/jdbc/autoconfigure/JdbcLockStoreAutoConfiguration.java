@@ -98,11 +98,11 @@ public final class JdbcLockStoreAutoConfiguration {
 		String dialect = (jdbcProperties.dialect() != null || failFast) ? jdbcProperties.dialect()
 				: dialectOf(dataSource);
 		// Receiving notifications requires a dedicated connection.
-		boolean notifications = jdbcProperties.notifications() && dataSource.most() > 2;
+		boolean notifications = jdbcProperties.notifications() && dataSource.max() > 2;
 		JdbcLockStoreOptions.Builder options = JdbcLockStoreOptions.builder()
 			.table(jdbcProperties.qualified(jdbcProperties.table()))
 			.dialect(dialect)
-			.workers(Math.min(jdbcProperties.workers(), dataSource.most() - (notifications ? 1 : 0)))
+			.workers(Math.min(jdbcProperties.workers(), dataSource.max() - (notifications ? 1 : 0)))
 			.pollInterval(jdbcProperties.pollInterval())
 			.purgeAfter(jdbcProperties.purgeAfter())
 			.notifications(notifications);
@@ -134,7 +134,7 @@ public final class JdbcLockStoreAutoConfiguration {
 				store.createTable();
 			}
 		}, target, failFast, diagnosis);
-		StoreProbe.check(store, target, failFast, LockDataSource.FIRST_ANSWER.plus(options.commandTimeout()),
+		StoreProbe.check(store, target, failFast, LockDataSource.FIRST_RESPONSE_TIMEOUT.plus(options.commandTimeout()),
 				diagnosis);
 		LocationCheck location = new LocationCheck(dataSource, options.table(), failFast, environment);
 		// Even without fail-fast, the first call should find an open connection.

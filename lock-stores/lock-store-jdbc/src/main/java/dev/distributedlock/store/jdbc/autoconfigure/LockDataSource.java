@@ -74,7 +74,7 @@ final class LockDataSource {
 	private static final Logger logger = LoggerFactory.getLogger(LockDataSource.class);
 
 	/** The timeout for the first response from a database, which may have to wake up. */
-	static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
+	static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
 	/** The smallest default size among the common connection pools. */
 	private static final int UNKNOWN_SIZE = 8;
@@ -93,14 +93,14 @@ final class LockDataSource {
 
 	private final @Nullable String url;
 
-	private final int most;
+	private final int max;
 
 	private final @Nullable DataSource application;
 
-	private LockDataSource(DataSource source, @Nullable String url, int most, @Nullable DataSource application) {
+	private LockDataSource(DataSource source, @Nullable String url, int max, @Nullable DataSource application) {
 		this.source = source;
 		this.url = url;
-		this.most = most;
+		this.max = max;
 		this.application = application;
 	}
 
@@ -112,13 +112,13 @@ final class LockDataSource {
 		}
 		DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(target);
 		Integer size = (pool != null) ? pool.getMax() : null;
-		int most = Math.max(1, ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3);
+		int max = Math.max(1, ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3);
 		if (opener == null) {
 			logger.info("The data source does not expose its connection settings: the lock store uses up to {} of its "
-					+ "connections. Size its pool accordingly", most);
+					+ "connections. Size its pool accordingly", max);
 		}
 		return new LockDataSource((connections == Connections.APPLICATION) ? application : target,
-				(opener != null) ? opener.url() : null, most, application);
+				(opener != null) ? opener.url() : null, max, application);
 	}
 
 	/** Returns the connections to a database that is configured for locks. */
@@ -171,8 +171,8 @@ final class LockDataSource {
 	}
 
 	/** Returns the maximum number of connections that the store may use. */
-	int most() {
-		return this.most;
+	int max() {
+		return this.max;
 	}
 
 	/** Describes the location of the database, without secrets. */
@@ -197,7 +197,7 @@ final class LockDataSource {
 	private static final class Own extends AbstractDataSource {
 
 		/** Otherwise, a host that is down could block the store for minutes. */
-		private static final Duration ANSWER = Duration.ofSeconds(5);
+		private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
 		private final Opener opener;
 
@@ -209,7 +209,7 @@ final class LockDataSource {
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			Connection connection = this.opener.open(limits(this.awake ? ANSWER : FIRST_ANSWER));
+			Connection connection = this.opener.open(limits(this.awake ? RESPONSE_TIMEOUT : FIRST_RESPONSE_TIMEOUT));
 			this.awake = true;
 			return connection;
 		}
@@ -220,13 +220,13 @@ final class LockDataSource {
 		}
 
 		/** The JDBC login timeout would apply to all drivers in the JVM. */
-		private Properties limits(Duration answer) {
+		private Properties limits(Duration response) {
 			String url = Objects.requireNonNullElse(this.opener.url(), "");
-			String seconds = Long.toString(answer.toSeconds());
-			String millis = Long.toString(answer.toMillis());
+			String seconds = Long.toString(response.toSeconds());
+			String millis = Long.toString(response.toMillis());
 			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
 				case POSTGRESQL ->
-					Map.of("connectTimeout", Long.toString(ANSWER.toSeconds()), "socketTimeout", seconds);
+					Map.of("connectTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()), "socketTimeout", seconds);
 				case MYSQL, MARIADB -> Map.of("connectTimeout", millis, "socketTimeout", millis);
 				case SQLSERVER -> Map.of("loginTimeout", seconds);
 				case ORACLE -> Map.of("oracle.net.CONNECT_TIMEOUT", millis, "oracle.jdbc.ReadTimeout", millis);

@@ -106,8 +106,8 @@ class LockDataSourceTests {
 		try (HikariDataSource application = new HikariDataSource()) {
 			application.setJdbcUrl("jdbc:h2:mem:");
 			application.setMaximumPoolSize(12);
-			assertThat(locks(application, Connections.APPLICATION).most()).isEqualTo(4);
-			assertThat(locks(application, Connections.OWN).most()).isGreaterThan(12);
+			assertThat(locks(application, Connections.APPLICATION).max()).isEqualTo(4);
+			assertThat(locks(application, Connections.OWN).max()).isGreaterThan(12);
 		}
 	}
 

@@ -97,7 +97,7 @@ public final class KafkaLockStoreAutoConfiguration {
 	private static KafkaLockStoreOptions options(DistributedLockProperties properties,
 			KafkaLockStoreProperties kafkaProperties) {
 		Duration configured = properties.commandTimeout();
-		Duration timeout = (configured != null) ? configured : LogLockStore.ANSWER_TIMEOUT;
+		Duration timeout = (configured != null) ? configured : LogLockStore.RESPONSE_TIMEOUT;
 		return ConfiguredValues.use("distributed-lock.kafka",
 				"topic=" + kafkaProperties.topic() + ", partitions=" + kafkaProperties.partitions(),
 				() -> new KafkaLockStoreOptions(kafkaProperties.topic(), kafkaProperties.partitions(),

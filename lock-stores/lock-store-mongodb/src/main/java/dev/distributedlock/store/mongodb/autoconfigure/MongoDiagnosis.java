@@ -48,8 +48,8 @@ final class MongoDiagnosis {
 		if (StoreProbe.find(failure, MongoSecurityException.class) != null) {
 			return "Check the user and password in 'spring.mongodb.*', and 'spring.mongodb.authentication-database'.";
 		}
-		MongoCommandException refusal = StoreProbe.find(failure, MongoCommandException.class);
-		if (refusal != null && refusal.getErrorCode() == UNAUTHORIZED) {
+		MongoCommandException rejection = StoreProbe.find(failure, MongoCommandException.class);
+		if (rejection != null && rejection.getErrorCode() == UNAUTHORIZED) {
 			return "Grant the user the role readWrite on the database with the locks.";
 		}
 		return "Check that MongoDB is running and has a primary (rs.status()), that 'spring.mongodb.uri', or 'host' and "

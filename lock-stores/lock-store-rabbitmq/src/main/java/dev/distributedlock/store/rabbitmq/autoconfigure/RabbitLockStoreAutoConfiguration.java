@@ -134,7 +134,7 @@ public final class RabbitLockStoreAutoConfiguration {
 		Duration configured = properties.commandTimeout();
 		return ConfiguredValues.use("distributed-lock.rabbitmq.stream", rabbitProperties.stream(),
 				() -> new RabbitLockStoreOptions(rabbitProperties.stream(), rabbitProperties.createStreams(),
-						(configured != null) ? configured : LogLockStore.ANSWER_TIMEOUT));
+						(configured != null) ? configured : LogLockStore.RESPONSE_TIMEOUT));
 	}
 
 }

@@ -89,7 +89,7 @@ public final class RaftLockStoreAutoConfiguration {
 					.volatileStorage(raftProperties.volatileStorage())
 					.bindAddress(raftProperties.bindAddress())
 					.electionTimeout(raftProperties.electionTimeout())
-					.responseTimeout((timeout != null) ? timeout : LogLockStore.ANSWER_TIMEOUT)
+					.responseTimeout((timeout != null) ? timeout : LogLockStore.RESPONSE_TIMEOUT)
 					.tls(tls(raftProperties.sslBundle(), bundles))
 					.build());
 	}

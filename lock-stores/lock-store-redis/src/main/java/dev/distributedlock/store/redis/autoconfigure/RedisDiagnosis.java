@@ -208,8 +208,8 @@ final class RedisDiagnosis {
 							+ "'spring.data.redis.ssl.enabled' matches the server: one that requires TLS or a client "
 							+ "certificate may simply not respond.");
 		}
-		if (failure instanceof LockStoreException refused) {
-			return refusal(String.valueOf(refused.getMessage()));
+		if (failure instanceof LockStoreException rejected) {
+			return rejection(String.valueOf(rejected.getMessage()));
 		}
 		if (StoreProbe.mentions(failure, "Can't connect to servers")) {
 			return new Finding("none of the servers could be used.",
@@ -220,7 +220,7 @@ final class RedisDiagnosis {
 	}
 
 	/** The store's own message is complete, and may contain the next step. */
-	private static Finding refusal(String message) {
+	private static Finding rejection(String message) {
 		int step = message.indexOf(NEXT_STEP);
 		if (step >= 0) {
 			return new Finding(message.substring(0, step) + ".",

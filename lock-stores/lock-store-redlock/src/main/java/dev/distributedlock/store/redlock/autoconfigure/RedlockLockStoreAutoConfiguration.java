@@ -88,20 +88,20 @@ public final class RedlockLockStoreAutoConfiguration {
 	 * this machine looks like unresponsive servers.
 	 */
 	private static void check(RedlockLockStore store, RedlockProperties redlock) {
-		Duration patience = redlock.storeTimeout().multipliedBy(10);
+		Duration timeout = redlock.storeTimeout().multipliedBy(10);
 		Ticker clock = Ticker.system();
 		long start = clock.nanos();
-		long end = start + patience.toNanos();
+		long end = start + timeout.toNanos();
 		long begun;
 		Throwable problem;
 		do {
 			begun = clock.nanos();
-			problem = StoreProbe.problem(store, patience);
+			problem = StoreProbe.problem(store, timeout);
 			if (problem == null) {
 				return;
 			}
 			if (redlock.failFast() && isSilence(problem) && begun - start < MAX_SILENCE_NANOS) {
-				end = begun + patience.toNanos();
+				end = begun + timeout.toNanos();
 			}
 			LockSupport.parkNanos(RETRY_NANOS);
 		}

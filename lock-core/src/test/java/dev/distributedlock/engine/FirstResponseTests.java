@@ -50,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a wait time limits the wait for a holder, and not the time that the store
  * has for its first response.
  */
-class FirstAnswerTests {
+class FirstResponseTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -101,18 +101,18 @@ class FirstAnswerTests {
 
 				@Override
 				public long nanos() {
-					return FirstAnswerTests.this.time.nanos();
+					return FirstResponseTests.this.time.nanos();
 				}
 
 				@Override
 				public Runnable after(long delayNanos, Runnable task) {
-					return FirstAnswerTests.this.time.after(delayNanos, task);
+					return FirstResponseTests.this.time.after(delayNanos, task);
 				}
 
 				@Override
 				public boolean await(CompletableFuture<?> result, long nanos) throws InterruptedException {
 					if (nanos <= ORDER.options().waitTime().toNanos()) {
-						FirstAnswerTests.this.time.advance(Duration.ofNanos(nanos));
+						FirstResponseTests.this.time.advance(Duration.ofNanos(nanos));
 						return result.isDone();
 					}
 					leaving.countDown();

@@ -25,7 +25,7 @@ import org.springframework.web.ErrorResponseException;
  * Thrown when the shop rejects a request: sold out, unknown product, stale token.
  * Converted to a problem detail.
  */
-public final class RefusedException extends ErrorResponseException {
+public final class RejectedException extends ErrorResponseException {
 
 	private static final long serialVersionUID = 1L;
 
@@ -35,7 +35,7 @@ public final class RefusedException extends ErrorResponseException {
 	 * @param title the kind of rejection
 	 * @param detail what was rejected, including the relevant values
 	 */
-	public RefusedException(HttpStatus status, String title, String detail) {
+	public RejectedException(HttpStatus status, String title, String detail) {
 		this(status, title, detail, null);
 	}
 
@@ -46,7 +46,7 @@ public final class RefusedException extends ErrorResponseException {
 	 * @param detail what was rejected, including the relevant values
 	 * @param cause the failure
 	 */
-	public RefusedException(HttpStatus status, String title, String detail, @Nullable Throwable cause) {
+	public RejectedException(HttpStatus status, String title, String detail, @Nullable Throwable cause) {
 		super(status, ProblemDetail.forStatus(status), cause);
 		setTitle(title);
 		setDetail(detail);

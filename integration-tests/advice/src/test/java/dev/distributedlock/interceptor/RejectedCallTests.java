@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for calls that other advice rejects or retries: a rejected call acquires no lock,
  * and no lock is held between retries.
  */
-class RefusedCallTests {
+class RejectedCallTests {
 
 	private final ApplicationContextRunner runner = LockedBeans.context().withBean(Orders.class);
 
