@@ -27,7 +27,9 @@ import java.util.function.Consumer;
  * the same key is valid on any instance, provided that the store keeps its data and that
  * clock rates differ by no more than 1&nbsp;%. Validity is measured on this process's
  * monotonic clock from a moment before the store granted or renewed the lease, so the
- * lease expires locally before it expires in the store.
+ * lease expires locally before it expires in the store. The leases of a
+ * {@linkplain LockRequest#shared() shared} lock or a {@linkplain LockRequest#permits(int)
+ * semaphore} are valid together, up to the number of holders that the requests allow.
  * <p>
  * <strong>Not guaranteed.</strong> A thread can be paused (garbage collection, a stopped
  * process, a slow disk) after it called {@code isValid()} and before its next write takes
@@ -38,6 +40,11 @@ import java.util.function.Consumer;
  * that acquired it: that thread holds the lock re-entrantly, and the lease is renewed
  * only while the thread is alive. Call {@link #detach()} before passing such a lease to
  * another thread that works under it and closes it.
+ * <p>
+ * This interface can be mocked in tests, but is not intended to be decorated. A
+ * {@link LockRegistry} that delegates to another one must return its leases unchanged,
+ * because re-entrant acquisition, asynchronous methods and minimum hold times depend on
+ * the original object. To observe leases, use a {@link LockListener}.
  */
 public interface LockLease extends AutoCloseable {
 
@@ -55,8 +62,9 @@ public interface LockLease extends AutoCloseable {
 
 	/**
 	 * Returns the fencing token. It is larger than that of every earlier grant of this
-	 * key, even after the store was restarted or lost its data. All nested acquisitions
-	 * of one grant have the same token.
+	 * key. Some stores rely on their clock to keep this guarantee after they have lost
+	 * data; see the guide of the store. All nested acquisitions of one grant have the
+	 * same token.
 	 * @return the token
 	 */
 	long token();
