@@ -28,6 +28,7 @@ import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggingSystem;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests that the simulator finds bugs. Each of them is planted into the sources of the
@@ -124,6 +125,13 @@ class PlantedBugsTests {
 	@MethodSource("slow")
 	void bugIsFound(Bug bug) throws Exception {
 		assertFound(bug);
+	}
+
+	/** Fails when the engine changes, and not only in the next run of the proofs. */
+	@ParameterizedTest
+	@MethodSource("slow")
+	void bugStillAppliesToTheSource(Bug bug) {
+		assertThatNoException().isThrownBy(() -> ChangedEngine.of(bug.type, bug.original, bug.replacement));
 	}
 
 	private static void assertFound(Bug bug) throws Exception {

@@ -87,7 +87,7 @@ record PlantedBug(String name, String type, String code, String bug) {
 		String source = Files.readString(SOURCES.resolve(path(this.type) + ".java"));
 		int place = source.indexOf(this.code);
 		if (place < 0 || source.indexOf(this.code, place + 1) >= 0) {
-			throw new IllegalStateException("'" + this.code + "' does not stand once in " + this.type);
+			throw new IllegalStateException("'" + this.code + "' does not occur exactly once in " + this.type);
 		}
 		return source.replace(this.code, this.bug);
 	}

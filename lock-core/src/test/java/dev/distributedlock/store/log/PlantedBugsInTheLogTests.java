@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that each of these bugs is found by a part of the histories that the build runs.
  */
-@Tag("proof")
+@Tag("merge")
 class PlantedBugsInTheLogTests {
 
 	private static final int HISTORIES = 500;
@@ -83,16 +83,15 @@ class PlantedBugsInTheLogTests {
 				new PlantedBug("a renewal does not look at the token", "record.RecordHolder",
 						"(token == this.first || token == LockStore.ANY_GRANT)", "token >= 0"),
 				new PlantedBug("readers do not ask who holds the lock alone", "record.LockRecord",
-						"Math.min(maxHolders, limit())", "maxHolders"),
-				new PlantedBug("there is a permit too many", "record.LockRecord",
-						"this.holders.size() < Math.min(maxHolders, limit())",
-						"this.holders.size() < Math.min(maxHolders + maxHolders / 2, limit())"),
+						"Math.min(waiter.maxHolders(), this.holders.limit())", "waiter.maxHolders()"),
+				new PlantedBug("there is a permit too many", "record.LockRecord", "Math.min(waiter.maxHolders(),",
+						"waiter.maxHolders() / 2 + Math.min(waiter.maxHolders(),"),
 				new PlantedBug("a lease ends a moment late", "record.RecordHolder", "this.until <= now",
 						"this.until < now"),
 				new PlantedBug("all holders of a grant share one token", "record.LockRecord",
 						"first + next.tokens() - 1", "first"),
 				new PlantedBug("an exchange releases nothing", "record.LockRecord",
-						"!end((holder) -> holder.isGrant(previous, token)).isEmpty()", "false"),
+						"!this.holders.endGrant(previous, token).isEmpty()", "false"),
 				new PlantedBug("a denial tells of a token before the last", "log.LockStateMachine",
 						"denied.holder(), this.lastToken)", "denied.holder(), this.lastToken - 1)"),
 				new PlantedBug("a snapshot forgets how far the clock is off", "log.LogTime", ".put(this.shift)",
@@ -107,7 +106,7 @@ class PlantedBugsInTheLogTests {
 				new PlantedBug("a revoked holder hears that its lease has ended", "log.LockStateMachine",
 						"/* revoked= */ true", "false"),
 				new PlantedBug("only the first token of a grant revokes it", "record.RecordHolder",
-						"this.first <= token && token <= this.last", "this.first == token"));
+						"((this.count == 1) ? this.last : this.first)", "this.first"));
 	}
 
 	@ParameterizedTest
