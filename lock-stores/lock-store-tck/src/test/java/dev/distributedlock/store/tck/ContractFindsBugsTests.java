@@ -107,8 +107,10 @@ class ContractFindsBugsTests {
 		}
 	}
 
-	/** The contract on a store with a bug. */
-	static final class Subject extends LockStoreContract
+	/**
+	 * The contract on a store with a bug. Private, so that JUnit does not run it itself.
+	 */
+	private static final class Subject extends LockStoreContract
 			implements WaitQueueContract, HolderLookupContract, AdministrationContract, StoreProbeContract {
 
 		private final BuggyStore.Store memory = new BuggyStore.Store();
