@@ -31,7 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.idempotency.Till.Course;
 import dev.distributedlock.idempotency.Till.Payment;
@@ -88,6 +87,8 @@ class IdempotencyIntegrationTests {
 
 	private static final int CALLERS = 20;
 
+	private static final String VALIDATION_BYPASS = "com.zaxxer.hikari.aliveBypassWindowMs";
+
 	@Parameter
 	private Database database;
 
@@ -112,6 +113,9 @@ class IdempotencyIntegrationTests {
 			this.proxy = new TcpProxy(port);
 			url = url.replace(":" + port, ":" + this.proxy.port());
 		}
+		// By default, the pool does not validate a connection that was used in the last
+		// 500 ms, and would lend one that a test has just cut.
+		System.setProperty(VALIDATION_BYPASS, "-1");
 		this.till = SpringApplication.run(Till.class, this.database.arguments(url));
 		this.payments = this.till.getBean(Payments.class);
 		this.course = this.till.getBean(Course.class);
@@ -119,6 +123,7 @@ class IdempotencyIntegrationTests {
 
 	@AfterParameterizedClassInvocation
 	void stop() {
+		System.clearProperty(VALIDATION_BYPASS);
 		if (this.till != null) {
 			this.till.close();
 		}
@@ -307,7 +312,7 @@ class IdempotencyIntegrationTests {
 		try (Pause pause = pause()) {
 			CompletableFuture<Receipt> first = call(() -> this.payments.payOnline(payment.order(), payment));
 			pause.await();
-			cut(connections);
+			connections.cut();
 			this.course.meanwhile = () -> null;
 			// A call of the same instance tries the database when its wait time ends.
 			Awaitility.await("the end of the session")
@@ -351,7 +356,7 @@ class IdempotencyIntegrationTests {
 		TcpProxy connections = proxy();
 		Payment payment = payment();
 		connections.refusing(true);
-		cut(connections);
+		connections.cut();
 		try {
 			assertThatException().isThrownBy(() -> this.payments.pay(payment));
 		}
@@ -497,12 +502,6 @@ class IdempotencyIntegrationTests {
 	private TcpProxy proxy() {
 		assumeTrue(this.proxy != null, "A database in memory has no connections");
 		return Objects.requireNonNull(this.proxy);
-	}
-
-	/** The pool would lend the others for half a second. */
-	private void cut(TcpProxy connections) {
-		connections.cut();
-		this.till.getBean(HikariDataSource.class).getHikariPoolMXBean().softEvictConnections();
 	}
 
 	private static Payment payment() {
