@@ -50,7 +50,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("proof")
 abstract class BoundsContract {
 
-	private static final int WARM_UP = 5_000;
+	/** Fills the Redis store's list of its last 10 000 releases. */
+	private static final int WARM_UP = 15_000;
 
 	private static final int WAITERS = 10_000;
 
@@ -124,7 +125,8 @@ abstract class BoundsContract {
 		assertThat(after.bytes() - before.bytes()).as("bytes kept of %s keys", keys)
 			.isLessThan(MAX_BYTES_KEPT_OF_A_KEY * keys);
 		assertThat(after.ours()).as("instances kept of %s keys", keys)
-			.allSatisfy((type, instances) -> assertThat(instances).as(type).isLessThan(MAX_INSTANCES_KEPT));
+			.allSatisfy((type, instances) -> assertThat(instances - before.ours().getOrDefault(type, 0L)).as(type)
+				.isLessThan(MAX_INSTANCES_KEPT));
 		assertThat(this.meters.getMeters()).as("meters").hasSize(series);
 	}
 

@@ -16,10 +16,12 @@
 package dev.distributedlock.engine;
 
 import java.lang.management.ManagementFactory;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.management.JMException;
 import javax.management.ObjectName;
@@ -39,6 +41,12 @@ record LiveHeap(long bytes, Map<String, Long> ours) {
 	private static final String LIBRARY = "dev.distributedlock.";
 
 	static LiveHeap now() {
+		// The serial collector compacts fully only every fourth time. In between, the
+		// histogram counts dead space as int arrays.
+		return Stream.generate(LiveHeap::measure).limit(4).min(Comparator.comparingLong(LiveHeap::bytes)).orElseThrow();
+	}
+
+	private static LiveHeap measure() {
 		long bytes = 0;
 		Map<String, Long> ours = new TreeMap<>();
 		for (String line : histogram().split("\n")) {
