@@ -82,6 +82,11 @@ abstract class BoundsContract {
 	/** Asserts that the store keeps no more than it may when nothing is locked. */
 	abstract void assertStoreIsEmpty();
 
+	/** Returns how many instances of a class the store retains by design. */
+	long retainedByStore(String type) {
+		return 0;
+	}
+
 	DefaultLockRegistry registry(LockListener... listeners) {
 		LockMetrics metrics = new LockMetrics(() -> "bounds", List::of);
 		metrics.bindTo(this.meters);
@@ -125,8 +130,8 @@ abstract class BoundsContract {
 		assertThat(after.bytes() - before.bytes()).as("bytes kept of %s keys", keys)
 			.isLessThan(MAX_BYTES_KEPT_OF_A_KEY * keys);
 		assertThat(after.ours()).as("instances kept of %s keys", keys)
-			.allSatisfy((type, instances) -> assertThat(instances - before.ours().getOrDefault(type, 0L)).as(type)
-				.isLessThan(MAX_INSTANCES_KEPT));
+			.allSatisfy((type, instances) -> assertThat(instances).as(type)
+				.isLessThan(MAX_INSTANCES_KEPT + retainedByStore(type)));
 		assertThat(this.meters.getMeters()).as("meters").hasSize(series);
 	}
 

@@ -61,6 +61,12 @@ class BoundsIntegrationTests extends BoundsContract {
 		return store;
 	}
 
+	/** The last 10 000 releases are kept, to be resent after a failover. */
+	@Override
+	long retainedByStore(String type) {
+		return type.matches(".*\\.(RecentReleases\\$Release|LockKey|RedisLockStore\\$\\$Lambda.*)") ? 10_000 : 0;
+	}
+
 	@Override
 	void assertStoreIsEmpty() {
 		Awaitility.await("only counters are left").untilAsserted(() -> {
