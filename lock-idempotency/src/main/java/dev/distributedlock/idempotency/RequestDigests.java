@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
@@ -29,10 +28,12 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * What identifies a request apart from its key: a line with a digest for each parameter,
@@ -42,9 +43,6 @@ final class RequestDigests {
 
 	private static final boolean SECURITY = ClassUtils.isPresent(
 			"org.springframework.security.core.context.SecurityContextHolder", RequestDigests.class.getClassLoader());
-
-	/** Only the client that chose such a key knows it, regardless of its user name. */
-	private static final Pattern SECRET = Pattern.compile("(?i)[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
 
 	private static final int DIGEST_LENGTH = 16;
 
@@ -71,7 +69,7 @@ final class RequestDigests {
 					+ ": pass values, not requests, streams or services. If a field is not part of the request, make "
 					+ "it transient and remove its getter and setter", ex.getCause());
 		}
-		if (SECURITY && !SECRET.matcher(key).find()) {
+		if (SECURITY) {
 			found.put("", user());
 		}
 		return found.entrySet()
@@ -85,13 +83,15 @@ final class RequestDigests {
 	}
 
 	/**
-	 * Returns whether two requests differ at most by parameters and fields that a
-	 * deployment has added. Within one version they are then equal, because a request
-	 * with more paths has a different class, size or {@code null} at a path that both
-	 * have.
+	 * Returns whether two requests have the same user, and differ at most by parameters
+	 * and fields that a deployment has added. Within one version they are then equal,
+	 * because a request with more paths has a different class, size or {@code null} at a
+	 * path that both have.
 	 */
 	static boolean isSame(String request, String other) {
-		return isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
+		// The line of the user comes first, and has an empty path.
+		return request.startsWith(" ") == other.startsWith(" ")
+				&& isExtended(request.lines().collect(Collectors.toSet()), other.lines().collect(Collectors.toSet()));
 	}
 
 	/**
@@ -106,14 +106,14 @@ final class RequestDigests {
 	/** Called only if the application has Spring Security. */
 	private static String user() {
 		Authentication user = SecurityContextHolder.getContext().getAuthentication();
-		if (user == null) {
+		if (user == null || user instanceof AnonymousAuthenticationToken) {
 			return "";
 		}
 		String name = user.getName();
-		Object principal = user.getPrincipal();
-		if (principal != null && name.equals(ObjectUtils.identityToString(principal))) {
-			throw new IllegalStateException("A repeated call cannot be recognized as coming from the same user: "
-					+ "make " + principal.getClass().getName() + " implement AuthenticatedPrincipal");
+		if (!StringUtils.hasLength(name) || name.equals(ObjectUtils.identityToString(user.getPrincipal()))) {
+			throw new IllegalStateException("A repeated call cannot be recognized as coming from the same user, "
+					+ "because the " + user.getClass().getName() + " has no stable name: give it one, or make its "
+					+ "principal implement AuthenticatedPrincipal");
 		}
 		return name;
 	}

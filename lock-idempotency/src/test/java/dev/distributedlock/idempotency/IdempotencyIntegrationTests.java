@@ -219,7 +219,7 @@ class IdempotencyIntegrationTests {
 
 	@Test
 	void otherArgumentsAndOtherUsersAreRejected() throws Exception {
-		Payment payment = new Payment("order-" + System.nanoTime(), 5);
+		Payment payment = payment();
 		this.payments.pay(payment);
 		assertThatExceptionOfType(IdempotencyMismatchException.class)
 			.isThrownBy(() -> this.payments.pay(new Payment(payment.order(), 6)))

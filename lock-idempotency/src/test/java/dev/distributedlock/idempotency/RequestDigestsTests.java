@@ -42,7 +42,6 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
@@ -55,6 +54,8 @@ import com.google.protobuf.StringValue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -62,7 +63,11 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.authentication.TestingAuthenticationToken;
+import org.springframework.security.core.AuthenticatedPrincipal;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.util.LinkedMultiValueMap;
 
@@ -133,29 +138,52 @@ class RequestDigestsTests {
 		assertDiffer(node, new Node(199, null));
 	}
 
-	/** The name of the user may change, the client that knows the key does not. */
+	@ParameterizedTest
+	@ValueSource(strings = { "payments:7", "payments:8c9f6a52-1f0e-4d0b-9a57-3f1c2b7e6d40",
+			"payments:shop/8C9F6A52-1F0E-4D0B-9A57-3F1C2B7E6D40/1" })
+	void userCountsWithEveryKey(String key) {
+		String ada = request(key, user("ada"));
+		assertThat(RequestDigests.isSame(ada, request(key, user("ada")))).isTrue();
+		assertThat(RequestDigests.isSame(ada, request(key, user("eve")))).isFalse();
+		assertThat(RequestDigests.isSame(ada, request(key, null))).isFalse();
+		assertThat(RequestDigests.isSame(request(key, null), ada)).isFalse();
+	}
+
+	/** It was stored by an application version without Spring Security, for example. */
 	@Test
-	void userCountsUnlessTheKeyIsASecret() {
-		String secret = "payments:" + UUID.randomUUID();
-		String before = RequestDigests.of(method("pay", 1), secret, new Object[] { 5 });
-		String guessed = request(5);
-		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("eve", ""));
-		try {
-			assertThat(RequestDigests.isSame(RequestDigests.of(method("pay", 1), secret, new Object[] { 5 }), before))
-				.isTrue();
-			assertThat(RequestDigests.isSame(request(5), guessed)).isFalse();
-		}
-		finally {
-			SecurityContextHolder.clearContext();
-		}
+	void requestThatWasStoredWithoutAUserMatchesNoUser() {
+		String eve = request("7", user("eve"));
+		String stored = eve.substring(eve.indexOf("payment "));
+		assertThat(RequestDigests.isSame(stored, eve)).isFalse();
+		assertThat(RequestDigests.isSame(eve, stored)).isFalse();
 	}
 
 	@Test
+	void userWhoHasTheNameOfAnonymousCallersIsAnotherUser() {
+		Authentication anonymous = new AnonymousAuthenticationToken("key", "anonymousUser",
+				AuthorityUtils.createAuthorityList("ROLE_ANONYMOUS"));
+		assertThat(RequestDigests.isSame(request("7", anonymous), request("7", anonymous))).isTrue();
+		assertThat(RequestDigests.isSame(request("7", anonymous), request("7", user("anonymousUser")))).isFalse();
+	}
+
+	/** All users without a name would be the same user. */
+	@Test
 	void userWithoutAStableNameIsRejected() {
-		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken(new Object(), ""));
-		try {
-			assertThatIllegalStateException().isThrownBy(() -> request("7"))
+		AuthenticatedPrincipal nameless = () -> null;
+		for (Object principal : List.of(new Object(), "", nameless)) {
+			assertThatIllegalStateException().isThrownBy(() -> request("7", user(principal)))
 				.withMessageContaining("AuthenticatedPrincipal");
+		}
+	}
+
+	private static Authentication user(Object principal) {
+		return new TestingAuthenticationToken(principal, "");
+	}
+
+	private static String request(String key, @Nullable Authentication user) {
+		SecurityContextHolder.getContext().setAuthentication(user);
+		try {
+			return RequestDigests.of(method("pay", 1), key, new Object[] { 5 });
 		}
 		finally {
 			SecurityContextHolder.clearContext();
