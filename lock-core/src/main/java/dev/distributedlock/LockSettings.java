@@ -74,14 +74,6 @@ public final class LockSettings {
 	}
 
 	/**
-	 * Returns the defaults that these settings were created with.
-	 * @return the options; a value is {@code null} if the built-in default applies
-	 */
-	public LockOptions defaults() {
-		return this.given;
-	}
-
-	/**
 	 * Returns the canonical form of a lock name, which is the same for all property
 	 * sources. Environment variables preserve neither case nor separators.
 	 * @param lockName the name of a lock

@@ -105,7 +105,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, rejections, Deadline.nanos(timeout), gateway.traits,
 				Backoff.RANDOM, builder.mdc ? builder.keys : null,
-				new WaitLimits(this.settings, builder.requestThreads));
+				new WaitLimits(builder.requestThreads));
 		// Two queues, so that a release never waits behind the work of new holders.
 		this.engine = new Engine(policy, time, gateway, listeners, ContinuationThreads.limited(threads),
 				ContinuationThreads.limited(threads), () -> UUID.randomUUID().toString().replace("-", ""));

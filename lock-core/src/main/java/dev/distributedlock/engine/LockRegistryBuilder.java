@@ -214,10 +214,9 @@ public final class LockRegistryBuilder {
 	}
 
 	/**
-	 * Limits the callers that wait while holding a pooled connection to half of the pool
-	 * size, across all locks. Otherwise, callers that wait for a busy lock could take all
-	 * connections from calls that need no lock. Callers with an explicit wait time or
-	 * {@code maxWaiting} cause a warning instead.
+	 * Watches the callers that wait while holding a pooled connection. A warning is
+	 * logged when they hold more than half of a pool, and the newest ones fail if the pool
+	 * is deadlocked.
 	 * @param heldPools returns the pool from which the current thread holds a connection,
 	 * {@code null} for none; called for each blocking acquisition
 	 * @return this

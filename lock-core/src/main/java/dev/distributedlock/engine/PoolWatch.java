@@ -52,7 +52,7 @@ final class PoolWatch {
 	 */
 
 	static final String REMEDY = "Next step: acquire the lock before the transaction or the first query; with JPA, set "
-			+ "spring.jpa.open-in-view=false. If a listener begins the transaction, use inTransaction = true";
+			+ "spring.jpa.open-in-view=false";
 
 	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
 
@@ -90,7 +90,8 @@ final class PoolWatch {
 			this.engine.listeners.later(() -> logger.warn(LockLog.POOL,
 					"Callers that wait for locks, such as '{}', hold more than half of the {} connections of a database "
 							+ "pool. Other requests may have to wait for a connection, and the pool deadlocks if the "
-							+ "holder of the lock needs one. {}. Logged once per pool",
+							+ "holder of the lock needs one. {}. To limit these callers instead, set max-waiting for "
+							+ "the lock. Logged once per pool",
 					waiter.call.request().name(), this.pool.size(), REMEDY));
 		}
 		schedule();

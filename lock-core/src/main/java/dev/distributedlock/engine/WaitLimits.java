@@ -17,9 +17,6 @@ package dev.distributedlock.engine;
 
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.LockOptions;
-import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockSettings;
 import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.internal.RequestThreads;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +31,10 @@ final class WaitLimits {
 	 * limits. These reject a caller only if its wait takes something from other requests:
 	 *
 	 * - a thread of the web server (RequestThreads);
-	 * - a database connection beyond half of the pool, unless the application has chosen a wait
-	 *   time. PoolWatch then warns, and resolves a deadlock of the pool;
 	 * - memory, which is all that limits asynchronous callers and virtual threads.
+	 *
+	 * Callers that hold a database connection are only counted. PoolWatch warns about them,
+	 * and resolves a deadlock of the pool.
 	 *
 	 * Callers that are granted their lock without a wait never get here.
 	 */
@@ -47,12 +45,9 @@ final class WaitLimits {
 	/** The number of waiting callers by lock name or pool id. */
 	private final ConcurrentHashMap<Object, Integer> waiting = new ConcurrentHashMap<>();
 
-	private final LockSettings settings;
-
 	private final RequestThreads.Lookup servers;
 
-	WaitLimits(LockSettings settings, RequestThreads.Lookup servers) {
-		this.settings = settings;
+	WaitLimits(RequestThreads.Lookup servers) {
 		this.servers = servers;
 	}
 
@@ -60,32 +55,22 @@ final class WaitLimits {
 	 * Counts a caller that has to wait.
 	 * @param holder the section that holds the lock in this JVM, if known
 	 * @param forStore whether the caller waits for a failing store rather than for a
-	 * holder. Only the connection pool limits such callers; otherwise, a short outage
-	 * would reject callers of uncontended locks
+	 * holder. Such callers are not limited; otherwise, a short outage would reject callers of uncontended locks
 	 * @return {@code null} if the caller may wait, or else the reason why not, in which
 	 * case it is not counted
 	 */
 	@Nullable String enter(Waiter waiter, @Nullable Section holder, boolean forStore) {
-		LockRequest request = waiter.call.request();
-		String name = request.name();
+		String name = waiter.call.request().name();
 		Integer explicit = waiter.call.maxWaiting();
 		int max = (explicit != null) ? explicit : MAX_WAITING;
-		HeldPool pool = waiter.pool;
 		int ofName = this.waiting.merge(name, 1, Integer::sum);
-		int ofPool = (pool != null) ? this.waiting.merge(pool.id(), 1, Integer::sum) : 0;
-		String reason;
-		if (!forStore && max != 0 && ofName > max) {
-			reason = max + " callers of this instance already wait for locks of this name. Next step: do less under "
-					+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting";
+		if (waiter.pool != null) {
+			this.waiting.merge(waiter.pool.id(), 1, Integer::sum);
 		}
-		else if (pool != null && ofPool > half(pool) && explicit == null && !hasExplicitWaitTime(request)) {
-			reason = "it is busy, and the callers that wait for locks already hold half of the " + pool.size()
-					+ " connections of a database pool, as this one does. " + PoolWatch.REMEDY
-					+ ". To wait with a connection anyway, set a wait time for the lock";
-		}
-		else {
-			reason = enterServer(waiter, holder, explicit == null && !forStore);
-		}
+		String reason = (!forStore && max != 0 && ofName > max)
+				? max + " callers of this instance already wait for locks of this name. Next step: do less under "
+						+ "the lock, or raise distributed-lock.locks." + name + ".max-waiting"
+				: enterServer(waiter, holder, explicit == null && !forStore);
 		if (reason != null) {
 			leave(waiter);
 		}
@@ -125,16 +110,7 @@ final class WaitLimits {
 
 	/** Returns whether waiting callers hold more than half of a pool's connections. */
 	boolean holdMostOf(HeldPool pool) {
-		return this.waiting.getOrDefault(pool.id(), 0) > half(pool);
-	}
-
-	private boolean hasExplicitWaitTime(LockRequest request) {
-		LockOptions explicit = this.settings.configured(request.name()).orElse(request.options());
-		return explicit.orElse(this.settings.defaults()).waitTime() != null;
-	}
-
-	private static int half(HeldPool pool) {
-		return Math.max(1, pool.size() / 2);
+		return this.waiting.getOrDefault(pool.id(), 0) > Math.max(1, pool.size() / 2);
 	}
 
 	/** Removes a caller that was counted. */

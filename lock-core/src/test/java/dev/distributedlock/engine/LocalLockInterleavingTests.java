@@ -17,7 +17,6 @@ package dev.distributedlock.engine;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,7 +26,6 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.LockSettings;
 import dev.distributedlock.internal.RequestThreads;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
@@ -152,7 +150,7 @@ class LocalLockInterleavingTests {
 			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, rejections, listeners);
 			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), rejections, TIMEOUT.toNanos(),
 					store.traits(), (bound) -> 0, null,
-					new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
+					new WaitLimits(RequestThreads.Lookup.NONE));
 			return new Engine(policy, never, gateway, listeners, Runnable::run, () -> "o");
 		}
 

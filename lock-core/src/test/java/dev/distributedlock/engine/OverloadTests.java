@@ -97,7 +97,7 @@ class OverloadTests {
 		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), rejections, TIMEOUT.toNanos(),
 				gateway.traits, this.clock.random::nextLong, null,
-				new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
+				new WaitLimits(RequestThreads.Lookup.NONE));
 		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");
 	}
 

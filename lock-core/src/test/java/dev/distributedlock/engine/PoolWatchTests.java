@@ -68,38 +68,22 @@ class PoolWatchTests {
 	}
 
 	@Test
-	void callersWithTheDefaultWaitTimeTakeHalfOfThePoolWhateverTheyWaitFor() {
-		hold(ORDER, this::work);
-		hold(STOCK, this::work);
-		await(LockRequest.of("orders", 1));
-		await(LockRequest.of("stock", 1));
-		assertThatExceptionOfType(TooManyWaitersException.class)
-			.isThrownBy(() -> this.registry.acquire(LockRequest.of("orders", 1)))
-			.withMessageContainingAll("open-in-view", "set a wait time");
-		this.registry.acquire(LockRequest.of("orders", 2)).close();
-		// An asynchronous caller blocks no connection.
-		this.calls.add(this.registry.acquireAsync(LockRequest.of("orders", 1))
-			.thenAccept(LockLease::close)
-			.toCompletableFuture());
-		assertThat(this.registry.waiting()).hasSize(3);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "code", "name", "defaults", "max-waiting" })
-	void explicitOptionLetsCallersTakeTheWholePool(String source) {
-		// The same value as the default: what counts is that the application chose it.
-		LockOptions wait = LockOptions.builder().waitTime(Duration.ofSeconds(5)).build();
-		this.registry = switch (source) {
-			case "name" -> registry(LockOptions.NONE, Map.of("orders", wait));
-			case "defaults" -> registry(wait, Map.of());
-			case "max-waiting" -> registry(LockOptions.builder().maxWaiting(3).build(), Map.of());
-			default -> this.registry;
-		};
+	void callersWithDefaultOptionsMayTakeTheWholePool() {
 		hold(ORDER, this::work);
 		for (int i = 0; i < 3; i++) {
-			await(ORDER.withOptions(source.equals("code") ? wait : LockOptions.NONE));
+			await(LockRequest.of("orders", 1));
 		}
 		assertThat(this.calls).noneMatch(CompletableFuture::isDone);
+	}
+
+	@Test
+	void maxWaitingLeavesConnectionsForOtherCallers() {
+		this.registry = registry(LockOptions.NONE, Map.of("orders", LockOptions.builder().maxWaiting(1).build()));
+		hold(ORDER, this::work);
+		await(ORDER);
+		assertThatExceptionOfType(TooManyWaitersException.class).isThrownBy(() -> this.registry.acquire(ORDER))
+			.withMessageContaining("distributed-lock.locks.orders.max-waiting");
+		this.registry.acquire(LockRequest.of("orders", 2)).close();
 	}
 
 	@Test

@@ -108,7 +108,7 @@ final class SimulatedNode implements Timeline {
 				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
 		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
 				(bound) -> (long) (random.nextDouble() * bound), null,
-				new WaitLimits(new LockSettings(LockOptions.NONE, Map.of()), RequestThreads.Lookup.NONE));
+				new WaitLimits(RequestThreads.Lookup.NONE));
 		String prefix = prefix();
 		this.booting = true;
 		this.engine = new Engine(policy, this, gateway, listeners, this::later, () -> prefix);

@@ -44,6 +44,7 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.RedisServer;
@@ -220,7 +221,7 @@ class DefaultWaitLimitsIntegrationTests {
 	/** The JDBC store takes its connections from the same pool. */
 	@ParameterizedTest
 	@ValueSource(strings = { "redis", "jdbc" })
-	void callersInTransactionsThatHaveAWaitTimeAreServed(String store, CapturedOutput output) throws Exception {
+	void callersInTransactionsAreServed(String store, CapturedOutput output) throws Exception {
 		start(true, "distributed-lock.store=" + store, "distributed-lock.jdbc.connections=application",
 				"distributed-lock.jdbc.initialize-schema=always");
 		Shop shop = bean(Shop.class);
@@ -239,6 +240,20 @@ class DefaultWaitLimitsIntegrationTests {
 		assertThat(failures(credits)).isEmpty();
 		until(() -> output.getAll().contains("more than half of the 20 connections"));
 		assertThat(output).containsOnlyOnce("more than half of the 20 connections");
+	}
+
+	/** The example in the operations guide. */
+	@Test
+	void maxWaitingLeavesConnectionsForOtherRequests() throws Exception {
+		start(true, "spring.datasource.hikari.maximum-pool-size=10", "distributed-lock.locks.orders.max-waiting=4");
+		Shop shop = bean(Shop.class);
+		shop.pause();
+		List<Future<?>> credits = submit(30, this.threads,
+				(i) -> bean(TransactionTemplate.class).executeWithoutResult((status) -> shop.order(0)));
+		until(() -> credits.stream().filter(Future::isDone).count() == 25);
+		assertThat(bean(HikariDataSource.class).getHikariPoolMXBean().getActiveConnections()).isEqualTo(5);
+		shop.resume();
+		assertThat(failures(credits)).hasSize(25).hasOnlyElementsOfType(TooManyWaitersException.class);
 	}
 
 	@Test
