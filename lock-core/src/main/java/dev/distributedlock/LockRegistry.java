@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.internal.DecoratedCalls;
 import dev.distributedlock.internal.LockSequence;
 
 /**
@@ -57,6 +58,11 @@ import dev.distributedlock.internal.LockSequence;
  * Otherwise, unrelated tasks that run on that thread are treated as the holder. Waiting
  * for a future can also run such tasks, on a thread of a
  * {@link java.util.concurrent.ForkJoinPool}: use {@link LockContext#join} there.
+ * <p>
+ * <strong>Decorators.</strong> A registry may delegate to another one. It must do so on
+ * the calling thread, and return the leases unchanged. A call with several locks keeps
+ * its limits and its deadline, but passes each lock through the decorator separately,
+ * which takes one round trip for each.
  * <p>
  * A lock is released when its caller closes the lease, whether or not a transaction is
  * active. Code that acquires a lock in a transaction must close the lease after the
@@ -133,7 +139,8 @@ public interface LockRegistry {
 	 * @return the lease, as for {@link #acquire(LockRequest)}
 	 */
 	default LockLease acquire(LockRequest request, Duration waitLimit) {
-		return acquire(request.withOptions(request.options().withWaitLimit(waitLimit)));
+		return DecoratedCalls.within(waitLimit,
+				() -> acquire(request.withOptions(request.options().withWaitLimit(waitLimit))));
 	}
 
 	/**
@@ -144,7 +151,8 @@ public interface LockRegistry {
 	 * @return a stage, as for {@link #acquireAsync(LockRequest)}
 	 */
 	default CompletionStage<LockLease> acquireAsync(LockRequest request, Duration waitLimit) {
-		return acquireAsync(request.withOptions(request.options().withWaitLimit(waitLimit)));
+		return DecoratedCalls.within(waitLimit,
+				() -> acquireAsync(request.withOptions(request.options().withWaitLimit(waitLimit))));
 	}
 
 	/**

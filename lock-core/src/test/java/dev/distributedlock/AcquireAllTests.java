@@ -156,7 +156,7 @@ class AcquireAllTests {
 		}).build();
 		List<LockRequest> requests = IntStream.range(0, 10).mapToObj((i) -> LockRequest.of("stock", i)).toList();
 		assertThatExceptionOfType(LockBusyException.class)
-			.isThrownBy(() -> new LockSequence(slow, requests, settings, nanos::get).acquire());
+			.isThrownBy(() -> new LockSequence(slow, requests).limitedBy(settings, nanos::get).acquire());
 		assertThat(nanos).hasValue(TimeUnit.SECONDS.toNanos(expected));
 		assertThat(slow.held()).isEmpty();
 		slow.close();
@@ -224,7 +224,7 @@ class AcquireAllTests {
 		}
 
 		private static void check(LockRequest request) {
-			if (request.equals(B)) {
+			if (request.key().equals(B.key())) {
 				UndeclaredFailure.occurs();
 			}
 		}

@@ -32,6 +32,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.DecoratedCalls;
 import dev.distributedlock.internal.HeldLeases;
 import dev.distributedlock.internal.HeldPool;
 import dev.distributedlock.internal.LockBatches;
@@ -144,15 +145,12 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	/**
-	 * A waiter is asked to leave twice, because it may stay for the store's first
-	 * response.
-	 */
+	/** A waiter is asked again if it stays for the store's first response. */
 	private Runnable leaveInTime(Waiter waiter) {
 		return this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> {
 			this.engine.leave(waiter, null);
-			if (!waiter.outcome.isDone()) {
-				this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> this.engine.leave(waiter, null));
+			if (waiter.isInLine()) {
+				waiter.decided().thenRun(leaveInTime(waiter));
 			}
 		});
 	}
@@ -270,8 +268,10 @@ final class Acquirer implements LockBatches.Factory {
 
 	/** Resolves the options of a request, and checks that the store supports them. */
 	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
+		Duration passedOn = DecoratedCalls.arrive(this.settings, this.engine.time);
+		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
-		LockCall call = LockCall.of(request, (waitLimit != null) ? options.withWaitLimit(waitLimit) : options, thread);
+		LockCall call = LockCall.of(request, (limit != null) ? options.withWaitLimit(limit) : options, thread);
 		StoreTraits traits = this.engine.traits();
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;

@@ -104,8 +104,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		Gateway gateway = new Gateway(builder.store, builder.storeName, time, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
 		Policy policy = new Policy(builder.instance, handOver, rejections, Deadline.nanos(timeout), gateway.traits,
-				Backoff.RANDOM, builder.mdc ? builder.keys : null,
-				new WaitLimits(builder.requestThreads));
+				Backoff.RANDOM, builder.mdc ? builder.keys : null, new WaitLimits(builder.requestThreads));
 		// Two queues, so that a release never waits behind the work of new holders.
 		this.engine = new Engine(policy, time, gateway, listeners, ContinuationThreads.limited(threads),
 				ContinuationThreads.limited(threads), () -> UUID.randomUUID().toString().replace("-", ""));
@@ -155,11 +154,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	@Override
 	@Internal
 	public LockSequence sequence(List<LockRequest> requests) {
-		if (this.tracer == LockTracer.NONE || requests.size() == 1) {
-			return new LockSequence(this, requests, this.settings, this.engine::now, this.acquirer);
-		}
-		return new LockSequence(new Untraced(this.acquirer), requests, this.settings, this.engine::now, this.acquirer)
-			.tracedBy(this.tracer);
+		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
+		return new LockSequence(oneSpan ? new Untraced(this.acquirer) : this, requests)
+			.limitedBy(this.settings, this.engine.time)
+			.batchedBy(this.acquirer)
+			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}
 
 	@Override

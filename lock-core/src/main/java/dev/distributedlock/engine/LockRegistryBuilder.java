@@ -215,8 +215,8 @@ public final class LockRegistryBuilder {
 
 	/**
 	 * Watches the callers that wait while holding a pooled connection. A warning is
-	 * logged when they hold more than half of a pool, and the newest ones fail if the pool
-	 * is deadlocked.
+	 * logged when they hold more than half of a pool, and the newest ones fail if the
+	 * pool is deadlocked.
 	 * @param heldPools returns the pool from which the current thread holds a connection,
 	 * {@code null} for none; called for each blocking acquisition
 	 * @return this

@@ -34,7 +34,6 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -218,9 +217,8 @@ final class AsyncLockSequence {
 	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
 		try (LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
 				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
-			LockRegistry registry = this.sequence.registry();
-			return LockSequence.requireResult(request,
-					(left != null) ? registry.acquireAsync(request, left) : registry.acquireAsync(request));
+			return this.sequence.send(request, (registry) -> (left != null) ? registry.acquireAsync(request, left)
+					: registry.acquireAsync(request));
 		}
 		catch (Throwable ex) {
 			return CompletableFuture.failedFuture(ex);

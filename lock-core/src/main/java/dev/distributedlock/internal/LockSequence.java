@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.internal;
 
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,6 +42,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,25 +73,21 @@ public final class LockSequence {
 	 */
 	private static final Duration GRACE = Duration.ofSeconds(5);
 
-	private static final LockBatches.Factory NO_BATCHES = (sequence, held) -> LockBatches.NONE;
-
 	private final LockRegistry registry;
-
-	private final LockBatches.Factory batches;
 
 	private final List<LockRequest> requests;
 
-	/** {@code null} if the wait times are not known. */
-	private final @Nullable LockSettings settings;
+	private LockBatches.Factory batches = (sequence, held) -> LockBatches.NONE;
 
-	/**
-	 * The longest wait time, zero if all locks are tried once or the times are not known.
-	 */
-	private final Duration longest;
+	/** {@code null} while the wait times are not known. */
+	private @Nullable LockSettings settings;
 
-	private final LongSupplier nanos;
+	/** The longest wait time, zero if all locks are tried once. */
+	private Duration longest = Duration.ZERO;
 
-	private final long start;
+	private Ticker clock = () -> 0;
+
+	private long start;
 
 	/** Whether a lock was requested. Further requests get the rest of its wait time. */
 	private boolean begun;
@@ -97,45 +95,50 @@ public final class LockSequence {
 	private LockTracer tracer = LockTracer.NONE;
 
 	/**
-	 * Creates a sequence for a registry that does not expose its wait times. Each lock
-	 * then has its full wait time, counted from its own first attempt.
-	 * @param registry grants the locks
+	 * Creates a sequence. Until it has settings, each lock has its full wait time.
+	 * @param registry grants the locks that are acquired alone
 	 * @param requests what to lock, at least one
 	 */
 	public LockSequence(LockRegistry registry, List<LockRequest> requests) {
-		this(registry, requests, () -> 0, null, NO_BATCHES);
+		this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
+		if (requests.isEmpty()) {
+			throw new IllegalArgumentException("'requests' must not be empty");
+		}
+		this.requests = canonical(requests);
 	}
 
 	/**
-	 * Creates a sequence whose wait times start now.
-	 * @param registry grants the locks
-	 * @param requests what to lock, at least one
-	 * @param settings supplies the wait times
-	 * @param nanos a monotonic clock
+	 * Applies the limits of a registry, and starts the wait times.
+	 * @param settings supplies the wait times and the maximum number of locks
+	 * @param clock measures the wait times
+	 * @return this
 	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
 	 */
-	public LockSequence(LockRegistry registry, List<LockRequest> requests, LockSettings settings, LongSupplier nanos) {
-		this(registry, requests, settings, nanos, NO_BATCHES);
-	}
-
-	/**
-	 * Creates a sequence whose wait times start now, and which acquires uncontended locks
-	 * together.
-	 * @param registry grants the locks that are acquired alone
-	 * @param requests what to lock, at least one
-	 * @param settings supplies the wait times
-	 * @param nanos a monotonic clock
-	 * @param batches grants the other locks, on behalf of the same registry
-	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
-	 */
-	public LockSequence(LockRegistry registry, List<LockRequest> requests, LockSettings settings, LongSupplier nanos,
-			LockBatches.Factory batches) {
-		this(registry, requests, nanos, settings, batches);
+	public LockSequence limitedBy(LockSettings settings, Ticker clock) {
 		if (this.requests.size() > 1) {
 			this.requests.stream()
 				.collect(Collectors.groupingBy(LockRequest::name))
 				.forEach((name, group) -> requireFew(name, group.size(), options(settings, group.get(0)).maxKeys()));
 		}
+		this.settings = settings;
+		this.longest = this.requests.stream()
+			.map(this::waitTime)
+			.filter(Objects::nonNull)
+			.max(Comparator.naturalOrder())
+			.orElse(Duration.ZERO);
+		this.clock = clock;
+		this.start = clock.nanos();
+		return this;
+	}
+
+	/**
+	 * Acquires uncontended locks together.
+	 * @param batches grants them, on behalf of the same registry
+	 * @return this
+	 */
+	public LockSequence batchedBy(LockBatches.Factory batches) {
+		this.batches = batches;
+		return this;
 	}
 
 	private static void requireFew(String name, int keys, @Nullable Integer max) {
@@ -157,27 +160,11 @@ public final class LockSequence {
 	 * @return the sequence, whose wait times have started
 	 */
 	public static LockSequence of(LockRegistry registry, List<LockRequest> requests) {
-		// A mock of a factory returns null.
-		LockSequence sequence = (registry instanceof Factory factory) ? factory.sequence(requests) : null;
+		// A mock of a factory returns null. The sequence of a proxy's target would bypass
+		// the proxy.
+		LockSequence sequence = (registry instanceof Factory factory && !(registry instanceof Proxy))
+				? factory.sequence(requests) : null;
 		return (sequence != null) ? sequence : new LockSequence(registry, requests);
-	}
-
-	private LockSequence(LockRegistry registry, List<LockRequest> requests, LongSupplier nanos,
-			@Nullable LockSettings settings, LockBatches.Factory batches) {
-		this.batches = batches;
-		this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
-		if (requests.isEmpty()) {
-			throw new IllegalArgumentException("'requests' must not be empty");
-		}
-		this.requests = canonical(requests);
-		this.settings = settings;
-		this.longest = this.requests.stream()
-			.map(this::waitTime)
-			.filter(Objects::nonNull)
-			.max(Comparator.naturalOrder())
-			.orElse(Duration.ZERO);
-		this.nanos = nanos;
-		this.start = nanos.getAsLong();
 	}
 
 	/**
@@ -263,8 +250,8 @@ public final class LockSequence {
 				LockRequest request = this.requests.get(leases.size());
 				Duration left = nextWaitTime(request);
 				if (!batches.acquire(leases)) {
-					leases.add(requireResult(request,
-							(left != null) ? this.registry.acquire(request, left) : this.registry.acquire(request)));
+					leases.add(send(request,
+							(locks) -> (left != null) ? locks.acquire(request, left) : locks.acquire(request)));
 				}
 			}
 			return held;
@@ -336,8 +323,14 @@ public final class LockSequence {
 		return (this.requests.size() > 1) ? this.batches.create(this, held) : LockBatches.NONE;
 	}
 
-	LockRegistry registry() {
-		return this.registry;
+	/** Passes one request to the registry, and returns the result. */
+	<T> T send(LockRequest request, Function<LockRegistry, @Nullable T> call) {
+		T result = (this.settings != null) ? call.apply(this.registry)
+				: DecoratedCalls.of(this, () -> call.apply(this.registry));
+		if (result == null) {
+			throw nullFromRegistry(request);
+		}
+		return result;
 	}
 
 	/**
@@ -390,7 +383,7 @@ public final class LockSequence {
 	}
 
 	private Duration passed() {
-		return Duration.ofNanos(this.nanos.getAsLong() - this.start);
+		return Duration.ofNanos(this.clock.nanos() - this.start);
 	}
 
 	/**
@@ -403,13 +396,6 @@ public final class LockSequence {
 		return new IllegalStateException("The LockRegistry returned null for lock '" + request.name()
 				+ "', so the work did not run. A mock must return leases; @AutoConfigureTestLocks of "
 				+ "lock-spring-boot-test provides a registry that needs no store");
-	}
-
-	static <T> T requireResult(LockRequest request, @Nullable T result) {
-		if (result == null) {
-			throw nullFromRegistry(request);
-		}
-		return result;
 	}
 
 	/** A registry that creates sequences with its wait times, batches and tracer. */

@@ -173,8 +173,8 @@ final class MultiKeyHistory {
 		requests.forEach((request) -> this.calls.put(request, id));
 		LockRegistry registry = new Registry(node.acquirer());
 		LockSequence sequence = this.batches
-				? new LockSequence(registry, requests, SETTINGS, node::clock, node.acquirer())
-				: new LockSequence(registry, requests, SETTINGS, node::clock);
+				? new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock).batchedBy(node.acquirer())
+				: new LockSequence(registry, requests).limitedBy(SETTINGS, node::clock);
 		CompletableFuture<? extends LockLeases> result = sequence.acquireForCall(Runnable::run);
 		var ignored = result.whenComplete((leases, failure) -> {
 			if (leases != null) {

@@ -284,7 +284,7 @@ class LockSequenceTests {
 		this.locks.state(State.LOST_BEFORE_USE);
 		LockRequest brief = A.waitTime(Duration.ofMillis(2500));
 		assertThatExceptionOfType(LockBusyException.class)
-			.isThrownBy(() -> new LockSequence(registry, List.of(brief), DEFAULTS, clock::get).acquire())
+			.isThrownBy(() -> new LockSequence(registry, List.of(brief)).limitedBy(DEFAULTS, clock::get).acquire())
 			.withMessageContaining("lost before the work could start")
 			.satisfies((ex) -> assertThat(ex.lockName()).contains("a"));
 		assertThat(this.locks.keys()).hasSize(3);
@@ -295,8 +295,8 @@ class LockSequenceTests {
 	void reacquiredLockUsesItsRemainingWaitTime() {
 		AtomicLong clock = new AtomicLong();
 		Registry registry = new Registry((request) -> CompletableFuture.completedFuture(this.locks.acquire(request)));
-		LockSequence sequence = new LockSequence(registry, List.of(A.waitTime(Duration.ofSeconds(5))), DEFAULTS,
-				clock::get);
+		LockSequence sequence = new LockSequence(registry, List.of(A.waitTime(Duration.ofSeconds(5))))
+			.limitedBy(DEFAULTS, clock::get);
 		sequence.acquireForCall(Runnable::run).join();
 		clock.addAndGet(Duration.ofSeconds(3).toNanos());
 		sequence.acquireForCall(Runnable::run).join();
@@ -314,17 +314,17 @@ class LockSequenceTests {
 		});
 		List<LockRequest> requests = List.of(A.waitTime(Duration.ofSeconds(5)), B.waitTime(Duration.ofSeconds(5)),
 				C.waitTime(Duration.ofSeconds(5)));
-		new LockSequence(registry, requests, DEFAULTS, clock::get).acquire();
+		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get).acquire();
 		assertThat(this.locks.requests()).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
-		new LockSequence(registry, requests, DEFAULTS, clock::get).acquireForCall(Runnable::run).join();
+		new LockSequence(registry, requests).limitedBy(DEFAULTS, clock::get).acquireForCall(Runnable::run).join();
 		assertThat(this.locks.requests().subList(3, 6)).extracting((request) -> request.options().waitTime())
 			.containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(2), Duration.ZERO);
 	}
 
 	@Test
 	void oneLockIsNotLimited() {
-		new LockSequence(this.locks, List.of(A), DEFAULTS, () -> 0).acquire();
+		new LockSequence(this.locks, List.of(A)).limitedBy(DEFAULTS, () -> 0).acquire();
 		assertThat(this.locks.last().options()).isEqualTo(LockOptions.NONE);
 	}
 
