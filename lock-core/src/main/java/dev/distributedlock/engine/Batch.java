@@ -170,6 +170,10 @@ final class Batch {
 	/** Stops waiting for the responses that have not arrived. */
 	private void giveUp() {
 		this.waiters.forEach((waiter) -> this.engine.leave(waiter, null));
+		// After a pause of the JVM, they stay for another command timeout.
+		if (this.waiters.stream().anyMatch(Waiter::isInLine)) {
+			this.engine.time.after(this.engine.policy.timeout, this::giveUp);
+		}
 	}
 
 	/** Stops waiting because the caller was interrupted or has canceled its future. */

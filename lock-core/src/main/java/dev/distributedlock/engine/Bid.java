@@ -300,6 +300,12 @@ final class Bid implements Admission.Turn {
 			this.lock.decide(caller, this.lock.timeout(caller, now), effects);
 			return;
 		}
+		// A pause of the JVM also expires the timers of admission control and the client.
+		if (this.lastFailure != null && caller.triesAgain) {
+			caller.triesAgain = false;
+			this.dueAt = now;
+			return;
+		}
 		// The next attempt is sent within half of the remaining wait time.
 		this.dueAt = now
 				+ (this.signalled ? 0 : Math.min(pause, Math.max(caller.remainingWait(now) / 2, Backoff.MIN_NANOS)));

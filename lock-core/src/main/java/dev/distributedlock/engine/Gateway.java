@@ -27,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
@@ -96,14 +97,15 @@ final class Gateway {
 
 	/**
 	 * Returns the deadline of a command: the end of the command timeout.
-	 * @param waiter a caller that keeps the command useful for as long as it waits
+	 * @param awaited whether the response is still awaited, which keeps the command
+	 * useful
 	 */
-	CommandDeadline deadline(long sentAt, @Nullable Waiter waiter) {
+	CommandDeadline deadline(long sentAt, BooleanSupplier awaited) {
 		return new CommandDeadline() {
 
 			@Override
 			public boolean hasPassed() {
-				return (waiter == null || !waiter.isInLine())
+				return !awaited.getAsBoolean()
 						&& Gateway.this.time.nanos() - sentAt >= Deadline.nanos(Gateway.this.timeout);
 			}
 

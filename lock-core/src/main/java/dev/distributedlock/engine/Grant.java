@@ -58,6 +58,9 @@ final class Grant implements Admission.Turn {
 	 */
 	long dueAt;
 
+	/** Whether a pause of the JVM has extended the deadline for its release. */
+	volatile boolean paused;
+
 	/** The last section that used it. */
 	@Nullable Section last;
 
@@ -167,10 +170,18 @@ final class Grant implements Admission.Turn {
 		}
 	}
 
+	/** Extends the deadline for its release, once, because the JVM was paused. */
+	void resume(long deadline) {
+		if (!this.paused) {
+			this.dueAt = deadline;
+			this.paused = true;
+		}
+	}
+
 	/** Stops waiting for the response to its release. */
 	void releaseTimedOut(long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
-		if (lock.releasing == this) {
+		if (lock.releasing == this && (!this.paused || this.dueAt - now <= 0)) {
 			effects.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
 			released(/* held= */ null, lock.policy.rejections.noResponse(), now, effects);
 		}

@@ -292,8 +292,8 @@ final class HeldLease implements LockLease, LeaseHooks {
 	private void close(boolean used) {
 		if (markClosed()) {
 			if (end(used)) {
-				if (!Deadline.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
-					this.engine.dispatch(this.section.lock, this.section.grant::releaseTimedOut);
+				if (!awaitRelease() && this.section.grant.paused) {
+					awaitRelease();
 				}
 				this.section.publishEnd(/* here= */ true);
 			}
@@ -301,6 +301,13 @@ final class HeldLease implements LockLease, LeaseHooks {
 				throw LockMessages.lostException(this.section, this.engine.now());
 			}
 		}
+	}
+
+	private boolean awaitRelease() {
+		if (!Deadline.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
+			this.engine.dispatch(this.section.lock, this.section.grant::releaseTimedOut);
+		}
+		return this.section.released.isDone();
 	}
 
 	@Override

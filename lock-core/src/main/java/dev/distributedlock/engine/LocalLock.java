@@ -60,6 +60,9 @@ final class LocalLock {
 	 * after the monitor is released, in any order relative to those of other threads.
 	 */
 
+	/** A lock with callers has an event at each heartbeat, unless the JVM is paused. */
+	private static final long MAX_GAP = Heartbeat.PERIOD * 3 / 2;
+
 	private final Engine engine;
 
 	final Policy policy;
@@ -78,13 +81,15 @@ final class LocalLock {
 	@Nullable Section section;
 
 	/** The grant whose release is still in flight. */
-	@Nullable Grant releasing;
+	volatile @Nullable Grant releasing;
 
 	/** Lost sections that their holders have not closed yet. */
 	private final List<Section> lost = new ArrayList<>(0);
 
 	/** Whether the engine has removed it. A caller must then use a new instance. */
 	boolean removed;
+
+	private long lastEventAt;
 
 	LocalLock(Engine engine, LockKey key, Object id) {
 		this.engine = engine;
@@ -102,10 +107,29 @@ final class LocalLock {
 		return sections;
 	}
 
+	/**
+	 * Runs before each event. After a pause of the JVM, timers fire before the responses
+	 * that have arrived are read, so the command timeout starts again.
+	 */
+	void allowForPause(long now) {
+		if (now - this.lastEventAt > MAX_GAP) {
+			if (!this.line.isEmpty()) {
+				this.line.getFirst().resume(now + this.policy.timeout);
+			}
+			if (this.releasing != null) {
+				this.releasing.resume(now + this.policy.timeout);
+			}
+		}
+		this.lastEventAt = now;
+	}
+
 	/** Adds a caller to the line. */
 	void join(Waiter waiter, long now, Queue<Runnable> effects) {
 		if (waiter.call.triesOnce() && !waiter.tentative) {
 			displaceTentative(now, effects);
+		}
+		if (now - waiter.startedAt > MAX_GAP) {
+			waiter.resume(now + this.policy.timeout);
 		}
 		waiter.lock = this;
 		this.line.add(waiter);

@@ -55,7 +55,8 @@ final class WaitLimits {
 	 * Counts a caller that has to wait.
 	 * @param holder the section that holds the lock in this JVM, if known
 	 * @param forStore whether the caller waits for a failing store rather than for a
-	 * holder. Such callers are not limited; otherwise, a short outage would reject callers of uncontended locks
+	 * holder. Such callers are not limited; otherwise, a short outage would reject
+	 * callers of uncontended locks
 	 * @return {@code null} if the caller may wait, or else the reason why not, in which
 	 * case it is not counted
 	 */

@@ -37,7 +37,13 @@ final class Waiter {
 	private final long waitsUntil;
 
 	/** The time until which it may await the store's first response. */
-	private final long deadline;
+	private volatile long deadline;
+
+	/** Whether a pause of the JVM has extended its deadline. */
+	private boolean paused;
+
+	/** Whether an attempt that fails is repeated, even if its wait time has elapsed. */
+	boolean triesAgain;
 
 	/** The lock whose line it has joined. */
 	volatile @Nullable LocalLock lock;
@@ -98,6 +104,19 @@ final class Waiter {
 		waiter.tentative = true;
 		waiter.stays = true;
 		return waiter;
+	}
+
+	/**
+	 * Gives the store until a later time for its first response, because the JVM was
+	 * paused. Only the first pause counts, so that the wait stays bounded.
+	 */
+	void resume(long responseDeadline) {
+		if (!this.waiting && !this.paused && responseDeadline - this.deadline > 0) {
+			this.deadline = responseDeadline;
+			this.paused = true;
+			this.stays = false;
+			this.triesAgain = true;
+		}
 	}
 
 	boolean isInLine() {

@@ -151,7 +151,7 @@ class FirstResponseTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4 })
-	void pauseAtTheEndOfTheWaitTimeDoesNotPostponeTheDeadline(int reading) {
+	void pauseAtTheEndOfTheWaitTimeCostsAtMostAnotherCommandTimeout(int reading) {
 		AtomicInteger readings = new AtomicInteger(Integer.MIN_VALUE);
 		Ticker clock = () -> this.time.nanos() + ((readings.incrementAndGet() >= reading) ? TIMEOUT.toNanos() : 0);
 		DefaultLockRegistry pausing = this.registries
@@ -159,7 +159,7 @@ class FirstResponseTests {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> call = pausing.acquireAsync(ORDER).toCompletableFuture();
 		readings.set(0);
-		this.time.advance(TIMEOUT);
+		this.time.advance(TIMEOUT.multipliedBy(2));
 		assertThat(call).failsWithin(PATIENCE)
 			.withThrowableOfType(ExecutionException.class)
 			.havingCause()

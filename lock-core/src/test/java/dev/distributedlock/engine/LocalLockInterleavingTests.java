@@ -149,8 +149,7 @@ class LocalLockInterleavingTests {
 			Listeners listeners = new Listeners(List.of(), new EventQueue(never), Runnable::run);
 			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, rejections, listeners);
 			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), rejections, TIMEOUT.toNanos(),
-					store.traits(), (bound) -> 0, null,
-					new WaitLimits(RequestThreads.Lookup.NONE));
+					store.traits(), (bound) -> 0, null, new WaitLimits(RequestThreads.Lookup.NONE));
 			return new Engine(policy, never, gateway, listeners, Runnable::run, () -> "o");
 		}
 

@@ -96,8 +96,7 @@ class OverloadTests {
 		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
 		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), rejections, TIMEOUT.toNanos(),
-				gateway.traits, this.clock.random::nextLong, null,
-				new WaitLimits(RequestThreads.Lookup.NONE));
+				gateway.traits, this.clock.random::nextLong, null, new WaitLimits(RequestThreads.Lookup.NONE));
 		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");
 	}
 

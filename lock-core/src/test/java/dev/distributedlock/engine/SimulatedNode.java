@@ -107,8 +107,7 @@ final class SimulatedNode implements Timeline {
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
 				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
 		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
-				(bound) -> (long) (random.nextDouble() * bound), null,
-				new WaitLimits(RequestThreads.Lookup.NONE));
+				(bound) -> (long) (random.nextDouble() * bound), null, new WaitLimits(RequestThreads.Lookup.NONE));
 		String prefix = prefix();
 		this.booting = true;
 		this.engine = new Engine(policy, this, gateway, listeners, this::later, () -> prefix);
@@ -308,14 +307,25 @@ final class SimulatedNode implements Timeline {
 			});
 			Duration wait = this.request.options().waitTime();
 			long budget = Math.max((wait != null) ? wait.toNanos() : 0, SimulatedLine.TIMEOUT);
-			after((long) (budget / SimulatedNode.this.rate) + 10 * MS, () -> after(5 * MS, () -> {
-				if (!call.toCompletableFuture().isDone()) {
-					SimulatedNode.this.checks.overdue("no outcome within the budget");
-				}
-			}));
+			expectOutcome(call, budget, SimulatedNode.this.time.now());
 			if (this.random.nextInt(15) == 0) {
 				after(this.random.nextInt(500) * MS, () -> call.toCompletableFuture().cancel(false));
 			}
+		}
+
+		/** After a pause, the store has another command timeout for its response. */
+		private void expectOutcome(CompletionStage<LockLease> call, long budget, long pausesAfter) {
+			after((long) (budget / SimulatedNode.this.rate) + 10 * MS, () -> after(5 * MS, () -> {
+				if (call.toCompletableFuture().isDone()) {
+					return;
+				}
+				if (pausedUntil() > pausesAfter) {
+					expectOutcome(call, SimulatedLine.TIMEOUT, Long.MAX_VALUE);
+				}
+				else {
+					SimulatedNode.this.checks.overdue("no outcome within the budget");
+				}
+			}));
 		}
 
 		private void after(long delay, Runnable task) {
