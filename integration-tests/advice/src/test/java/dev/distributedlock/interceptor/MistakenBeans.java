@@ -426,6 +426,11 @@ public final class MistakenBeans {
 			return Mono.just(value);
 		}
 
+		@DistributedLock(name = "o")
+		public Flux<Object> many(List<Object> values) {
+			return Flux.fromIterable(values);
+		}
+
 	}
 
 	static class ReturnsRunnable {

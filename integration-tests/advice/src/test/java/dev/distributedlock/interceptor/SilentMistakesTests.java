@@ -81,6 +81,7 @@ import dev.distributedlock.interceptor.MistakenBeans.Step;
 import dev.distributedlock.interceptor.MistakenBeans.Sum;
 import dev.distributedlock.interceptor.MistakenBeans.Typo;
 import dev.distributedlock.interceptor.MistakenBeans.UntypedFactory;
+import io.reactivex.rxjava3.core.Single;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -145,28 +146,36 @@ class SilentMistakesTests {
 		Supplier<InputStream> bytes = () -> new ByteArrayInputStream(new byte[1]);
 		Supplier<InputStream> open = () -> new BufferedInputStream(bytes.get());
 		return Stream.of(result("Mono", mono).failsAtCall("Mono", "without the lock", "return type"),
-				result("Stream", () -> Stream.of(1).map((x) -> MistakenBeans.work())).failsAtCall("stream"),
-				result("future", CompletableFuture::new).failsAtCall("CompletableFuture"),
-				result("lambda", () -> (Runnable) MistakenBeans::work).failsAtCall("Lambda"),
-				result("Iterator", () -> List.of(1).iterator()).failsAtCall("without the lock"),
-				result("InputStream", open).failsAtCall("BufferedInputStream"),
+				result("Stream", () -> Stream.of(1).map((x) -> MistakenBeans.work())).warns("stream"),
+				result("future", CompletableFuture::new).warns("CompletableFuture"),
+				result("lambda", () -> (Runnable) MistakenBeans::work).warns("Lambda"),
+				result("Iterator", () -> List.of(1).iterator()).warns("without the lock"),
+				result("InputStream", open).warns("BufferedInputStream"),
 				result("response", () -> ResponseEntity.ok(mono.get())).failsAtCall("Mono"),
-				result("resource", () -> ResponseEntity.ok(new InputStreamResource(open.get()))).failsAtCall(
+				result("resource", () -> ResponseEntity.ok(new InputStreamResource(open.get()))).warns(
 						"BufferedInputStream"),
 				result("Optional", () -> Optional.of(mono.get())).failsAtCall("Mono"),
-				result("list", () -> List.of(new CompletableFuture<>())).failsAtCall("CompletableFuture"),
+				result("list", () -> List.of(new CompletableFuture<>())).warns("CompletableFuture"),
 				result("map", () -> Map.of("rows", Flux.empty())).failsAtCall("Flux"),
 				result("record", () -> new Export("a", Flux.empty())).failsAtCall("Flux"),
-				result("envelope", () -> new Envelope<>(Stream.of(1))).failsAtCall("stream"),
+				result("envelope", () -> new Envelope<>(Stream.of(1))).warns("stream"),
 				row(Results.class).named("InputStream, declared")
 					.calling((beans) -> beans.getBean(Results.class).download(open.get()))
-					.failsAtCall("BufferedInputStream"),
+					.warns("BufferedInputStream"),
 				row(Results.class).named("Stream in a stage")
 					.calling((beans) -> beans.getBean(Results.class).later(Stream.of(1)).join())
-					.failsAtCall("stream"),
+					.warns("stream"),
 				row(Results.class).named("Flux in a Mono")
 					.calling((beans) -> beans.getBean(Results.class).published(Flux.empty()).block())
 					.failsAtCall("Flux"),
+				result("Mono after a stream", () -> List.of(Stream.of(1), mono.get())).failsAtCall("Mono"),
+				result("RxJava", () -> Single.fromCallable(MistakenBeans::work)).failsAtCall("Single"),
+				row(Results.class).named("Mono after a warning")
+					.calling((beans) -> Stream.of(open, mono).forEach(beans.getBean(Results.class)::locked))
+					.failsAtCall("Mono"),
+				row(Results.class).named("Mono in a Flux")
+					.calling((beans) -> beans.getBean(Results.class).many(List.of("a", mono.get())).blockLast())
+					.failsAtCall("Mono"),
 				result("finished future", () -> CompletableFuture.completedFuture(1)).locks(),
 				result("finished stage", () -> CompletableFuture.completedStage(1)).locks(),
 				result("bytes", bytes).locks(),

@@ -81,8 +81,7 @@ class StageCallTests {
 	void methodExceptionFailsTheStage() {
 		with((api, payments, context) -> {
 			assertThat(failure(api.throwing())).isInstanceOf(IllegalStateException.class).hasMessage("body");
-			assertThat(failure(api.returningNull())).hasMessageContainingAll("Payments.returningNull()",
-					"returned null");
+			assertThat(api.returningNull()).succeedsWithin(10, TimeUnit.SECONDS).isNull();
 			assertThat(failure(api.keyed(null))).isInstanceOf(InvalidLockKeyException.class);
 			assertThat(held(context)).isZero();
 		});

@@ -56,7 +56,7 @@ final class BlockingCall {
 		// as a suppressed exception. If the method returns normally, the caller gets an
 		// exception if the lock was lost.
 		try (held) {
-			return operation.requireFinished(invocation.proceed());
+			return operation.results().check(invocation.proceed());
 		}
 		// A nested call may report that it lost its lock before it began, but this one
 		// may already have had an effect.

@@ -94,7 +94,7 @@ public final class JobCalls implements BeanPostProcessor {
 		try {
 			return jobs.run(new JobLocks.Call(job, operation.requestsFor(invocation).get(0),
 					(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
-					() -> operation.requireFinished(invocation.proceed()), operation.whenBusy().value()), run);
+					() -> operation.results().check(invocation.proceed()), operation.whenBusy().value()), run);
 		}
 		catch (LockLostException ex) {
 			throw LockLosses.outOfBody(ex);

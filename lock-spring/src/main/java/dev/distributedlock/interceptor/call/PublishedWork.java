@@ -65,8 +65,6 @@ interface PublishedWork {
 
 		private final ReactiveAdapter adapter;
 
-		private final String location;
-
 		private final CompletableFuture<Void> begun = new CompletableFuture<>();
 
 		private volatile @Nullable Thread thread;
@@ -76,11 +74,9 @@ interface PublishedWork {
 		/**
 		 * Creates the work of one subscription.
 		 * @param adapter the adapter of the type
-		 * @param location the method, for messages
 		 */
-		Adapted(ReactiveAdapter adapter, String location) {
+		Adapted(ReactiveAdapter adapter) {
 			this.adapter = adapter;
-			this.location = location;
 		}
 
 		@Override
@@ -103,8 +99,8 @@ interface PublishedWork {
 		private Publisher<Object> proceed(DetachedCall call) {
 			try {
 				Object returned = call.proceed();
-				return (returned != null) ? (Publisher<Object>) (Publisher<?>) this.adapter.toPublisher(returned) : Flux
-					.error(new IllegalStateException(this.location + " returned null instead of a publisher"));
+				return (returned != null) ? (Publisher<Object>) (Publisher<?>) this.adapter.toPublisher(returned)
+						: Flux.empty();
 			}
 			// An exception thrown by the method is treated as a failure of its publisher.
 			catch (Throwable ex) {

@@ -161,7 +161,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		if (waited instanceof Wait) {
 			this.line.locked(wait.call());
 		}
-		return operation.requireFinished(invocation.proceed());
+		return operation.results().check(invocation.proceed());
 	}
 
 	private Call call(LockedMethod operation, MethodInvocation invocation) {

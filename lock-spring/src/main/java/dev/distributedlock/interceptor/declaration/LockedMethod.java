@@ -19,7 +19,6 @@ import java.util.List;
 
 import dev.distributedlock.LockRequest;
 import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
 
 /**
  * How one method is locked: all of its annotations, parsed and checked.
@@ -30,9 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param returns when a call ends
  * @param returnType the return type, as resolved for the bean class
  * @param job whether the method is a scheduled job
+ * @param results checks what the method returns or publishes
  */
 public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy whenBusy, ReturnStyle returns,
-		Class<?> returnType, boolean job) {
+		Class<?> returnType, boolean job, UnfinishedWork results) {
 
 	/** Returns whether the locks are scoped to the current transaction. */
 	public boolean inTransaction() {
@@ -47,34 +47,6 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 	public List<LockRequest> requestsFor(MethodInvocation invocation) {
 		return (this.locks.size() == 1) ? this.locks.get(0).requestsFor(invocation)
 				: this.locks.stream().flatMap((lock) -> lock.requestsFor(invocation).stream()).toList();
-	}
-
-	/**
-	 * Rejects a result whose work would continue without the lock, although its declared
-	 * type does not show that. The unfinished part is closed if possible.
-	 * @param result what the method has returned or published
-	 * @return the same result
-	 * @throws IllegalStateException if the result is not finished
-	 */
-	public @Nullable Object requireFinished(@Nullable Object result) {
-		Object unfinished = UnfinishedWork.findIn(result);
-		if (unfinished == null) {
-			return result;
-		}
-		IllegalStateException rejection = new IllegalStateException(this.location + " has run, but its result is or "
-				+ "contains a " + unfinished.getClass().getName() + ", whose work would continue without the lock. "
-				+ "Declare CompletableFuture, Mono or Flux as its return type, or return a fully "
-				+ "materialized result, such as a list or a byte[]");
-		if (unfinished instanceof AutoCloseable open) {
-			try (open) {
-				throw rejection;
-			}
-			catch (Exception ex) {
-				// Returns the rejection, with any failure to close the result added as a
-				// suppressed exception.
-			}
-		}
-		throw rejection;
 	}
 
 }

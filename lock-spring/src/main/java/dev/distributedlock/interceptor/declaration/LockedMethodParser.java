@@ -59,7 +59,8 @@ final class LockedMethodParser {
 		boolean skips = annotations.stream().anyMatch((lock) -> lock.whenBusy() == WhenBusy.SKIP);
 		return new LockedMethod(declaration.location(), locks,
 				(skips) ? BusyPolicy.skip(style, declaration) : BusyPolicy.THROW, style,
-				KotlinFunctions.genericReturnType(method, type).toClass(), job);
+				KotlinFunctions.genericReturnType(method, type).toClass(), job,
+				new UnfinishedWork(declaration.location()));
 	}
 
 	/**

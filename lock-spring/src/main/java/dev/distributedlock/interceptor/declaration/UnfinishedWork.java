@@ -27,7 +27,6 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,10 +34,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.TypeHierarchy;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ConcurrentReferenceHashMap;
@@ -47,20 +49,26 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Recognizes results whose work would continue after the lock is released, by their
- * declared type and by their actual value. Thread-safe.
+ * declared type and by their actual value. An instance checks the results of one method.
+ * Thread-safe.
  */
-final class UnfinishedWork {
+public final class UnfinishedWork {
+
+	private static final Logger logger = LoggerFactory.getLogger(UnfinishedWork.class);
+
+	/** Types that do nothing until they are subscribed to. */
+	private static final Set<String> PUBLISHERS = Set.of("java.util.concurrent.Flow$Publisher",
+			"org.reactivestreams.Publisher", "io.smallrye.mutiny.Uni", "io.smallrye.mutiny.Multi",
+			"kotlinx.coroutines.flow.Flow");
 
 	/**
 	 * Types that compute, read or receive something when they are used. Listed by name,
 	 * because their libraries are optional.
 	 */
 	private static final Set<String> LAZY = Set.of("java.util.stream.BaseStream", "java.util.Iterator",
-			"java.util.Enumeration", "java.util.Spliterator", "java.util.concurrent.Callable",
-			"java.util.concurrent.Flow$Publisher", "java.sql.ResultSet", "java.nio.file.DirectoryStream",
-			"org.reactivestreams.Publisher", "io.smallrye.mutiny.Uni", "io.smallrye.mutiny.Multi",
-			"io.grpc.stub.StreamObserver", "org.apache.ibatis.cursor.Cursor", "kotlin.Function", "kotlin.Lazy",
-			"kotlin.sequences.Sequence", "kotlinx.coroutines.Job", "kotlinx.coroutines.flow.Flow",
+			"java.util.Enumeration", "java.util.Spliterator", "java.util.concurrent.Callable", "java.sql.ResultSet",
+			"java.nio.file.DirectoryStream", "io.grpc.stub.StreamObserver", "org.apache.ibatis.cursor.Cursor",
+			"kotlin.Function", "kotlin.Lazy", "kotlin.sequences.Sequence", "kotlinx.coroutines.Job",
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
 			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
@@ -89,12 +97,17 @@ final class UnfinishedWork {
 
 	private static final Map<Class<?>, Shape> SHAPES = new ConcurrentReferenceHashMap<>();
 
-	private UnfinishedWork() {
+	private final String location;
+
+	private final AtomicBoolean reported = new AtomicBoolean();
+
+	UnfinishedWork(String location) {
+		this.location = location;
 	}
 
 	/** Returns whether all values of a declared type are unfinished. */
 	static boolean isPromisedBy(Class<?> type) {
-		return Future.class.isAssignableFrom(type) || isFunction(type) || isLazy(type);
+		return Future.class.isAssignableFrom(type) || isFunction(type) || isLazy(type) || isPublisher(type);
 	}
 
 	/** Returns whether a type is a subtype of a named one. */
@@ -103,8 +116,12 @@ final class UnfinishedWork {
 	}
 
 	private static boolean isLazy(Class<?> type) {
-		return CompletionStage.class.isAssignableFrom(type) || isOneOf(type, LAZY)
-				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+		return CompletionStage.class.isAssignableFrom(type) || isOneOf(type, LAZY);
+	}
+
+	private static boolean isPublisher(Class<?> type) {
+		return isOneOf(type, PUBLISHERS)
+				|| (!isLazy(type) && ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null);
 	}
 
 	// Excludes their subtypes, because a class may implement one of them in addition to
@@ -114,20 +131,41 @@ final class UnfinishedWork {
 	}
 
 	/**
-	 * Finds unfinished work in a result, or in what it wraps.
-	 * @return the unfinished object, or {@code null} if there is none
+	 * Warns, once, if a result is or wraps unfinished work. The method has had its
+	 * effects, and that work may not need the lock, so the call does not fail.
+	 * @param result what the method has returned or published
+	 * @return the same result
+	 * @throws IllegalStateException if it is or wraps a publisher, all of whose work
+	 * would run without the lock
 	 */
-	static @Nullable Object findIn(@Nullable Object result) {
+	public @Nullable Object check(@Nullable Object result) {
+		Object unfinished = findIn(result);
+		if (unfinished == null) {
+			return result;
+		}
+		String problem = this.location + " has run, but its result is or contains a " + unfinished.getClass().getName()
+				+ ", whose work would continue without the lock. Declare CompletableFuture, Mono or Flux as its "
+				+ "return type, or return a fully materialized result, such as a list or a byte[]";
+		if (Shape.of(unfinished).publisher()) {
+			throw new IllegalStateException(problem);
+		}
+		if (this.reported.compareAndSet(false, true)) {
+			logger.warn("{}. Ignore this if that work does not need the lock. Reported once for each method", problem);
+		}
+		return result;
+	}
+
+	private static @Nullable Object findIn(@Nullable Object result) {
 		try {
 			return find(result, MAX_DEPTH);
 		}
-		// Concurrent modification of a collection must not fail a call that has already
-		// taken effect.
-		catch (ConcurrentModificationException ex) {
+		// Another thread may modify a collection, and a future may not support isDone().
+		catch (RuntimeException ex) {
 			return null;
 		}
 	}
 
+	/** Returns a publisher if there is one, or else any other unfinished object. */
 	private static @Nullable Object find(@Nullable Object value, int depth) {
 		if (value == null || value instanceof String || value instanceof Number) {
 			return null;
@@ -137,38 +175,42 @@ final class UnfinishedWork {
 			Future<?> full = (future instanceof CompletableFuture<?> stage) ? stage.toCompletableFuture() : future;
 			return full.isDone() ? null : value;
 		}
-		Shape shape = SHAPES.computeIfAbsent(value.getClass(), Shape::of);
+		Shape shape = Shape.of(value);
 		if (shape.unfinished()) {
 			return value;
 		}
-		if (depth > 0) {
-			for (Object part : shape.partsOf(value)) {
-				Object found = find(part, depth - 1);
-				if (found != null) {
-					return found;
-				}
+		Object found = null;
+		for (Object part : (depth > 0) ? shape.partsOf(value) : List.of()) {
+			Object next = find(part, depth - 1);
+			if (next != null && (found == null || Shape.of(next).publisher())) {
+				found = next;
 			}
 		}
-		return null;
+		return found;
 	}
 
 	/**
 	 * What is known about the values of a class.
 	 *
 	 * @param unfinished whether they are unfinished
+	 * @param publisher whether their work has not even begun
 	 * @param collection whether they are collections or maps that can be read
 	 * @param contents the fields in which they may wrap a result
 	 */
-	private record Shape(boolean unfinished, boolean collection, List<Field> contents) {
+	private record Shape(boolean unfinished, boolean publisher, boolean collection, List<Field> contents) {
 
-		static Shape of(Class<?> type) {
+		static Shape of(Object value) {
+			return SHAPES.computeIfAbsent(value.getClass(), Shape::inspect);
+		}
+
+		private static Shape inspect(Class<?> type) {
 			boolean lambda = type.isSynthetic() || type.isAnonymousClass();
 			boolean function = lambda && Arrays.stream(type.getInterfaces())
 				.anyMatch((contract) -> isFunction(contract) || contract == Iterable.class);
 			boolean open = Closeable.class.isAssignableFrom(type) && isOneOf(type, OPEN) && IN_MEMORY.stream()
 				.noneMatch(
 						(complete) -> complete.isAssignableFrom(type.getNestHost()) || complete.isAssignableFrom(type));
-			return new Shape(function || open || isLazy(type),
+			return new Shape(function || open || isLazy(type) || isPublisher(type), isPublisher(type),
 					PLAIN_COLLECTIONS.stream().anyMatch(type.getName()::startsWith),
 					lambda ? List.of() : contents(type));
 		}
