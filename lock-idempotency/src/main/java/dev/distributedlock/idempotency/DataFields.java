@@ -126,19 +126,27 @@ record DataFields(List<Field> fields, Map<Method, Field> getters) {
 	}
 
 	/**
-	 * Calls the getters, so that a lazily initialized field has the same value whether or
-	 * not the application has read it.
+	 * Calls the getters of unset fields, so that a lazily initialized field has the same
+	 * value whether or not the application has read it. Other getters, and those of
+	 * entities, could load data.
 	 */
 	void initialize(Object owner) {
-		for (Method getter : this.getters.keySet()) {
+		if (Stream.of(owner.getClass().getAnnotations())
+			.anyMatch((annotation) -> annotation.annotationType().getPackageName().equals("jakarta.persistence"))) {
+			return;
+		}
+		this.getters.forEach((getter, field) -> {
 			try {
+				field.setAccessible(true);
 				getter.setAccessible(true);
-				getter.invoke(owner);
+				if (field.getType().isPrimitive() || field.get(owner) == null) {
+					getter.invoke(owner);
+				}
 			}
 			catch (ReflectiveOperationException ex) {
 				// A getter may throw if its field is not set. The field still counts.
 			}
-		}
+		});
 	}
 
 }

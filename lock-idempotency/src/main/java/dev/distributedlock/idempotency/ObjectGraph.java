@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -36,7 +37,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
+import jakarta.persistence.EmbeddedId;
+import jakarta.persistence.Id;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.proxy.HibernateProxy;
+import org.hibernate.proxy.LazyInitializer;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -67,10 +74,12 @@ final class ObjectGraph {
 	 */
 	private static final int MAX_REVISITS = 1_000_000;
 
-	/** Types whose fields change with use, and the methods that lead to their data. */
-	private static final Map<String, List<String>> ACCESSORS = Map.of("org.hibernate.proxy.HibernateProxy",
-			List.of("getHibernateLazyInitializer", "getImplementation"), "com.google.protobuf.MessageLite",
-			List.of("toByteArray"), "org.springframework.util.MimeType", List.of("toString"));
+	/** Types whose fields change with use, and the methods that return their data. */
+	private static final Map<String, String> ACCESSORS = Map.of("com.google.protobuf.MessageLite", "toByteArray",
+			"org.springframework.util.MimeType", "toString");
+
+	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Hibernate",
+			ObjectGraph.class.getClassLoader());
 
 	/** Their data is in a stream, in a server or behind a proxy. */
 	private static final Set<String> NO_VALUES = Set.of("jakarta.servlet.ServletRequest",
@@ -125,6 +134,9 @@ final class ObjectGraph {
 			return;
 		}
 		try {
+			if (HIBERNATE && !this.result && Lazy.add(this, path, declared, value)) {
+				return;
+			}
 			if (value instanceof Enum<?> constant) {
 				writeClass(path, declared, constant.getDeclaringClass());
 				write(path, constant.name());
@@ -248,21 +260,11 @@ final class ObjectGraph {
 
 	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
 		for (Class<?> type : supertypes(value.getClass())) {
-			List<String> accessors = ACCESSORS.get(type.getName());
-			if (accessors != null) {
-				Object data = value;
-				for (String accessor : accessors) {
-					data = ClassUtils.getPubliclyAccessibleMethodIfPossible(data.getClass().getMethod(accessor), null)
-						.invoke(data);
-				}
-				// A lazy proxy is the same as its entity.
-				if (DataFields.isJdk(data.getClass())) {
-					writeClass(path, declared, value.getClass());
-				}
-				else {
-					this.ancestors.remove(value);
-				}
-				add(path, declared, data);
+			String accessor = ACCESSORS.get(type.getName());
+			if (accessor != null) {
+				writeClass(path, declared, value.getClass());
+				add(path, declared,
+						ClassUtils.getPubliclyAccessibleMethodIfPossible(type.getMethod(accessor), null).invoke(value));
 				return;
 			}
 			if (NO_VALUES.contains(type.getName()) || type.isHidden() || (DataFields.isJdk(type) && hasState(type))) {
@@ -329,6 +331,47 @@ final class ObjectGraph {
 	private static UnreadableException unreadable(String path, Object value, @Nullable Throwable cause) {
 		return new UnreadableException(
 				"'" + path + "' is a " + value.getClass().getName() + ", whose data cannot be read", cause);
+	}
+
+	/**
+	 * Hibernate's proxies and collections in arguments, which are never loaded. What is
+	 * not loaded adds fewer paths, as in a version without those fields, so it matches
+	 * the loaded data.
+	 */
+	private static final class Lazy {
+
+		/** Adds what identifies a lazy value, and returns whether that was all of it. */
+		static boolean add(ObjectGraph graph, String path, ResolvableType declared, Object value) {
+			if (value instanceof PersistentCollection<?> collection) {
+				graph.write(path + "@owner", String.valueOf(collection.getRole()));
+				graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
+				return !collection.wasInitialized();
+			}
+			LazyInitializer proxy = HibernateProxy.extractLazyInitializer(value);
+			if (proxy != null && !proxy.isUninitialized()) {
+				graph.add(path, declared, proxy.getImplementation());
+			}
+			else if (proxy != null) {
+				Class<?> entity = proxy.getPersistentClass();
+				Optional<Field> id = DataFields.of(entity)
+					.fields()
+					.stream()
+					.filter((field) -> isId(field, entity))
+					.findFirst();
+				graph.writeClass(path, declared, entity);
+				graph.add(path + "." + id.map(Field::getName).orElse("id"),
+						id.map((field) -> ResolvableType.forField(field, entity)).orElse(ResolvableType.NONE),
+						proxy.getInternalIdentifier());
+			}
+			return proxy != null;
+		}
+
+		private static boolean isId(Field field, Class<?> entity) {
+			return Stream.<AnnotatedElement>concat(Stream.of(field), DataFields.getter(field, entity).stream())
+				.anyMatch((member) -> member.isAnnotationPresent(Id.class)
+						|| member.isAnnotationPresent(EmbeddedId.class));
+		}
+
 	}
 
 	/**

@@ -17,13 +17,19 @@ package dev.distributedlock.idempotency;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
+import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
+import org.hibernate.Hibernate;
+import org.hibernate.Session;
 import org.hibernate.SessionFactory;
 import org.hibernate.cfg.Configuration;
-import org.hibernate.proxy.HibernateProxy;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,28 +37,89 @@ import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+/**
+ * Tests that entities are compared by the data that is already loaded.
+ */
 @Tag("merge")
 class HibernateArgumentsTests {
 
-	@Test
-	void lazyProxyAndCollectionAreComparedByTheirData() {
-		try (SessionFactory sessions = new Configuration().addAnnotatedClass(Customer.class)
+	private static SessionFactory sessions;
+
+	@BeforeAll
+	static void start() {
+		sessions = new Configuration().addAnnotatedClass(Customer.class)
 			.setProperty("jakarta.persistence.jdbc.url", "jdbc:h2:mem:proxies")
 			.setProperty("hibernate.hbm2ddl.auto", "create")
-			.buildSessionFactory()) {
-			sessions.inTransaction((session) -> session.persist(customer("4111")));
-			sessions.inTransaction((session) -> {
-				Customer proxy = session.getReference(Customer.class, 1L);
-				assertThat(proxy).isInstanceOf(HibernateProxy.class);
-				assertThat(request(proxy)).isEqualTo(request(customer("4111"))).isNotEqualTo(request(customer("4222")));
-			});
-		}
+			.setProperty("hibernate.generate_statistics", "true")
+			.buildSessionFactory();
+		sessions.inTransaction((session) -> {
+			session.persist(customer(2, "4222"));
+			Customer first = customer(1, "4111");
+			first.referrer = session.getReference(Customer.class, 2L);
+			session.persist(first);
+		});
 	}
 
-	private static Customer customer(String card) {
+	@AfterAll
+	static void stop() {
+		sessions.close();
+	}
+
+	@Test
+	void nothingIsLoaded() {
+		sessions.inTransaction((session) -> {
+			Customer customer = session.find(Customer.class, 1L);
+			sessions.getStatistics().clear();
+			request(List.of(customer, customer.referrer, customer.cards, new Cards(customer.cards)));
+			assertThat(sessions.getStatistics().getPrepareStatementCount()).isZero();
+		});
+	}
+
+	@Test
+	void retryMatchesWhateverHasBeenLoadedMeanwhile() {
+		String reference = request((session) -> session.getReference(Customer.class, 1L));
+		Customer detached = sessions.fromTransaction((session) -> session.find(Customer.class, 1L));
+		String complete = request((session) -> {
+			Customer customer = session.getReference(Customer.class, 1L);
+			assertThat(customer.getCards()).isNotEmpty();
+			Hibernate.initialize(session.getReference(Customer.class, 2L));
+			return customer;
+		});
+		assertThat(RequestDigests.isSame(reference, request(detached))).isTrue();
+		assertThat(RequestDigests.isSame(reference, complete)).isTrue();
+		assertThat(RequestDigests.isSame(complete, request(detached))).isTrue();
+	}
+
+	@Test
+	void lazyValuesOfOtherEntitiesDiffer() {
+		assertDiffer(request((session) -> session.getReference(Customer.class, 1L)),
+				request((session) -> session.getReference(Customer.class, 2L)));
+		assertDiffer(request((session) -> session.getReference(Customer.class, 1L)),
+				request((session) -> session.find(Customer.class, 2L)));
+		assertDiffer(request((session) -> session.find(Customer.class, 1L).cards),
+				request((session) -> session.find(Customer.class, 2L).cards));
+		assertDiffer(request((session) -> session.find(Customer.class, 1L).cards), request(List.of("4222")));
+	}
+
+	/** A request body may be an entity, with or without an ID. */
+	@Test
+	void entitiesWithTheSameIdAndOtherDataDiffer() {
+		assertDiffer(request(customer(1, "4111")), request(customer(1, "4222")));
+	}
+
+	private static void assertDiffer(String one, String other) {
+		assertThat(RequestDigests.isSame(one, other)).isFalse();
+	}
+
+	private static Customer customer(long id, String card) {
 		Customer customer = new Customer();
+		customer.number = id;
 		customer.cards.add(card);
 		return customer;
+	}
+
+	private static String request(Function<Session, Object> argument) {
+		return sessions.fromTransaction((session) -> request(argument.apply(session)));
 	}
 
 	private static String request(Object argument) {
@@ -64,10 +131,25 @@ class HibernateArgumentsTests {
 	static class Customer {
 
 		@Id
-		long id = 1;
+		long number;
+
+		@ManyToOne(fetch = FetchType.LAZY)
+		Customer referrer;
 
 		@ElementCollection
 		List<String> cards = new ArrayList<>();
+
+		List<String> getCards() {
+			return List.copyOf(this.cards);
+		}
+
+	}
+
+	record Cards(List<String> all) {
+
+		List<String> getAll() {
+			return List.copyOf(this.all);
+		}
 
 	}
 

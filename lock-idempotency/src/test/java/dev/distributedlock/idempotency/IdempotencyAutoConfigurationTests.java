@@ -63,11 +63,12 @@ class IdempotencyAutoConfigurationTests {
 
 	/** On a classpath that really lacks them. */
 	@Test
-	void applicationNeedsNeitherMetersNorSecurityNorWeb() throws Exception {
+	void applicationNeedsNeitherMetersNorSecurityNorWebNorJpa() throws Exception {
 		List<URL> urls = new ArrayList<>();
 		for (String entry : System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
 			.split(File.pathSeparator)) {
-			if (!entry.matches(".*/(micrometer-core|spring-security|spring-web|spring-boot-[^/]*(web|micrometer)).*")) {
+			if (!entry.matches(
+					".*/(micrometer-core|hibernate|jakarta.persistence|spring-security|spring-web|spring-boot-[^/]*(web|micrometer)).*")) {
 				urls.add(new File(entry).toURI().toURL());
 			}
 		}
