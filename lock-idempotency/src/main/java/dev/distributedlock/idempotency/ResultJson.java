@@ -17,12 +17,15 @@ package dev.distributedlock.idempotency;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.exc.InvalidDefinitionException;
@@ -31,15 +34,37 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.core.ResolvableType;
 
 /**
- * Converts results to JSON and back. A result is accepted only if the copy that a
- * repeated call would get has the same {@link ObjectGraph data}.
+ * Converts results to JSON and back. Thread-safe.
+ */
+/*-
+ * The method has run when its result is written, so nothing here may fail the call. A
+ * retry would run it again, and repeat its effects outside the database.
+ *
+ * The best copy has the same data (ObjectGraph). The next best gives a client the same
+ * response, and may need the application's own mapping, as a bean in a field of type Object
+ * does. If there is neither, the row only records that the call has succeeded.
  */
 final class ResultJson {
 
+	/** In bytes. Fits the default packet limit of MariaDB even if it is escaped. */
+	static final int LARGEST = 4 * 1024 * 1024;
+
+	private static final Logger logger = LoggerFactory.getLogger(ResultJson.class);
+
+	/** Precedes JSON that was written by the application's own mapping. */
+	private static final String AS_RESPONSE = "=";
+
+	private static final String NOT_STORED = "?";
+
 	private final JsonMapper mapper;
+
+	private final JsonMapper responses;
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	ResultJson(JsonMapper application) {
 		this.mapper = StorageMapper.from(application);
+		this.responses = StorageMapper.asResponses(application);
 	}
 
 	/** Rejects a return type, or a type of its elements, that Jackson cannot create. */
@@ -66,49 +91,95 @@ final class ResultJson {
 		}
 	}
 
-	/**
-	 * Returns the JSON of a result.
-	 * @throws IllegalStateException if the result cannot be restored from it
-	 */
+	/** Returns what is stored for a result, and warns if its copy would differ. */
 	String write(IdempotentMethod method, @Nullable Object result) {
-		try {
-			String written = this.mapper.writerFor(type(method)).writeValueAsString(result);
-			// As the database returns it: without unpaired surrogates.
-			String json = new String(written.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-			ResolvableType declared = ResolvableType.forType(method.resultType());
-			Map<String, String> restored = ObjectGraph.ofResult(declared, read(method, json));
-			ObjectGraph.ofResult(declared, result).forEach((path, digest) -> {
-				if (!digest.equals(restored.get(path))) {
-					throw unkept(method, "a repeated call would get a different value or class for '" + path + "'",
-							null);
+		String problem = null;
+		for (String format : List.of("", AS_RESPONSE)) {
+			try {
+				byte[] json = mapper(format).writerFor(type(method))
+					.writeValueAsString(result)
+					.getBytes(StandardCharsets.UTF_8);
+				if (json.length > LARGEST) {
+					problem = "it has " + json.length + " bytes as JSON, but at most " + LARGEST + " are stored";
+					continue;
 				}
-			});
-			return json;
+				// As the database returns it: without unpaired surrogates.
+				String stored = format + new String(json, StandardCharsets.UTF_8);
+				Object copy = read(method, stored);
+				problem = difference(method, result, copy);
+				if (problem == null) {
+					return stored;
+				}
+				if (response(result).equals(response(copy))) {
+					report(method, "get a copy that has the same JSON but is not identical", problem);
+					return stored;
+				}
+			}
+			// Its message may contain the data.
+			catch (RuntimeException | StackOverflowError ex) {
+				logger.debug("The result of '{}' cannot be restored", method.name(), ex);
+				problem = (problem != null) ? problem : "Jackson cannot write or read it (see the DEBUG log)";
+			}
 		}
-		catch (JacksonException ex) {
-			throw unkept(method, "Jackson cannot write it", ex);
+		report(method, "fail with a ResultNotReplayableException", String.valueOf(problem));
+		return NOT_STORED;
+	}
+
+	private static @Nullable String difference(IdempotentMethod method, @Nullable Object result,
+			@Nullable Object copy) {
+		ResolvableType declared = ResolvableType.forType(method.resultType());
+		try {
+			Map<String, String> restored = ObjectGraph.ofResult(declared, copy);
+			return ObjectGraph.ofResult(declared, result)
+				.entrySet()
+				.stream()
+				.filter((path) -> !path.getValue().equals(restored.get(path.getKey())))
+				.map((path) -> "the copy has a different value or class for '" + path.getKey() + "'")
+				.findFirst()
+				.orElse(null);
 		}
 		catch (UnreadableException ex) {
-			throw unkept(method, String.valueOf(ex.getMessage()), ex.getCause());
+			return ex.getMessage();
+		}
+	}
+
+	private JsonNode response(@Nullable Object result) {
+		return this.responses.readTree(this.responses.writeValueAsString(result));
+	}
+
+	private void report(IdempotentMethod method, String effect, String problem) {
+		if (this.reported.add(method.name() + effect)) {
+			logger.warn(
+					"A call to '{}' has succeeded, but repeated calls will {}, because {}. For an exact replay, "
+							+ "return a small record whose components are declared with their actual classes, without "
+							+ "annotations that hide or change them. Reported once for each method",
+					method.name(), effect, problem);
 		}
 	}
 
 	/**
 	 * Restores a result, possibly stored by another version of the application.
-	 * @throws IllegalStateException if that version uses different names for its content
+	 * @throws ResultNotReplayableException if it was not stored, or if that version uses
+	 * different names for its content
 	 */
-	@Nullable Object read(IdempotentMethod method, String json) {
+	@Nullable Object read(IdempotentMethod method, String stored) {
+		JsonMapper mapper = mapper(stored);
+		String json = stored.startsWith(AS_RESPONSE) ? stored.substring(AS_RESPONSE.length()) : stored;
 		try {
-			Object result = this.mapper.readValue(json, type(method));
-			String again = this.mapper.writerFor(type(method)).writeValueAsString(result);
+			Object result = mapper.readValue(json, type(method));
+			String again = mapper.writerFor(type(method)).writeValueAsString(result);
 			if (RequestDigests.isExtended(names(json), names(again))) {
 				return result;
 			}
-			throw unkept(method, "the copy has different properties", null);
 		}
-		catch (JacksonException ex) {
-			throw unkept(method, "Jackson cannot read it", ex);
+		catch (RuntimeException ex) {
+			throw new ResultNotReplayableException(method.name(), stored.equals(NOT_STORED) ? null : ex);
 		}
+		throw new ResultNotReplayableException(method.name(), null);
+	}
+
+	private JsonMapper mapper(String stored) {
+		return stored.startsWith(AS_RESPONSE) ? this.responses : this.mapper;
 	}
 
 	private JavaType type(IdempotentMethod method) {
@@ -127,13 +198,6 @@ final class ResultJson {
 		if (value.isArray()) {
 			value.forEach((element) -> addNames(path, element, names));
 		}
-	}
-
-	private static IllegalStateException unkept(IdempotentMethod method, String reason, @Nullable Throwable cause) {
-		return new IllegalStateException("The result of '" + method.name() + "' cannot be stored as JSON and "
-				+ "restored as " + method.resultType().getTypeName() + ", because " + reason
-				+ ": return a record whose components are "
-				+ "declared with their actual classes, without annotations that hide or mask them", cause);
 	}
 
 }

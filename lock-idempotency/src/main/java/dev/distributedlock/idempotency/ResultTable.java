@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -40,9 +39,6 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 
 	/** The name in the schema scripts. */
 	static final String NAME = "idempotent_answer";
-
-	/** In bytes of JSON. */
-	static final int LARGEST = 64 * 1024;
 
 	private static final int BATCH = 100;
 
@@ -92,12 +88,6 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	 * it.
 	 */
 	void add(String id, IdempotentMethod method, String request, String json) {
-		int bytes = json.getBytes(StandardCharsets.UTF_8).length;
-		if (bytes > LARGEST) {
-			throw new IllegalStateException(
-					"The result of '" + method.name() + "' is " + bytes + " bytes as JSON, but at most " + LARGEST
-							+ " can be stored: return a smaller result, such as an id");
-		}
 		this.jdbc.update("insert into " + this.name + " (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
 				id, method.name(), request, json, this.clock.millis() + method.retention().toMillis());
 	}

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.io.Closeable;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -30,6 +31,8 @@ import java.time.OffsetTime;
 import java.time.ZonedDateTime;
 import java.util.Collection;
 import java.util.Date;
+import java.util.Enumeration;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,12 +40,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.BaseStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.databind.DatabindContext;
 import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.DeserializationContext;
@@ -66,16 +71,19 @@ import tools.jackson.databind.jsontype.impl.DefaultTypeResolverBuilder;
 import tools.jackson.databind.jsontype.impl.TypeIdResolverBase;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.impl.FailingSerializer;
 import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
 import tools.jackson.databind.ser.std.SimpleFilterProvider;
 import tools.jackson.databind.ser.std.ToStringSerializerBase;
+
+import org.springframework.core.io.InputStreamSource;
 
 /**
  * Derives the mapper for stored results from the application's mapper, whose modules it
  * needs. Settings for HTTP responses lose data, often only for some values: a date format
  * drops fractions of a second, and a small {@code Long} in a map becomes an
- * {@code Integer}. {@link ResultJson} would reject those results after the method has
- * run, so this mapper avoids the common losses.
+ * {@code Integer}. A repeated call should get the same data as the first one, so this
+ * mapper avoids the common losses.
  */
 final class StorageMapper {
 
@@ -98,22 +106,41 @@ final class StorageMapper {
 		.flatMap(Collection::stream)
 		.toList();
 
+	private static final List<Class<?>> ONE_SHOT = List.of(Iterator.class, Enumeration.class, BaseStream.class,
+			Closeable.class, InputStreamSource.class);
+
 	private StorageMapper() {
+	}
+
+	/**
+	 * Returns a mapper that writes what a client gets, and can read as much as possible.
+	 */
+	static JsonMapper asResponses(JsonMapper application) {
+		return lenient(application).enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+			.enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+			.build();
+	}
+
+	private static JsonMapper.Builder lenient(JsonMapper application) {
+		// The set keeps the order in which the first caller got the elements.
+		SimpleModule module = new SimpleModule("stored-results").addAbstractTypeMapping(Set.class, LinkedHashSet.class);
+		ONE_SHOT.forEach((type) -> module.addSerializer(type,
+				new FailingSerializer("Writing it would consume it before the first caller gets it")));
+		// The next version may have more properties, or fewer.
+		return application.rebuild()
+			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+					DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+			.addModule(module);
 	}
 
 	static JsonMapper from(JsonMapper application) {
 		// The next version may name the properties of its responses differently.
-		// It may also have more of them, and a stored result must not lack any.
-		JsonMapper.Builder builder = application.rebuild()
-			.propertyNamingStrategy(null)
-			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
-					DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES, DeserializationFeature.USE_LONG_FOR_INTS,
-					DeserializationFeature.USE_BIG_INTEGER_FOR_INTS, DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+		JsonMapper.Builder builder = lenient(application).propertyNamingStrategy(null)
+			.disable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.USE_BIG_INTEGER_FOR_INTS,
+					DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.filterProvider(new SimpleFilterProvider().setDefaultFilter(new NoDefaults()))
-			.addModule(new CompleteValues())
-			// Keeps the order in which the first caller got the elements.
-			.addModule(new SimpleModule("ordered-sets").addAbstractTypeMapping(Set.class, LinkedHashSet.class));
+			.addModule(new CompleteValues());
 		if (application.serializationConfig().getDefaultTyper(application.constructType(Object.class)) == null) {
 			builder.setDefaultTyping(new UntypedValues());
 		}
@@ -121,7 +148,7 @@ final class StorageMapper {
 	}
 
 	private static String name(Object value) {
-		return UNTYPED.stream().filter((type) -> type.isInstance(value)).findFirst().orElse(value.getClass()).getName();
+		return UNTYPED.stream().filter((type) -> type.isInstance(value)).findFirst().orElseThrow().getName();
 	}
 
 	@SuppressWarnings("JavaUtilDate")

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.PropertyNamingStrategies;
@@ -41,6 +42,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 import org.springframework.util.ClassUtils;
 
@@ -51,6 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * data. The system property {@code types.seed} selects other types.
  */
 @Tag("merge")
+@ExtendWith(OutputCaptureExtension.class)
 class GeneratedTypesTests {
 
 	private static final long SEED = Long.getLong("types.seed", 1);
@@ -110,33 +114,22 @@ class GeneratedTypesTests {
 	}
 
 	@Test
-	void replayedResultHasAllDataOrIsRejected() throws Exception {
-		assertResults(true);
-	}
-
-	@Test
-	void ordinaryResultIsNeverRejected() throws Exception {
-		assertResults(false);
-	}
-
-	private void assertResults(boolean mayBeRefused) throws Exception {
+	void replayedResultHasAllDataOrCausesAWarning(CapturedOutput output) throws Exception {
 		for (JsonMapper mapper : MAPPERS) {
 			ResultJson json = new ResultJson(mapper);
 			assertForAllTypes((type, seed) -> {
-				IdempotentMethod method = new IdempotentMethod("generated", null, Duration.ofDays(1), type(type),
-						new DefaultTransactionAttribute());
+				IdempotentMethod method = new IdempotentMethod("generated-" + seed, null, Duration.ofDays(1),
+						type(type), new DefaultTransactionAttribute());
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
-				String stored;
-				try {
-					stored = json.write(method, first);
+				int before = output.length();
+				String stored = json.write(method, first);
+				String logged = output.toString().substring(before);
+				if (!logged.contains("repeated calls will")) {
+					return sameData(first, json.read(method, stored));
 				}
-				catch (IllegalStateException ex) {
-					if (mayBeRefused || !TypeGenerator.isOrdinary(type)) {
-						return true;
-					}
-					throw ex;
-				}
-				return !mayBeRefused || sameData(first, json.read(method, stored));
+				return !TypeGenerator.isOrdinary(type)
+						&& (logged.contains("will fail") || mapper.readTree(mapper.writeValueAsString(first))
+							.equals(mapper.readTree(mapper.writeValueAsString(json.read(method, stored)))));
 			});
 		}
 	}

@@ -466,15 +466,34 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void resultThatCannotBeStoredFailsTheFirstCall() throws Exception {
+	void resultThatCannotBeReplayedFailsOnlyTheRetry() throws Exception {
 		String id = UUID.randomUUID().toString();
-		assertThatIllegalStateException().isThrownBy(() -> this.payments.unreadable(id))
-			.withMessageContainingAll("'unreadable'", "Drawing", "record");
-		assertThatIllegalStateException().isThrownBy(() -> this.payments.large(id, ResultTable.LARGEST))
-			.withMessageContainingAll("'large'", "such as an id");
-		assertThat(this.payments.count(id)).isZero();
-		int largest = ResultTable.LARGEST - 2;
-		assertThat(this.payments.large(id, largest)).isEqualTo(this.payments.large(id, largest)).hasSize(largest);
+		assertThat(this.payments.unreadable(id)).isNotNull();
+		assertThatExceptionOfType(ResultNotReplayableException.class).isThrownBy(() -> this.payments.unreadable(id));
+		assertThat(this.payments.large(id, ResultJson.LARGEST)).hasSize(ResultJson.LARGEST);
+		assertThatExceptionOfType(ResultNotReplayableException.class)
+			.isThrownBy(() -> this.payments.large(id, ResultJson.LARGEST));
+		assertThat(this.payments.count(id)).isEqualTo(2);
+		assertThat(this.course.runs).hasValue(2);
+	}
+
+	/** Drivers escape each of its characters. */
+	@Test
+	void largestResultIsReplayed() throws Exception {
+		String id = UUID.randomUUID().toString();
+		int largest = ResultJson.LARGEST - 2;
+		assertThat(this.payments.large(id, largest).equals(this.payments.large(id, largest))).isTrue();
+		assertThat(this.course.runs).hasValue(1);
+	}
+
+	@Test
+	void responseSaysThatTheFirstRequestSucceeded() {
+		Payment payment = payment();
+		post(payment.order(), payment);
+		this.direct.update("update idempotent_answer set answer = '?' where name = 'online-payments'");
+		ResponseEntity<String> repeated = post(payment.order(), payment);
+		assertThat(repeated.getStatusCode().value()).isEqualTo(422);
+		assertThat(repeated.getBody()).contains("already-succeeded");
 	}
 
 	@Test

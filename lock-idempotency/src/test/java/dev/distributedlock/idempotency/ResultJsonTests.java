@@ -15,8 +15,11 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.net.URI;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
@@ -26,9 +29,11 @@ import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Currency;
 import java.util.Date;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -37,24 +42,38 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.io.InputStreamResource;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.converter.json.ProblemDetailJacksonMixin;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+@ExtendWith(OutputCaptureExtension.class)
 class ResultJsonTests {
 
 	private static final Type UNTYPED = new ParameterizedTypeReference<Map<String, Object>>() {
@@ -93,17 +112,61 @@ class ResultJsonTests {
 	@Test
 	void resultWithOtherNamesIsRejected() {
 		String old = this.json.write(returning(Receipt.class), new Receipt(42));
-		assertThatIllegalStateException().isThrownBy(() -> this.json.read(returning(RenamedReceipt.class), old));
+		assertNotReplayable(() -> this.json.read(returning(RenamedReceipt.class), old));
+	}
+
+	static Stream<Arguments> inexactResults() {
+		return Stream.of(Arguments.of(Total.class, new Total(new BigDecimal("20"))),
+				Arguments.of(Object.class, new Receipt(42)), Arguments.of(Masked.class, new Masked("4111")),
+				Arguments.of(UNTYPED, Map.of("day", DayOfWeek.MONDAY, "sum", new BigDecimal("12345678901234567.80"))),
+				Arguments.of(JsonNode.class, JsonMapper.shared().createObjectNode().put("id", 42L)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("inexactResults")
+	void resultWithoutAnExactCopyIsReplayedWithTheSameJson(Type type, Object result, CapturedOutput output) {
+		for (int call = 0; call < 2; call++) {
+			Object copy = replay(type, result);
+			assertThat(JsonMapper.shared().writeValueAsString(copy))
+				.isEqualTo(JsonMapper.shared().writeValueAsString(result));
+		}
+		assertThat(output).containsOnlyOnce("has the same JSON but is not identical");
+	}
+
+	/** A client would mistake the incomplete copy for the result. */
+	@Test
+	void resultWhoseCopyHasOtherJsonIsNotReplayed(CapturedOutput output) {
+		String stored = this.json.write(returning(Numbered.class), new Numbered(7L));
+		assertNotReplayable(() -> this.json.read(returning(Numbered.class), stored));
+		assertThat(output).containsOnlyOnce("repeated calls will fail").contains("'result.id'");
 	}
 
 	@Test
-	void resultThatWouldLoseSomethingIsRejected() {
-		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Masked.class), new Masked("4111")))
-			.withMessageContaining("record");
-		assertThatIllegalStateException().isThrownBy(() -> this.json.write(returning(Object.class), new Receipt(42)));
-		OffsetDateTime time = OffsetDateTime.parse("2026-05-04T10:00:00+02:00");
-		IdempotentMethod method = returning(OffsetDateTime.class);
-		assertThat(this.json.read(method, this.json.write(method, time))).isEqualTo(time);
+	void resultThatCannotBeWrittenIsNotReplayed() {
+		List<Object> cycle = new ArrayList<>();
+		cycle.add(cycle);
+		for (Object result : List.of(cycle, new Broken(), "x".repeat(ResultJson.LARGEST))) {
+			String stored = this.json.write(returning(Object.class), result);
+			assertNotReplayable(() -> this.json.read(returning(Object.class), stored));
+		}
+	}
+
+	@Test
+	void firstCallerGetsAResultThatIsNotConsumed() throws IOException {
+		Iterator<Integer> iterator = List.of(1).iterator();
+		Stream<Integer> stream = Stream.of(1);
+		InputStreamResource download = new InputStreamResource(new ByteArrayInputStream(new byte[1]));
+		for (Object result : List.of(iterator, stream, download)) {
+			this.json.write(returning(UNTYPED), Map.of("content", result));
+		}
+		assertThat(iterator).hasNext();
+		assertThat(stream).hasSize(1);
+		assertThat(download.getContentAsByteArray()).hasSize(1);
+	}
+
+	private static void assertNotReplayable(ThrowingCallable replay) {
+		assertThatExceptionOfType(ResultNotReplayableException.class).isThrownBy(replay)
+			.withMessageContainingAll("first call to 'payments'", "succeeded");
 	}
 
 	@Test
@@ -115,7 +178,7 @@ class ResultJsonTests {
 		IdempotentMethod sorted = returning(new ParameterizedTypeReference<SortedSet<Integer>>() {
 		}.getType());
 		assertThat(this.json.read(sorted, this.json.write(sorted, seats))).hasToString("[3, 17, 64, 100]");
-		assertThatIllegalStateException().isThrownBy(() -> this.json.write(sorted, seats.descendingSet()));
+		assertNotReplayable(() -> this.json.read(sorted, this.json.write(sorted, seats.descendingSet())));
 	}
 
 	@Test
@@ -136,22 +199,24 @@ class ResultJsonTests {
 
 	@Test
 	void rowCannotNameAClassToInstantiate() {
-		assertThatIllegalStateException()
-			.isThrownBy(() -> this.json.read(returning(Object.class), "[\"java.lang.StringBuilder\",\"a\"]"));
+		assertNotReplayable(() -> this.json.read(returning(Object.class), "[\"java.lang.StringBuilder\",\"a\"]"));
 	}
 
 	@Test
-	void ordinaryResultsAreRestored() {
+	void ordinaryResultsAreRestored(CapturedOutput output) {
 		ProblemDetail problem = ProblemDetail.forStatus(402);
 		problem.setProperty("balance", 7L);
-		for (Object answer : List.of("é😀\0", 7L, Double.NaN, new BigDecimal("10.00"), DayOfWeek.MONDAY,
-				Duration.ofNanos(1), YearMonth.of(2026, 5), Currency.getInstance("EUR"), Locale.GERMANY,
-				URI.create("a:b"), ZonedDateTime.parse("2026-05-04T10:00:00.000000001+02:00[Europe/Rome]"), problem,
+		for (Object answer : List.of("é😀\0", String.valueOf((char) 0xD800),
+				OffsetDateTime.parse("2026-05-04T10:00:00+02:00"), 7L, Double.NaN, new BigDecimal("10.00"),
+				DayOfWeek.MONDAY, Duration.ofNanos(1), YearMonth.of(2026, 5), Currency.getInstance("EUR"),
+				Locale.GERMANY, URI.create("a:b"),
+				ZonedDateTime.parse("2026-05-04T10:00:00.000000001+02:00[Europe/Rome]"), problem,
 				new Timed(Instant.ofEpochSecond(1, 1)), new Dated(new Date(1)), new Dated(new java.sql.Date(1)),
 				new Dated(Timestamp.from(Instant.ofEpochSecond(1, 1))),
 				JsonMapper.shared().readTree("{\"a\":[1,1.5,12345678901,null]}"))) {
 			assertThat(replay(answer.getClass(), answer)).isEqualTo(answer);
 		}
+		assertThat(output).doesNotContain("WARN");
 	}
 
 	/** Its getter returns a default for the title. */
@@ -166,15 +231,9 @@ class ResultJsonTests {
 	}
 
 	@Test
-	void rejectionNamesThePartThatWouldDifferButNotItsValue() {
-		assertThatIllegalStateException().isThrownBy(() -> replay(Masked.class, new Masked("4111")))
-			.withMessageContaining("'result.number'")
-			.withMessageNotContaining("4111");
-		assertThatIllegalStateException().isThrownBy(() -> replay(Hidden.class, new Hidden() {
-		})).withMessageContaining("class for 'result'");
-		assertThatIllegalStateException().isThrownBy(() -> replay(UNTYPED, Map.of("day", DayOfWeek.MONDAY)))
-			.withMessageContaining("actual classes");
-		assertThatIllegalStateException().isThrownBy(() -> replay(String.class, String.valueOf((char) 0xD800)));
+	void warningNamesThePartThatDiffersButNotItsValue(CapturedOutput output) {
+		replay(Masked.class, new Masked("4111 1111"));
+		assertThat(output).contains("'result.number'", "actual classes").doesNotContain("4111 1111");
 	}
 
 	@SuppressWarnings("unchecked")
@@ -187,6 +246,29 @@ class ResultJsonTests {
 	}
 
 	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
+	}
+
+	record Numbered(@JsonProperty(access = JsonProperty.Access.READ_ONLY) Long id) {
+	}
+
+	record Total(@JsonSerialize(using = TwoDigits.class) BigDecimal amount) {
+	}
+
+	static class TwoDigits extends ValueSerializer<BigDecimal> {
+
+		@Override
+		public void serialize(BigDecimal value, JsonGenerator json, SerializationContext context) {
+			json.writeNumber(value.setScale(2, RoundingMode.HALF_UP));
+		}
+
+	}
+
+	static class Broken {
+
+		public String getName() {
+			throw new UnsupportedOperationException();
+		}
+
 	}
 
 	record Dated(@JsonFormat(pattern = "yyyy-MM-dd") Date date) {

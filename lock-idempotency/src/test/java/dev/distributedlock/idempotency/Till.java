@@ -163,12 +163,11 @@ class Till {
 			return new Drawing(new Circle(3));
 		}
 
-		/** Not even the exception for a large result may be followed by a commit. */
-		@Transactional(noRollbackFor = IllegalStateException.class)
+		@Transactional
 		@Idempotent(name = "large", key = "#id")
 		public String large(String id, int characters) throws Exception {
 			write(new Payment(id, 1));
-			return "x".repeat(characters);
+			return "'".repeat(characters);
 		}
 
 	}
