@@ -28,9 +28,11 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -74,6 +76,14 @@ class LockGrpcAutoConfigurationTests {
 	}
 
 	@Test
+	void handlerOfALaterAutoConfigurationComesFirst() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(LockGrpcAutoConfiguration.class, Starter.class))
+			.run((context) -> assertThat(context.getBeanProvider(GrpcExceptionHandler.class).orderedStream()).first()
+				.isSameAs(context.getBean("companyErrors")));
+	}
+
+	@Test
 	void backsOffWithoutSpringGrpc() {
 		this.contexts.withClassLoader(new FilteredClassLoader(GrpcExceptionHandler.class))
 			.run((context) -> assertThat(context).doesNotHaveBean(LockGrpcAutoConfiguration.class));
@@ -84,6 +94,16 @@ class LockGrpcAutoConfigurationTests {
 			assertThat(ex.getStatus().getCode()).isEqualTo(expected.getCode());
 			assertThat(ex.getStatus().getDescription()).contains("not processed").doesNotContain("internal");
 		});
+	}
+
+	@AutoConfiguration(after = LockGrpcAutoConfiguration.class)
+	static class Starter {
+
+		@Bean
+		GrpcExceptionHandler companyErrors() {
+			return (ex) -> null;
+		}
+
 	}
 
 }

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.autoconfigure.grpc;
 
+import dev.distributedlock.autoconfigure.web.FallbackBean;
 import io.grpc.Status;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -25,15 +26,18 @@ import org.springframework.grpc.server.exception.GrpcExceptionHandler;
 /**
  * Auto-configuration of gRPC statuses for lock exceptions.
  */
-// Handlers with the same order are invoked in definition order, and the one that
-// calls the application's @GrpcAdvice must come first.
-@AutoConfiguration(afterName = "org.springframework.boot.grpc.server.autoconfigure.GrpcServerAutoConfiguration")
+@AutoConfiguration
 @ConditionalOnClass({ GrpcExceptionHandler.class, Status.class })
 public final class LockGrpcAutoConfiguration {
 
 	@Bean("dev.distributedlock.grpcExceptionHandler")
 	LockGrpcExceptionHandler distributedLockGrpcExceptionHandler() {
 		return new LockGrpcExceptionHandler();
+	}
+
+	@Bean("dev.distributedlock.grpcExceptionHandlerOrder")
+	static FallbackBean distributedLockGrpcExceptionHandlerOrder() {
+		return new FallbackBean("dev.distributedlock.grpcExceptionHandler");
 	}
 
 }

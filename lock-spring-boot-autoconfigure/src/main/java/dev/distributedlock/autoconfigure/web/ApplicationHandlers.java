@@ -18,7 +18,8 @@ package dev.distributedlock.autoconfigure.web;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.web.LockExceptionHandler;
@@ -28,20 +29,21 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.method.ControllerAdviceBean;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.annotation.ExceptionHandlerMappingInfo;
 import org.springframework.web.method.annotation.ExceptionHandlerMethodResolver;
 
 /**
- * The exceptions of this library that the application's exception handlers explicitly
- * declare. A catch-all handler is not meant for lock exceptions: it would respond with
- * 500, and often with the exception's message.
+ * The application's {@code @ExceptionHandler} methods, in the order in which Spring
+ * consults them.
  */
-final class NamedExceptions {
+final class ApplicationHandlers {
 
 	private final SingletonSupplier<Map<ControllerAdviceBean, ExceptionHandlerMethodResolver>> advices;
 
 	private final Map<Class<?>, ExceptionHandlerMethodResolver> controllers = new ConcurrentHashMap<>();
 
-	NamedExceptions(ApplicationContext beans) {
+	ApplicationHandlers(ApplicationContext beans) {
 		this.advices = SingletonSupplier.of(() -> advices(beans));
 	}
 
@@ -56,25 +58,41 @@ final class NamedExceptions {
 		return advices;
 	}
 
+	/** Returns the handler that Spring would choose without this library. */
+	@Nullable HandlerMethod first(Throwable thrown, @Nullable HandlerMethod controller) {
+		return find(thrown, controller, (type) -> true);
+	}
+
 	/**
-	 * Whether the handler that Spring would choose for this controller and exception
-	 * declares the exception's type, or a supertype from this library.
+	 * Returns the first handler that declares the exception's type, or a supertype from
+	 * this library. A catch-all handler is not meant for lock exceptions: it would
+	 * respond with 500, and often with the exception's message.
 	 */
-	boolean contain(DistributedLockException ex, @Nullable Class<?> controller) {
-		Stream<ExceptionHandlerMethodResolver> own = Stream.ofNullable(controller)
-			.map((type) -> this.controllers.computeIfAbsent(type, ExceptionHandlerMethodResolver::new));
-		Stream<ExceptionHandlerMethodResolver> global = this.advices.obtain()
-			.entrySet()
-			.stream()
-			.filter((advice) -> advice.getKey().isApplicableToBeanType(controller))
-			.map(Map.Entry::getValue);
-		return Stream.concat(own, global)
-			.flatMap((handlers) -> Stream
-				.ofNullable(handlers.resolveExceptionMappingByExceptionType(ex.getClass(), MediaType.ALL)))
-			.findFirst()
-			.stream()
-			.flatMap((handler) -> handler.getExceptionTypes().stream())
-			.anyMatch((type) -> type.isInstance(ex) && DistributedLockException.class.isAssignableFrom(type));
+	@Nullable HandlerMethod declaring(DistributedLockException ex, @Nullable HandlerMethod controller) {
+		return find(ex, controller,
+				(type) -> type.isInstance(ex) && DistributedLockException.class.isAssignableFrom(type));
+	}
+
+	private @Nullable HandlerMethod find(Throwable thrown, @Nullable HandlerMethod controller,
+			Predicate<Class<?>> declared) {
+		Class<?> type = (controller != null) ? controller.getBeanType() : null;
+		Map<Supplier<Object>, ExceptionHandlerMethodResolver> candidates = new LinkedHashMap<>();
+		if (controller != null) {
+			candidates.put(controller::getBean,
+					this.controllers.computeIfAbsent(controller.getBeanType(), ExceptionHandlerMethodResolver::new));
+		}
+		this.advices.obtain().forEach((advice, handlers) -> {
+			if (advice.isApplicableToBeanType(type)) {
+				candidates.put(advice::resolveBean, handlers);
+			}
+		});
+		for (var candidate : candidates.entrySet()) {
+			ExceptionHandlerMappingInfo handler = candidate.getValue().resolveExceptionMapping(thrown, MediaType.ALL);
+			if (handler != null && handler.getExceptionTypes().stream().anyMatch(declared)) {
+				return new HandlerMethod(candidate.getKey().get(), handler.getHandlerMethod());
+			}
+		}
+		return null;
 	}
 
 }

@@ -58,6 +58,11 @@ public final class LockProblemDetailsAutoConfiguration {
 		return new LockExceptionHandler(properties.includeMessage(), problems.orderedStream());
 	}
 
+	@Bean("dev.distributedlock.exceptionHandlerOrder")
+	static FallbackBean distributedLockExceptionHandlerOrder() {
+		return new FallbackBean("dev.distributedlock.exceptionHandler");
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
 	@ConditionalOnClass(HandlerExceptionResolver.class)
@@ -68,7 +73,7 @@ public final class LockProblemDetailsAutoConfiguration {
 		ServletLockExceptionResolver distributedLockExceptionResolver(LockExceptionHandler handler,
 				ApplicationContext beans, @Qualifier("handlerExceptionResolver") HandlerExceptionResolver resolver,
 				ObjectProvider<ErrorPages> pages) {
-			return new ServletLockExceptionResolver(handler, new NamedExceptions(beans), resolver, pages);
+			return new ServletLockExceptionResolver(handler, new ApplicationHandlers(beans), resolver, pages);
 		}
 
 	}
@@ -95,7 +100,7 @@ public final class LockProblemDetailsAutoConfiguration {
 		ReactiveLockExceptionAdvice distributedLockExceptionAdvice(LockExceptionHandler handler,
 				ApplicationContext beans, ObjectProvider<DispatchExceptionHandler> others,
 				ObjectProvider<HandlerResultHandler> results) {
-			return new ReactiveLockExceptionAdvice(handler, new NamedExceptions(beans), others, results);
+			return new ReactiveLockExceptionAdvice(handler, new ApplicationHandlers(beans), others, results);
 		}
 
 	}

@@ -15,6 +15,10 @@
  */
 package dev.distributedlock.autoconfigure.web;
 
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.web.LockExceptionHandler;
 import reactor.core.publisher.Mono;
@@ -22,22 +26,29 @@ import reactor.core.publisher.Mono;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
+import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.reactive.BindingContext;
 import org.springframework.web.reactive.DispatchExceptionHandler;
 import org.springframework.web.reactive.HandlerResult;
 import org.springframework.web.reactive.HandlerResultHandler;
+import org.springframework.web.reactive.result.method.InvocableHandlerMethod;
+import org.springframework.web.reactive.result.method.annotation.ModelMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.PrincipalMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.ServerWebExchangeMethodArgumentResolver;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
  * Lets the {@link LockExceptionHandler} respond before the application's catch-all
  * handlers. Spring WebFlux has no other extension point for this. Exceptions that the
  * application handles itself are passed to its handlers as if no controller had thrown
- * them. This advice applies only to controllers, so it does not receive them again.
+ * them. This advice applies only to controllers, so it does not receive them again. A
+ * handler that Spring would not find that way is invoked directly.
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
@@ -48,16 +59,16 @@ final class ReactiveLockExceptionAdvice {
 
 	private final LockExceptionHandler handler;
 
-	private final NamedExceptions named;
+	private final ApplicationHandlers application;
 
 	private final ObjectProvider<DispatchExceptionHandler> others;
 
 	private final ObjectProvider<HandlerResultHandler> results;
 
-	ReactiveLockExceptionAdvice(LockExceptionHandler handler, NamedExceptions named,
+	ReactiveLockExceptionAdvice(LockExceptionHandler handler, ApplicationHandlers application,
 			ObjectProvider<DispatchExceptionHandler> others, ObjectProvider<HandlerResultHandler> results) {
 		this.handler = handler;
-		this.named = named;
+		this.application = application;
 		this.others = others;
 		this.results = results;
 	}
@@ -65,14 +76,35 @@ final class ReactiveLockExceptionAdvice {
 	@ExceptionHandler(DistributedLockException.class)
 	Mono<Void> respond(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {
 		DistributedLockException ex = this.handler.unwrap(thrown);
-		Mono<HandlerResult> result = (ex == null || this.named.contain(ex, controller.getBeanType()))
-				? this.others.getObject().handleError(exchange, thrown)
-				: Mono.just(new HandlerResult(this.handler, this.handler.respond(ex), RESPONSE));
+		HandlerMethod own = (ex != null) ? this.application.declaring(ex, controller)
+				: this.application.first(thrown, controller);
+		Mono<HandlerResult> result;
+		if (own != null && (needsController(own) || !own.equals(this.application.first(thrown, null)))) {
+			result = invoke(own, thrown, controller, exchange);
+		}
+		else {
+			result = (ex == null || own != null) ? this.others.getObject().handleError(exchange, thrown)
+					: Mono.just(new HandlerResult(this.handler, this.handler.respond(ex), RESPONSE));
+		}
 		return result.flatMap((response) -> this.results.orderedStream()
 			.filter((handler) -> handler.supports(response))
 			.findFirst()
 			.orElseThrow()
 			.handleResult(exchange, response));
+	}
+
+	private static boolean needsController(HandlerMethod own) {
+		return List.of(own.getMethod().getParameterTypes()).contains(HandlerMethod.class);
+	}
+
+	private static Mono<HandlerResult> invoke(HandlerMethod own, Exception thrown, HandlerMethod controller,
+			ServerWebExchange exchange) {
+		ReactiveAdapterRegistry adapters = ReactiveAdapterRegistry.getSharedInstance();
+		InvocableHandlerMethod method = new InvocableHandlerMethod(own);
+		method.setArgumentResolvers(List.of(new ServerWebExchangeMethodArgumentResolver(adapters),
+				new PrincipalMethodArgumentResolver(adapters), new ModelMethodArgumentResolver(adapters)));
+		Stream<Throwable> causes = Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause);
+		return method.invoke(exchange, new BindingContext(), Stream.concat(causes, Stream.of(controller)).toArray());
 	}
 
 }

@@ -39,10 +39,10 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Lets the {@link LockExceptionHandler} respond before the application's catch-all
- * handlers. Spring MVC consults a controller's own handlers first, so the exception is
- * passed on as if that handler were the controller. A browser gets the application's
- * error page.
+ * Lets the application's handler for a lock exception, or else the
+ * {@link LockExceptionHandler}, respond before any catch-all handler. Spring MVC consults
+ * a controller's own handlers first, so the exception is passed on as if that handler
+ * were the controller. A browser gets the application's error page.
  */
 final class ServletLockExceptionResolver implements HandlerExceptionResolver, Ordered {
 
@@ -50,7 +50,7 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 
 	private final HandlerMethod controller;
 
-	private final NamedExceptions named;
+	private final ApplicationHandlers application;
 
 	private final HandlerExceptionResolver resolver;
 
@@ -60,12 +60,12 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 	 * Creates a resolver.
 	 * @param resolver the exception resolver of Spring MVC
 	 */
-	ServletLockExceptionResolver(LockExceptionHandler handler, NamedExceptions named, HandlerExceptionResolver resolver,
-			ObjectProvider<ErrorPages> pages) {
+	ServletLockExceptionResolver(LockExceptionHandler handler, ApplicationHandlers application,
+			HandlerExceptionResolver resolver, ObjectProvider<ErrorPages> pages) {
 		this.handler = handler;
 		this.controller = new HandlerMethod(handler,
 				ClassUtils.getMethod(LockExceptionHandler.class, "respond", DistributedLockException.class));
-		this.named = named;
+		this.application = application;
 		this.resolver = resolver;
 		this.pages = pages;
 	}
@@ -74,9 +74,14 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception thrown) {
 		DistributedLockException ex = this.handler.unwrap(thrown);
-		Class<?> type = (handler instanceof HandlerMethod method) ? method.getBeanType() : null;
-		if (ex == null || this.named.contain(ex, type)) {
+		if (ex == null) {
 			return null;
+		}
+		HandlerMethod controller = (handler instanceof HandlerMethod method) ? method : null;
+		HandlerMethod own = this.application.declaring(ex, controller);
+		if (own != null) {
+			return own.equals(this.application.first(thrown, controller)) ? null
+					: this.resolver.resolveException(request, response, own, ex);
 		}
 		String accepted = request.getHeader(HttpHeaders.ACCEPT);
 		return (accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE))

@@ -51,6 +51,11 @@ class FailingShop {
 		return CompletableFuture.failedFuture(new CompletionException(failure(how)));
 	}
 
+	@GetMapping("/joined/{how}")
+	String failInAFuture(@PathVariable String how) {
+		return failLater(how).join();
+	}
+
 	@GetMapping("/own/{how}")
 	String failWithOwnException(@PathVariable String how) {
 		throw new IllegalStateException("charged, but not booked", failure(how));

@@ -22,11 +22,15 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockBusyException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.http.codec.autoconfigure.CodecsAutoConfiguration;
 import org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration;
@@ -41,13 +45,18 @@ import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfigura
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
+import org.springframework.web.method.HandlerMethod;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -123,6 +132,36 @@ class LockProblemDetailsIntegrationTests {
 		}
 	}
 
+	static Stream<Arguments> handlersInOtherPlaces() {
+		return applications().flatMap((application) -> Stream.of(StarterErrors.class, SelectiveErrors.class)
+			.map((handlers) -> Arguments.of(application, handlers)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("handlersInOtherPlaces")
+	void handlerOfTheApplicationWinsWhereverItIsDeclared(Class<?> application, Class<?> handlers) {
+		try (Running running = new Running(application, "--errors=" + handlers.getSimpleName())) {
+			for (String path : List.of("/fail/busy", "/later/busy", "/joined/busy")) {
+				running.get(path).expectStatus().isEqualTo(423).expectBody(String.class).isEqualTo("stock");
+			}
+			verify(running, "/fail/stale-token", "stale-token", 409);
+		}
+	}
+
+	/** An aspect has translated the lock exception, and kept it as the cause. */
+	@ParameterizedTest
+	@MethodSource("handlersInOtherPlaces")
+	void handlerOfAnApplicationExceptionWinsWhereverItIsDeclared(Class<?> application, Class<?> handlers) {
+		boolean catchAll = application.getSimpleName().endsWith("CatchAll");
+		try (Running running = new Running(application, "--errors=" + handlers.getSimpleName())) {
+			running.get("/own/store-unavailable")
+				.expectStatus()
+				.isEqualTo(catchAll ? 500 : 402)
+				.expectBody(String.class)
+				.isEqualTo(catchAll ? "charged, but not booked" : "failWithOwnException");
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(classes = { Servlet.class, ServletWithCatchAll.class })
 	void browserGetsTheErrorPage(Class<?> application) {
@@ -192,7 +231,7 @@ class LockProblemDetailsIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ TomcatServletWebServerAutoConfiguration.class, DispatcherServletAutoConfiguration.class,
 			WebMvcAutoConfiguration.class, ErrorMvcAutoConfiguration.class, JacksonAutoConfiguration.class,
-			HttpMessageConvertersAutoConfiguration.class, LockProblemDetailsAutoConfiguration.class })
+			HttpMessageConvertersAutoConfiguration.class, LockProblemDetailsAutoConfiguration.class, Starter.class })
 	@Import(FailingShop.class)
 	static class Servlet {
 
@@ -201,7 +240,7 @@ class LockProblemDetailsIntegrationTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ NettyReactiveWebServerAutoConfiguration.class, HttpHandlerAutoConfiguration.class,
 			WebFluxAutoConfiguration.class, JacksonAutoConfiguration.class, CodecsAutoConfiguration.class,
-			LockProblemDetailsAutoConfiguration.class })
+			LockProblemDetailsAutoConfiguration.class, Starter.class })
 	@Import(FailingShop.class)
 	static class Reactive {
 
@@ -246,6 +285,37 @@ class LockProblemDetailsIntegrationTests {
 		String busy(LockBusyException ex) {
 			return "busy, handled";
 		}
+
+	}
+
+	/** A company's starter, which is processed as late as possible. */
+	@AutoConfiguration(after = LockProblemDetailsAutoConfiguration.class)
+	@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+	@Import({ StarterErrors.class, SelectiveErrors.class })
+	static class Starter {
+
+	}
+
+	@RestControllerAdvice
+	@ConditionalOnProperty(name = "errors", havingValue = "StarterErrors")
+	static class StarterErrors {
+
+		@ExceptionHandler
+		@ResponseStatus(HttpStatus.LOCKED)
+		String busy(LockBusyException ex, HttpMethod method) {
+			return ex.lockName().orElseThrow();
+		}
+
+		@ExceptionHandler(IllegalStateException.class)
+		ResponseEntity<String> own(HandlerMethod controller) {
+			return ResponseEntity.status(402).body(controller.getMethod().getName());
+		}
+
+	}
+
+	@RestControllerAdvice(basePackageClasses = FailingShop.class)
+	@ConditionalOnProperty(name = "errors", havingValue = "SelectiveErrors")
+	static class SelectiveErrors extends StarterErrors {
 
 	}
 
