@@ -18,10 +18,16 @@ package dev.distributedlock.migration;
 import java.util.function.LongConsumer;
 
 import com.baomidou.lock.annotation.Lock4j;
+import com.baomidou.lock.aop.LockAnnotationAdvisor;
+import com.baomidou.lock.aop.LockInterceptor;
 import dev.distributedlock.annotation.DistributedLock;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.annotation.Transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,7 +41,7 @@ class Lock4jTests {
 	void onlyTheReleaseWithBothLocksLosesNoUpdate() {
 		try (Deployment deployment = new Deployment()) {
 			LongConsumer before = start(deployment, Before.class);
-			LongConsumer both = start(deployment, Both.class);
+			LongConsumer both = start(deployment, Both.class, Lock4jOrder.class);
 			LongConsumer after = start(deployment, After.class);
 			assertThat(deployment.storedOf20(before, both)).isEqualTo(20);
 			assertThat(deployment.storedOf20(both, after)).isEqualTo(20);
@@ -43,9 +49,21 @@ class Lock4jTests {
 		}
 	}
 
-	private static LongConsumer start(Deployment deployment, Class<? extends Service> release) {
-		Service service = deployment.start(release).getBean(release);
+	private static LongConsumer start(Deployment deployment, Class<?>... beans) {
+		Service service = deployment.start(beans).getBean(Service.class);
 		return (id) -> service.issue("berlin", id);
+	}
+
+	static class Lock4jOrder {
+
+		// tag::order[]
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static LockAnnotationAdvisor lock4jAdvisor(LockInterceptor interceptor) {
+			return new LockAnnotationAdvisor(interceptor, Ordered.LOWEST_PRECEDENCE - 1);
+		}
+		// end::order[]
+
 	}
 
 	abstract static class Service {

@@ -27,6 +27,7 @@ import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -75,6 +76,12 @@ final class OwnAspect {
 
 	@Order(0)
 	static class OrderedLockAspect extends LockAspect {
+
+	}
+
+	/** Runs inside the new lock, and outside the transaction of the method. */
+	@Order(Ordered.LOWEST_PRECEDENCE - 1)
+	static class InnerLockAspect extends LockAspect {
 
 	}
 

@@ -21,10 +21,10 @@ import dev.distributedlock.migration.OwnAspect.After;
 import dev.distributedlock.migration.OwnAspect.Before;
 import dev.distributedlock.migration.OwnAspect.Both;
 import dev.distributedlock.migration.OwnAspect.BothWithTransaction;
+import dev.distributedlock.migration.OwnAspect.InnerLockAspect;
 import dev.distributedlock.migration.OwnAspect.LockAspect;
 import dev.distributedlock.migration.OwnAspect.NewTransaction;
 import dev.distributedlock.migration.OwnAspect.NoTransaction;
-import dev.distributedlock.migration.OwnAspect.OrderedLockAspect;
 import dev.distributedlock.migration.OwnAspect.ReadOnlyByDefault;
 import dev.distributedlock.migration.OwnAspect.Service;
 import org.junit.jupiter.api.AfterAll;
@@ -75,7 +75,7 @@ class OwnAspectTests {
 	Stream<Arguments> releaseWithBothLocksLosesNoUpdate() {
 		return Stream.of(Both.class, ReadOnlyByDefault.class)
 			.flatMap((service) -> Stream.of(Arguments.of(service, LockAspect.class),
-					Arguments.of(service, OrderedLockAspect.class)));
+					Arguments.of(service, InnerLockAspect.class)));
 	}
 
 	@Test
@@ -92,7 +92,7 @@ class OwnAspectTests {
 
 	@Test
 	void aspectWithOrderEnclosesTheTransactionOfTheMethod() {
-		Service both = start(BothWithTransaction.class, OrderedLockAspect.class, NoTransaction.class);
+		Service both = start(BothWithTransaction.class, InnerLockAspect.class, NoTransaction.class);
 		assertThat(this.deployment.storedOf20(this.before::issue, both::issue)).isEqualTo(20);
 		assertThat(this.deployment.storedOf20(both::issue, this.after::issue)).isEqualTo(20);
 	}

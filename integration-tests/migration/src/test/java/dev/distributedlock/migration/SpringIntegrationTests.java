@@ -77,14 +77,14 @@ class SpringIntegrationTests {
 			try {
 				// tag::both[]
 				LockRequest request = LockRequest.of("coupon", id).waitTime(Duration.ofSeconds(30));
-				this.registry.executeLocked(String.valueOf(id), Duration.ofSeconds(30),
-						() -> this.locks.execute(request, (lease) -> {
-							this.coupons.issue(id);
-							return null;
-						}));
+				this.locks.execute(request, (lease) -> {
+					this.registry.executeLocked(String.valueOf(id), Duration.ofSeconds(30),
+							() -> this.coupons.issue(id));
+					return null;
+				});
 				// end::both[]
 			}
-			catch (InterruptedException | TimeoutException ex) {
+			catch (Exception ex) {
 				throw new IllegalStateException(ex);
 			}
 		}
