@@ -56,7 +56,6 @@ final class OwnAspect {
 		@Autowired
 		private NewTransaction newTransaction;
 
-		// tag::aspect[]
 		@Around("@annotation(annotation)")
 		public Object lock(ProceedingJoinPoint call, RedisLock annotation) throws Throwable {
 			RLock lock = this.redisson.getLock(annotation.value() + ":" + call.getArgs()[0]);
@@ -70,7 +69,6 @@ final class OwnAspect {
 				lock.unlock();
 			}
 		}
-		// end::aspect[]
 
 	}
 
@@ -117,12 +115,10 @@ final class OwnAspect {
 	static class Before extends Service {
 
 		@Override
-		// tag::before[]
 		@RedisLock("coupon")
 		public void issue(long id) {
 			this.coupons.issue(id);
 		}
-		// end::before[]
 
 	}
 
