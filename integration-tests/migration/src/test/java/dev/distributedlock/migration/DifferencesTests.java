@@ -23,6 +23,7 @@ import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
+import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
@@ -100,6 +101,24 @@ class DifferencesTests {
 		assertThat(this.orders.pay(1)).isEqualTo(first);
 		tenants.current = "b";
 		assertThat(this.orders.pay(1)).isNotEqualTo(first);
+	}
+
+	@Test
+	void prefixInTheKeyAndNameAreDifferentLocks() {
+		LockRegistry other = this.deployment.start().getBean(LockRegistry.class);
+		long id = 42;
+		try (LockLease held = other.acquire(LockRequest.of("user", id))) {
+			assertThat(held.key().value()).isEqualTo("user:42");
+			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.withName(id));
+			assertThat(this.orders.withPrefix(id).value()).isEqualTo("user%3A42");
+		}
+		for (LockRequest request : List.of(LockRequest.of("user:" + id),
+				new LockRequest("user", LockKey.of("user:" + id), LockOptions.NONE))) {
+			try (LockLease held = other.acquire(request.waitTime(Deployment.PATIENCE))) {
+				assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> this.orders.withPrefix(id));
+				assertThat(this.orders.withName(id)).isNotEqualTo(held.key());
+			}
+		}
 	}
 
 	@Test
@@ -181,6 +200,16 @@ class DifferencesTests {
 
 		@DistributedLock(name = "coupon", key = "#{#root.target.region}/#{#shop ?: 'none'}")
 		public LockKey withDefault(String shop) {
+			return LockContext.current().key();
+		}
+
+		@DistributedLock(key = "'user:' + #id")
+		public LockKey withPrefix(long id) {
+			return LockContext.current().key();
+		}
+
+		@DistributedLock(name = "user", key = "#id")
+		public LockKey withName(long id) {
 			return LockContext.current().key();
 		}
 
