@@ -32,6 +32,7 @@ import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.autoconfigure.web.LockProblemDetailsAutoConfiguration;
 import dev.distributedlock.migration.Deployment.Call;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -101,6 +103,21 @@ class DifferencesTests {
 		assertThat(this.orders.pay(1)).isEqualTo(first);
 		tenants.current = "b";
 		assertThat(this.orders.pay(1)).isNotEqualTo(first);
+	}
+
+	@Test
+	void callsWithoutATenantShareALockThatNoTenantHas() {
+		Tenants tenants = this.instance.getBean(Tenants.class);
+		tenants.current = null;
+		LockKey none = this.orders.pay(1);
+		for (String blank : List.of("", " ")) {
+			tenants.current = blank;
+			assertThat(this.orders.pay(1)).isEqualTo(none);
+		}
+		for (String tenant : List.of("none", "null")) {
+			tenants.current = tenant;
+			assertThat(this.orders.pay(1)).isNotEqualTo(none);
+		}
 	}
 
 	@Test
@@ -178,11 +195,17 @@ class DifferencesTests {
 
 	static class Tenants {
 
-		volatile String current = "";
+		volatile @Nullable String current;
 
-		public String current() {
+		public @Nullable String current() {
 			return this.current;
 		}
+
+		// tag::prefix[]
+		public String lockPrefix() {
+			return StringUtils.hasText(current()) ? "tenant-" + current() : "none";
+		}
+		// end::prefix[]
 
 	}
 
@@ -218,7 +241,7 @@ class DifferencesTests {
 		}
 
 		// tag::tenant[]
-		@DistributedLock(name = "orders", key = "#{@tenants.current()}/#{#id}")
+		@DistributedLock(name = "orders", key = "#{@tenants.lockPrefix()}/#{#id}")
 		// end::tenant[]
 		public LockKey pay(long id) {
 			return LockContext.current().key();
