@@ -24,6 +24,7 @@
  * KeptLocks, KeptLocksCompletion, ReactiveKeptLocks    the locks that a transaction keeps, and their release
  * OwnTransactions, OwnTransactionAdvisor   a method that suspends it releases its locks itself
  * ActiveTransactionNotice          the warning, once per method
+ * StaleReadNotice                  the warning for a transaction-scoped lock
  * TransactionOrderReport           the warning at startup
  *
  * A transaction that is about to commit

@@ -209,8 +209,9 @@ public class AdviceBenchmark {
 						throw new IllegalStateException("There are no scheduled jobs");
 					}, new TransactionLockAdvisor(operations, () -> {
 						throw new IllegalStateException("There are no transactions");
-					}, () -> new LockSettings(LockOptions.NONE, Map.of()), () -> RequestThreads.Lookup.NONE,
-							() -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT, System::nanoTime),
+					}, () -> LockTransactions.NONE, () -> new LockSettings(LockOptions.NONE, Map.of()),
+							() -> RequestThreads.Lookup.NONE, () -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT,
+							System::nanoTime),
 					0));
 			this.proxy = (Service) factory.getProxy();
 		}

@@ -90,7 +90,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		LockedMethod operation = this.operations.of(invocation);
 		if (operation.inTransaction()) {
-			return this.locksInTransaction.runInLine(operation, invocation, this.transactions.get());
+			return this.locksInTransaction.runInLine(operation, invocation);
 		}
 		return switch (operation.returns()) {
 			case VALUE -> operation.job() ? JobCalls.run(template(invocation), this.jobs.get(), operation, invocation)

@@ -15,6 +15,9 @@
  */
 package dev.distributedlock.interceptor.call;
 
+import java.util.List;
+
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 
@@ -30,5 +33,14 @@ public interface InterceptedTransactions extends LockTransactions {
 	 * @return the instance to use for this call
 	 */
 	LockTransactions forCall(MethodInvocation invocation);
+
+	/**
+	 * Called after a call has acquired transaction-scoped locks, before its method runs.
+	 * @param invocation the call
+	 * @param call a description of the call, for messages
+	 * @param requests the locks
+	 * @param nested whether a transaction was active when the call began
+	 */
+	void lockedInTransaction(MethodInvocation invocation, String call, List<LockRequest> requests, boolean nested);
 
 }

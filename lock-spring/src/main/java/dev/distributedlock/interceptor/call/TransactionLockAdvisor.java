@@ -64,6 +64,8 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient Supplier<TransactionLocking> locking;
 
+	private final transient Supplier<LockTransactions> transactions;
+
 	private final transient Supplier<LockSettings> settings;
 
 	private final transient LockKeyDisplay keys;
@@ -78,6 +80,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
 	 * @param locking acquires the locks; requested by the first call
+	 * @param transactions warns about stale data; requested by the first call
 	 * @param settings the lock options; requested by the first call
 	 * @param servers finds the web server's threads; requested by the first call
 	 * @param tracer records the waits; requested by the first call
@@ -85,10 +88,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockedMethodSource operations, Supplier<TransactionLocking> locking,
-			Supplier<LockSettings> settings, Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer,
-			LockKeyDisplay keys, LongSupplier nanos) {
+			Supplier<LockTransactions> transactions, Supplier<LockSettings> settings,
+			Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer, LockKeyDisplay keys,
+			LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
+		this.transactions = SingletonSupplier.of(transactions);
 		this.settings = settings;
 		this.line = new TransactionLine(SingletonSupplier.of(servers));
 		this.tracer = SingletonSupplier.of(tracer);
@@ -104,14 +109,13 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	}
 
 	/** Runs a call, which waits in the line unless it has a transaction already. */
-	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation, LockTransactions transactions)
-			throws Throwable {
+	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		// The first call in the line may be waiting for that transaction to end.
 		if (TransactionSynchronizationManager.isActualTransactionActive()) {
 			return invocation.proceed();
 		}
 		Call call = call(operation, invocation);
-		transactions.beforeAcquire(operation.location(), call.requests(), invocation.getArguments());
+		this.transactions.get().beforeAcquire(operation.location(), call.requests(), invocation.getArguments());
 		Wait wait = startWait(call);
 		try {
 			this.line.enter(call);
@@ -160,6 +164,9 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		wait.end(null);
 		if (waited instanceof Wait) {
 			this.line.locked(wait.call());
+		}
+		if (this.transactions.get() instanceof InterceptedTransactions intercepted) {
+			intercepted.lockedInTransaction(invocation, operation.location(), wait.call().requests(), waited == null);
 		}
 		return operation.results().check(invocation.proceed());
 	}

@@ -1,0 +1,109 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Warns, once per method, that reads under a transaction-scoped lock may return data from
+ * before the lock, because the transaction began earlier and has a snapshot or a cache.
+ */
+final class StaleReadNotice {
+
+	private static final Logger logger = LoggerFactory.getLogger(StaleReadNotice.class);
+
+	private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> asked = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * Records locks of the current transaction.
+	 * @return whether one of them is new, so that earlier reads were not protected by it
+	 */
+	static boolean addLocks(List<LockRequest> requests) {
+		Locks held = TransactionSynchronizationManager.getSynchronizations()
+			.stream()
+			.filter(Locks.class::isInstance)
+			.map(Locks.class::cast)
+			.findFirst()
+			.orElseGet(Locks::new);
+		TransactionSynchronizationManager.registerSynchronization(held);
+		return held.keys.addAll(requests.stream().map(LockRequest::key).toList());
+	}
+
+	/** Reports a call that has acquired a new lock in its caller's transaction. */
+	void report(String call) {
+		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
+			String cause = this.reported.contains(call) ? null : cause(call, resource);
+			if (cause != null && this.reported.add(call)) {
+				logger
+					.warn("{} takes a transaction-scoped lock inside transaction {}, which began earlier. Reads under "
+							+ "the lock may return older data: {}, or acquire the lock in the method that begins the "
+							+ "transaction. Reported once for each method; see docs/transactions.md", call,
+							TransactionNames.quoted(TransactionSynchronizationManager.getCurrentTransactionName()),
+							cause);
+			}
+		}
+	}
+
+	private @Nullable String cause(String call, Object resource) {
+		try {
+			// Bound by the first statement of a mapper in the transaction.
+			if (resource.getClass().getName().equals("org.mybatis.spring.SqlSessionHolder")) {
+				Object scope = new DirectFieldAccessor(resource)
+					.getPropertyValue("sqlSession.configuration.localCacheScope");
+				return String.valueOf(scope).equals("SESSION") ? "MyBatis answers repeated queries from its session "
+						+ "cache. Set mybatis.configuration.local-cache-scope=statement" : null;
+			}
+			Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+			// Only once, because most drivers ask the database.
+			if (isolation == null && resource instanceof ConnectionHolder holder && this.asked.add(call)) {
+				isolation = holder.getConnection().getTransactionIsolation();
+			}
+			return (isolation != null && isolation > Connection.TRANSACTION_READ_COMMITTED)
+					? "at its isolation level, it sees the data as of its first query. Use READ_COMMITTED" : null;
+		}
+		// A warning must not fail the call.
+		catch (SQLException | RuntimeException ex) {
+			logger.debug("The transaction of {} could not be inspected", call, ex);
+			return null;
+		}
+	}
+
+	/** A synchronization is suspended and discarded together with its transaction. */
+	private static final class Locks implements TransactionSynchronization {
+
+		private final Set<LockKey> keys = new HashSet<>();
+
+	}
+
+}
