@@ -187,11 +187,10 @@ class OwnAnnotationTests {
 	}
 
 	@Test
-	void attributeWithAnotherNameAndWithoutAliasIsIgnored() {
-		this.runner.withBean(Valued.class).run((context) -> {
-			Valued bean = context.getBean(Valued.class);
-			assertThat(bean.issue(1)).isEqualTo(bean.issue(2)).isNotEqualTo(bean.redeem(1));
-		});
+	void valueWithoutAliasFailsAtStartup() {
+		this.runner.withBean(Valued.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("attribute 'value' has no effect"));
 	}
 
 	private static void assertResultsFail(Service caller, long id, Class<? extends Exception> type) {

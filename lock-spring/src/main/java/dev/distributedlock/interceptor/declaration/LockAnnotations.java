@@ -46,8 +46,6 @@ public final class LockAnnotations {
 
 	private static final Set<String> ATTRIBUTES = Arrays.stream(DistributedLock.class.getDeclaredMethods())
 		.map(Method::getName)
-		// Spring has never treated this attribute as an implicit alias.
-		.filter((name) -> !name.equals(MergedAnnotation.VALUE))
 		.collect(Collectors.toUnmodifiableSet());
 
 	private final Map<Class<?>, Boolean> declaring = new ConcurrentHashMap<>();
@@ -103,12 +101,17 @@ public final class LockAnnotations {
 
 	/** Up to version 6, Spring treated attributes with the same name as aliases. */
 	private static void rejectIgnoredAttributes(MergedAnnotation<DistributedLock> lock, Method method, Class<?> type) {
+		// If the lock has a name or a key, 'value' probably has another purpose.
+		boolean identified = !(lock.getString("name") + lock.getString("key")).isEmpty();
 		for (MergedAnnotation<?> outer = lock.getMetaSource(); outer != null; outer = outer.getMetaSource()) {
 			for (Method attribute : outer.getType().getDeclaredMethods()) {
-				if (ATTRIBUTES.contains(attribute.getName()) && !attribute.isAnnotationPresent(AliasFor.class)) {
+				if (ATTRIBUTES.contains(attribute.getName()) && !attribute.isAnnotationPresent(AliasFor.class)
+						&& !(identified && attribute.getName().equals(MergedAnnotation.VALUE))) {
 					throw new DeclarationSite(method, type, "@" + outer.getType().getSimpleName()).invalid(
 							"has an annotation whose attribute '" + attribute.getName() + "' has no effect on its lock",
-							"Declare it with @AliasFor(annotation = DistributedLock.class), or rename it.");
+							"Declare it with @AliasFor(annotation = DistributedLock.class) and the type that it has there, "
+									+ "such as String for a duration. Rename it only if it is not meant for the lock. "
+									+ "See docs/migration.md.");
 				}
 			}
 		}
@@ -141,7 +144,8 @@ public final class LockAnnotations {
 		catch (AnnotationConfigurationException ex) {
 			throw new DeclarationSite(method, type, "@DistributedLock").invalid(
 					"has an annotation that contradicts itself: " + ex.getMessage(),
-					"Set 'key' or its alias 'value', not both.");
+					"Set 'key' or its alias 'value', not both. An attribute with @AliasFor needs the type of its "
+							+ "target, such as String for a duration.");
 		}
 	}
 
