@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.annotation.WhenBusy;
 import io.grpc.stub.StreamObserver;
@@ -720,6 +721,97 @@ public final class MistakenBeans {
 
 		@DistributedLock(name = "o")
 		public void one() {
+			work();
+		}
+
+	}
+
+	static class OverloadWithAnotherKey {
+
+		@DistributedLock(name = "o", key = "#user")
+		public void cancel(long user, long id) {
+			cancel(id);
+		}
+
+		@DistributedLock(name = "o", key = "#id")
+		public void cancel(long id) {
+			work();
+		}
+
+	}
+
+	static class ReaderCallsWriter extends Migration {
+
+		@DistributedLock(name = "o", mode = LockMode.SHARED)
+		public void read() {
+			migrate();
+		}
+
+	}
+
+	/** Each of them has its own lock. */
+	static class UnnamedOverloads {
+
+		@DistributedLock
+		public void cancel() {
+			cancel(1);
+		}
+
+		@DistributedLock
+		public void cancel(long id) {
+			work();
+		}
+
+	}
+
+	static class Users {
+
+		@DistributedLock(name = "user", key = "#id")
+		public void pay(long id) {
+			work();
+		}
+
+	}
+
+	static class PrefixInKey extends Users {
+
+		@DistributedLock(key = "'user:' + #id")
+		public void charge(long id) {
+			work();
+		}
+
+	}
+
+	static class PrefixInTemplate {
+
+		@DistributedLock(key = "${prefix:user}:#{#order.id}")
+		public void charge(Order order) {
+			work();
+		}
+
+	}
+
+	static class PrefixInProjection {
+
+		@DistributedLock(key = "#ids.!['user:'.concat(#this)]")
+		public void charge(List<String> ids) {
+			work();
+		}
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@DistributedLock
+	@interface ShopLock {
+
+		String value();
+
+	}
+
+	static class IgnoredValue {
+
+		@ShopLock("#id")
+		public void pay(long id) {
 			work();
 		}
 

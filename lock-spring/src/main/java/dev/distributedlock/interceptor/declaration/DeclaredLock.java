@@ -16,6 +16,7 @@
 package dev.distributedlock.interceptor.declaration;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
@@ -45,6 +46,23 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 	 */
 	List<LockRequest> requestsFor(MethodInvocation invocation) {
 		return this.keys.of(invocation).stream().map(this::request).toList();
+	}
+
+	/** Returns whether this lock has the same name and key, and excludes as much. */
+	boolean covers(DeclaredLock other) {
+		return !keyParts().isEmpty() && keyParts().equals(other.keyParts())
+				&& this.definition.key().equals(other.definition.key()) && this.inTransaction == other.inTransaction
+				&& this.maxHolders <= other.maxHolders;
+	}
+
+	/**
+	 * Returns the name and the {@linkplain LockKeys#pattern() pattern} of the key, as far
+	 * as they are declared.
+	 */
+	public List<String> keyParts() {
+		return Stream.of(this.named ? this.definition.name() : "", this.keys.pattern())
+			.filter((part) -> !part.isEmpty())
+			.toList();
 	}
 
 	/**

@@ -39,6 +39,12 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 		return this.locks.get(0).inTransaction();
 	}
 
+	/** Returns whether this method declares all locks of another one. */
+	public boolean hasLocksOf(LockedMethod other) {
+		return this.job == other.job
+				&& other.locks.stream().allMatch((lock) -> this.locks.stream().anyMatch((own) -> own.covers(lock)));
+	}
+
 	/**
 	 * Returns the lock requests of one call.
 	 * @param invocation the call

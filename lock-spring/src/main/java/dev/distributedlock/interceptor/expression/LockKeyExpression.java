@@ -17,6 +17,8 @@ package dev.distributedlock.interceptor.expression;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
@@ -35,7 +37,14 @@ import org.springframework.expression.common.CompositeStringExpression;
 import org.springframework.expression.common.LiteralExpression;
 import org.springframework.expression.spel.SpelCompilerMode;
 import org.springframework.expression.spel.SpelEvaluationException;
+import org.springframework.expression.spel.SpelNode;
 import org.springframework.expression.spel.SpelParserConfiguration;
+import org.springframework.expression.spel.ast.CompoundExpression;
+import org.springframework.expression.spel.ast.InlineList;
+import org.springframework.expression.spel.ast.OpPlus;
+import org.springframework.expression.spel.ast.Projection;
+import org.springframework.expression.spel.ast.StringLiteral;
+import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
 
@@ -121,6 +130,27 @@ public final class LockKeyExpression implements LockKeys {
 					: this.conversion.stringOf(value(part, context)));
 		}
 		return this.conversion.keysOf(String.join("", texts));
+	}
+
+	@Override
+	public String pattern() {
+		return this.parts.stream()
+			.map((part) -> (part instanceof SpelExpression spel) ? pattern(spel.getAST()) : part.getExpressionString())
+			.collect(Collectors.joining());
+	}
+
+	private static String pattern(SpelNode node) {
+		if (node instanceof StringLiteral literal) {
+			return String.valueOf(literal.getLiteralValue().getValue());
+		}
+		List<SpelNode> children = IntStream.range(0, node.getChildCount()).mapToObj(node::getChild).toList();
+		if (node instanceof OpPlus || node.toStringAST().matches("('[^']*'\\.)?concat\\(.*")) {
+			return children.stream().map(LockKeyExpression::pattern).collect(Collectors.joining());
+		}
+		// The keys of a list or a projection are usually alike.
+		SpelNode last = (node instanceof CompoundExpression) ? children.get(children.size() - 1) : node;
+		boolean several = last instanceof Projection || last instanceof InlineList;
+		return (several && last.getChildCount() > 0) ? pattern(last.getChild(0)) : "*";
 	}
 
 	private EvaluationContext context(MethodInvocation invocation) {

@@ -36,6 +36,15 @@ public interface LockKeys {
 	List<LockKey> of(MethodInvocation invocation);
 
 	/**
+	 * Returns the constant text of the key expression, with {@code *} for its other
+	 * parts.
+	 * @return a pattern such as {@code user:*}, empty if there is no expression
+	 */
+	default String pattern() {
+		return "";
+	}
+
+	/**
 	 * Returns an instance that provides the same key for all calls.
 	 * @param key the key of the lock
 	 * @return the keys

@@ -15,15 +15,9 @@
  */
 package dev.distributedlock.interceptor.validation;
 
-import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.MethodMatcher;
 import org.springframework.aop.support.AbstractPointcutAdvisor;
@@ -42,8 +36,6 @@ import org.springframework.core.Ordered;
 record TransactionAdviceCheck(LockedMethodSource operations,
 		ConfigurableListableBeanFactory beans) implements StartupCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionAdviceCheck.class);
-
 	/** Defined by {@code @EnableTransactionManagement}, including when Boot adds it. */
 	private static final String ADVISOR = "org.springframework.transaction.config.internalTransactionAdvisor";
 
@@ -52,25 +44,8 @@ record TransactionAdviceCheck(LockedMethodSource operations,
 		if (!this.beans.containsLocalBean(ADVISOR) && this.beans.containsBean(ADVISOR)) {
 			mistakes.collect(this.operations.locks().filter(DeclaredLock::inTransaction), this::check);
 		}
-		this.operations.locks()
-			.filter(DeclaredLock::named)
-			.collect(Collectors.groupingBy((lock) -> lock.definition().name(), TreeMap::new, Collectors.toList()))
-			.forEach(TransactionAdviceCheck::reportTwoPlaces);
 		if (this.beans.containsBean(ADVISOR)) {
 			ReadOnlyTransactions.report(this.operations, this.beans);
-		}
-	}
-
-	private static void reportTwoPlaces(String name, List<DeclaredLock> locks) {
-		List<String> inTransaction = locks.stream()
-			.filter(DeclaredLock::inTransaction)
-			.map((lock) -> lock.definition().location())
-			.sorted()
-			.toList();
-		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
-			logger.warn("The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
-					+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different " + "names.",
-					name, inTransaction);
 		}
 	}
 

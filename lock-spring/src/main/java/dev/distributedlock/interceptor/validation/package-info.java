@@ -25,6 +25,7 @@
  *   LockTimesCheck          rejects durations that contradict each other
  *   JobsCheck               rejects jobs that would skip each other
  *   CallersReport           warns about listeners that skip, and responses that are sent before the release
+ *   LookalikeLocks          warns about declarations that look like one lock, but are two
  *   SelfInvocations         warns about calls that bypass the proxy
  * </pre>
  */

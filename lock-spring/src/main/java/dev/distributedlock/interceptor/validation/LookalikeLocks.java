@@ -1,0 +1,78 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.interceptor.validation;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.interceptor.declaration.DeclaredLock;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Warns about declarations that look like one lock, but do not exclude each other.
+ */
+record LookalikeLocks(LockedMethodSource operations) implements StartupCheck {
+
+	private static final Logger logger = LoggerFactory.getLogger(LookalikeLocks.class);
+
+	@Override
+	public void check(DeclarationErrors mistakes) {
+		group(this.operations.locks().filter(DeclaredLock::named), (lock) -> lock.definition().name())
+			.forEach(LookalikeLocks::reportTwoPlaces);
+		group(this.operations.locks(), (lock) -> String.join(":", lock.keyParts()))
+			.forEach(LookalikeLocks::reportTwoForms);
+	}
+
+	private static Map<String, List<DeclaredLock>> group(Stream<DeclaredLock> locks,
+			Function<DeclaredLock, String> by) {
+		return locks.collect(Collectors.groupingBy(by, TreeMap::new, Collectors.toList()));
+	}
+
+	private static void reportTwoPlaces(String name, List<DeclaredLock> locks) {
+		List<String> inTransaction = locations(locks.stream().filter(DeclaredLock::inTransaction));
+		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
+			logger.warn(
+					"The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
+							+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different names.",
+					name, inTransaction);
+		}
+	}
+
+	/** A colon separates the name from the key, but is escaped within either. */
+	private static void reportTwoForms(String pattern, List<DeclaredLock> locks) {
+		Map<String, List<DeclaredLock>> forms = group(locks.stream(), (lock) -> lock.keyParts().toString());
+		if (forms.size() > 1) {
+			logger.warn("The lock '{}' is divided into name and key in different ways by {}: they do NOT exclude "
+					+ "each other. A name is not the same as a prefix in the key. Use the same name and the same "
+					+ "form of key on all of them.", pattern,
+					forms.values()
+						.stream()
+						.map((form) -> locations(form.stream()).toString())
+						.collect(Collectors.joining(" and ")));
+		}
+	}
+
+	private static List<String> locations(Stream<DeclaredLock> locks) {
+		return locks.map((lock) -> lock.definition().location()).sorted().toList();
+	}
+
+}
