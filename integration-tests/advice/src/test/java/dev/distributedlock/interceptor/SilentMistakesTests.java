@@ -47,6 +47,7 @@ import dev.distributedlock.interceptor.MistakenBeans.FinalMethod;
 import dev.distributedlock.interceptor.MistakenBeans.FinalOfPrototype;
 import dev.distributedlock.interceptor.MistakenBeans.FinalTemplate;
 import dev.distributedlock.interceptor.MistakenBeans.HiddenFinalClass;
+import dev.distributedlock.interceptor.MistakenBeans.IgnoredValue;
 import dev.distributedlock.interceptor.MistakenBeans.InferredClose;
 import dev.distributedlock.interceptor.MistakenBeans.InheritsSelfCall;
 import dev.distributedlock.interceptor.MistakenBeans.InitMethod;
@@ -62,12 +63,17 @@ import dev.distributedlock.interceptor.MistakenBeans.NoInferredClose;
 import dev.distributedlock.interceptor.MistakenBeans.OnInterface;
 import dev.distributedlock.interceptor.MistakenBeans.OnType;
 import dev.distributedlock.interceptor.MistakenBeans.Order;
+import dev.distributedlock.interceptor.MistakenBeans.OverloadWithAnotherKey;
 import dev.distributedlock.interceptor.MistakenBeans.ParameterAsRoot;
 import dev.distributedlock.interceptor.MistakenBeans.ParameterInTemplate;
 import dev.distributedlock.interceptor.MistakenBeans.Partner;
+import dev.distributedlock.interceptor.MistakenBeans.PrefixInKey;
+import dev.distributedlock.interceptor.MistakenBeans.PrefixInProjection;
+import dev.distributedlock.interceptor.MistakenBeans.PrefixInTemplate;
 import dev.distributedlock.interceptor.MistakenBeans.PrivateOfPrototype;
 import dev.distributedlock.interceptor.MistakenBeans.QuotedParameter;
 import dev.distributedlock.interceptor.MistakenBeans.RandomKey;
+import dev.distributedlock.interceptor.MistakenBeans.ReaderCallsWriter;
 import dev.distributedlock.interceptor.MistakenBeans.Registered;
 import dev.distributedlock.interceptor.MistakenBeans.ReplacesCaller;
 import dev.distributedlock.interceptor.MistakenBeans.RespondsThroughObserver;
@@ -80,7 +86,9 @@ import dev.distributedlock.interceptor.MistakenBeans.SkipsStartup;
 import dev.distributedlock.interceptor.MistakenBeans.Step;
 import dev.distributedlock.interceptor.MistakenBeans.Sum;
 import dev.distributedlock.interceptor.MistakenBeans.Typo;
+import dev.distributedlock.interceptor.MistakenBeans.UnnamedOverloads;
 import dev.distributedlock.interceptor.MistakenBeans.UntypedFactory;
+import dev.distributedlock.interceptor.MistakenBeans.Users;
 import io.reactivex.rxjava3.core.Single;
 import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,7 +113,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * wrong key, each with the way in which the user finds out. It also has the correct
  * declarations that resemble them, which must work without a warning.
  * <p>
- * Before a check is removed, its rows must still pass.
+ * Before a check is removed, its rows must still pass. Before one is added, those of
+ * {@link CorrectProgramsTests} must.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SilentMistakesTests {
@@ -138,7 +147,11 @@ class SilentMistakesTests {
 				row(ParameterInTemplate.class).warns("has 'id' in a constant"),
 				row(Sum.class).warns("adds two numbers"), row(ParameterAsRoot.class).warns("written as #method"),
 				row(Typo.class, CallsTypoAtStartup.class).failsAtStartup("#shema"),
-				row(LazyTypo.class).failsAtStartup("#shema"));
+				row(LazyTypo.class).failsAtStartup("#shema"),
+				row(PrefixInKey.class).warns("'user:*'", "charge(long)", "pay(long)", "NOT exclude"),
+				row(PrefixInTemplate.class, Users.class).warns("'user:*'"),
+				row(PrefixInProjection.class, Users.class).warns("'user:*'"),
+				row(IgnoredValue.class).failsAtStartup("'value' has no effect", "@AliasFor"));
 	}
 
 	static Stream<Row> results() {
@@ -210,6 +223,9 @@ class SilentMistakesTests {
 				row(Cart.class).with("spring.aop.proxy-target-class=false").failsAtStartup("@Controller", "URLs"),
 				row(Cart.class).calling((beans) -> beans.getBean(Cart.class).run()).locks("o"),
 				row(InheritsSelfCall.class).warns("all() calls one"), row(Step.class).warns("run() calls step"),
+				row(OverloadWithAnotherKey.class).warns("cancel() calls cancel"),
+				row(UnnamedOverloads.class).warns("cancel() calls cancel"),
+				row(ReaderCallsWriter.class).warns("read() calls migrate"),
 				row(CallsSuper.class).warns("all() calls migrate"), row(ExtendsCaller.class).warns("all() calls one"),
 				row(ExtendsLocked.class).calling((beans) -> beans.getBean(ExtendsLocked.class).migrate()).locks("o"),
 				row(Check.class).calling((beans) -> beans.getBean(Check.class).test("42")).locks("o"),
