@@ -41,6 +41,7 @@
 			<id>merge</id>
 			<modules>
 				<module>boot3</module>
+				<module>listeners</module>
 				<module>migration</module>
 			</modules>
 		</profile>
