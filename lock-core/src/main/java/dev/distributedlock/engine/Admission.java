@@ -78,6 +78,9 @@ final class Admission {
 	/** The time of the last success, or of the first command after an idle period. */
 	private long aliveAt;
 
+	/** The time since which the queues have not been empty. */
+	private long queuedAt;
+
 	private long writtenOffAt;
 
 	private long fastAttemptAt;
@@ -121,7 +124,9 @@ final class Admission {
 			case RETRY -> this.retries;
 		};
 		queue.add(ticket);
-		this.waiting++;
+		if (this.waiting++ == 0) {
+			this.queuedAt = now;
+		}
 		return false;
 	}
 
@@ -222,9 +227,12 @@ final class Admission {
 		return (this.waiting == 0) ? Math.max(0, (int) this.limit - this.inFlight) : 0;
 	}
 
-	/** Returns the time that a caller must have left for an attempt to be worthwhile. */
-	synchronized long timeForResponse() {
-		return Math.min(this.latency, 2 * this.target) * 3 / 2;
+	/**
+	 * Returns the time that a caller must have left for an attempt to be worthwhile. Only
+	 * a standing queue shows overload: a burst may be slow because it opens connections.
+	 */
+	synchronized long timeForResponse(long now) {
+		return (now - this.queuedAt < this.timeout) ? 0 : Math.min(this.latency, 2 * this.target) * 3 / 2;
 	}
 
 	/** Keeps the queues moving while the store is unresponsive. */

@@ -180,7 +180,7 @@ final class Bid implements Admission.Turn {
 	/** Sends a queued attempt, unless its response would come too late for the caller. */
 	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> effects) {
 		Waiter caller = (this.lock.asking == this && this.queued == ticket) ? caller() : null;
-		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime()) {
+		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime(now)) {
 			send(caller, ticket, now, effects);
 			return;
 		}

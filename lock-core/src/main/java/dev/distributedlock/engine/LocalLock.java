@@ -471,8 +471,8 @@ final class LocalLock {
 		this.engine.admission.leave(ticket, now, effects);
 	}
 
-	long expectedResponseTime() {
-		return this.engine.admission.timeForResponse();
+	long expectedResponseTime(long now) {
+		return this.engine.admission.timeForResponse(now);
 	}
 
 	void sendAttempt(Attempt attempt, Ticket ticket) {

@@ -190,6 +190,13 @@ class OverloadTests {
 	}
 
 	@Test
+	void burstIsServedIfThereIsTimeForItsLastRoundTrip() {
+		this.store.roundTrip = Duration.ofMillis(450);
+		this.store.serve(400);
+		assertThat(calls(400, Duration.ZERO)).allMatch(this::succeeds);
+	}
+
+	@Test
 	void fairCallersKeepTheirOrderAlthoughTheyWaitForAdmission() {
 		List<Integer> order = new ArrayList<>();
 		for (int i = 0; i < 400; i++) {
