@@ -345,6 +345,10 @@ final class ObjectGraph {
 			if (value instanceof PersistentCollection<?> collection) {
 				graph.write(path + "@owner", String.valueOf(collection.getRole()));
 				graph.add(path + "@owner", ResolvableType.NONE, collection.getKey());
+				// Hibernate queues additions to a collection that is not loaded.
+				List<Object> added = new ArrayList<>();
+				collection.queuedAdditionIterator().forEachRemaining(added::add);
+				graph.add(path + "@added", ResolvableType.NONE, added);
 				return !collection.wasInitialized();
 			}
 			LazyInitializer proxy = HibernateProxy.extractLazyInitializer(value);

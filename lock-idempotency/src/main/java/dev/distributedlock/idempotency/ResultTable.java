@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
@@ -43,9 +45,8 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 	private static final int BATCH = 100;
 
 	ResultTable(String name, DataSource dataSource) {
-		this(name, new JdbcTemplate(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)),
+		this(name, new Statements(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)),
 				InstantSource.system());
-		this.jdbc.setMaxRows(BATCH);
 	}
 
 	/**
@@ -116,6 +117,23 @@ record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transacti
 				(row, number) -> new Object[] { row.getString(1), now }, now);
 		this.jdbc.batchUpdate("delete from " + this.name + " where id = ? and expires_at <= ?", expired);
 		return expired.size() == BATCH;
+	}
+
+	/**
+	 * Ignores the timeout of the transaction, which would commit without these statements
+	 * if the method has used up its time outside the database.
+	 */
+	private static final class Statements extends JdbcTemplate {
+
+		Statements(DataSource dataSource) {
+			super(dataSource);
+		}
+
+		@Override
+		protected void applyStatementSettings(Statement statement) throws SQLException {
+			statement.setMaxRows(BATCH);
+		}
+
 	}
 
 	/** The stored data of a call. */

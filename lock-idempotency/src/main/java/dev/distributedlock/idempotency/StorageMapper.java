@@ -15,7 +15,7 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.io.Closeable;
+import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -48,6 +48,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DatabindContext;
 import tools.jackson.databind.DefaultTyping;
 import tools.jackson.databind.DeserializationContext;
@@ -55,7 +56,9 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.PropertyName;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.deser.std.FromStringDeserializer;
 import tools.jackson.databind.introspect.Annotated;
@@ -71,7 +74,9 @@ import tools.jackson.databind.jsontype.impl.DefaultTypeResolverBuilder;
 import tools.jackson.databind.jsontype.impl.TypeIdResolverBase;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.PropertyWriter;
+import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.impl.FailingSerializer;
+import tools.jackson.databind.ser.jdk.IterableSerializer;
 import tools.jackson.databind.ser.std.SimpleBeanPropertyFilter;
 import tools.jackson.databind.ser.std.SimpleFilterProvider;
 import tools.jackson.databind.ser.std.ToStringSerializerBase;
@@ -106,9 +111,6 @@ final class StorageMapper {
 		.flatMap(Collection::stream)
 		.toList();
 
-	private static final List<Class<?>> ONE_SHOT = List.of(Iterator.class, Enumeration.class, BaseStream.class,
-			Closeable.class, InputStreamSource.class);
-
 	private StorageMapper() {
 	}
 
@@ -124,8 +126,7 @@ final class StorageMapper {
 	private static JsonMapper.Builder lenient(JsonMapper application) {
 		// The set keeps the order in which the first caller got the elements.
 		SimpleModule module = new SimpleModule("stored-results").addAbstractTypeMapping(Set.class, LinkedHashSet.class);
-		ONE_SHOT.forEach((type) -> module.addSerializer(type,
-				new FailingSerializer("Writing it would consume it before the first caller gets it")));
+		module.setSerializerModifier(new NoOneShotValues());
 		// The next version may have more properties, or fewer.
 		return application.rebuild()
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
@@ -167,6 +168,22 @@ final class StorageMapper {
 		Class<?> type = (annotated instanceof AnnotatedMethod setter && setter.getParameterCount() == 1)
 				? setter.getRawParameterType(0) : annotated.getRawType();
 		return (TIMES.containsKey(type) || DATES.contains(type)) ? Optional.of(type) : Optional.empty();
+	}
+
+	/** Writing such a value would consume it before the first caller gets it. */
+	private static final class NoOneShotValues extends ValueSerializerModifier {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier bean,
+				ValueSerializer<?> serializer) {
+			boolean oneShot = serializer instanceof IterableSerializer || Stream
+				.of(Iterator.class, Enumeration.class, BaseStream.class, InputStream.class, InputStreamSource.class)
+				.anyMatch((type) -> type.isAssignableFrom(bean.getBeanClass()));
+			return oneShot ? new FailingSerializer("It can be read only once") : serializer;
+		}
+
 	}
 
 	private static final class CompleteValues extends SimpleModule {

@@ -24,6 +24,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
+import jakarta.persistence.OneToMany;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -101,6 +102,19 @@ class HibernateArgumentsTests {
 		assertDiffer(request((session) -> session.find(Customer.class, 1L).cards), request(List.of("4222")));
 	}
 
+	@Test
+	void additionsToACollectionThatIsNotLoadedCount() {
+		assertDiffer(request((session) -> referring(session, "4333")),
+				request((session) -> referring(session, "4444")));
+	}
+
+	private static Customer referring(Session session, String card) {
+		Customer customer = session.find(Customer.class, 2L);
+		customer.referred.add(customer(3, card));
+		assertThat(Hibernate.isInitialized(customer.referred)).isFalse();
+		return customer;
+	}
+
 	/** A request body may be an entity, with or without an ID. */
 	@Test
 	void entitiesWithTheSameIdAndOtherDataDiffer() {
@@ -119,7 +133,7 @@ class HibernateArgumentsTests {
 	}
 
 	private static String request(Function<Session, Object> argument) {
-		return sessions.fromTransaction((session) -> request(argument.apply(session)));
+		return sessions.fromSession((session) -> request(argument.apply(session)));
 	}
 
 	private static String request(Object argument) {
@@ -135,6 +149,9 @@ class HibernateArgumentsTests {
 
 		@ManyToOne(fetch = FetchType.LAZY)
 		Customer referrer;
+
+		@OneToMany(mappedBy = "referrer")
+		List<Customer> referred = new ArrayList<>();
 
 		@ElementCollection
 		List<String> cards = new ArrayList<>();

@@ -31,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import javax.sql.DataSource;
+
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.idempotency.Till.Course;
 import dev.distributedlock.idempotency.Till.Payment;
@@ -59,6 +61,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -475,6 +478,18 @@ class IdempotencyIntegrationTests {
 			.isThrownBy(() -> this.payments.large(id, ResultJson.LARGEST));
 		assertThat(this.payments.count(id)).isEqualTo(2);
 		assertThat(this.course.runs).hasValue(2);
+	}
+
+	@Test
+	void resultIsStoredAfterTheTimeoutOfTheTransaction() throws Exception {
+		Payment payment = payment();
+		this.course.meanwhile = () -> {
+			DataSource source = this.till.getBean(DataSource.class);
+			((ConnectionHolder) TransactionSynchronizationManager.getResource(source)).setTimeoutInMillis(-1);
+			return null;
+		};
+		assertThat(this.payments.pay(payment)).isEqualTo(this.payments.pay(payment));
+		assertThat(this.course.runs).hasValue(1);
 	}
 
 	/** Drivers escape each of its characters. */

@@ -170,7 +170,7 @@ class RequestDigestsTests {
 	@Test
 	void userWithoutAStableNameIsRejected() {
 		AuthenticatedPrincipal nameless = () -> null;
-		for (Object principal : List.of(new Object(), "", nameless)) {
+		for (Object principal : List.of(new Object(), "", nameless, new Account())) {
 			assertThatIllegalStateException().isThrownBy(() -> request("7", user(principal)))
 				.withMessageContaining("AuthenticatedPrincipal");
 		}
@@ -441,6 +441,21 @@ class RequestDigestsTests {
 	}
 
 	record Confirm() {
+	}
+
+	/** Has the usual hash code of an entity. */
+	static class Account {
+
+		@Override
+		public boolean equals(Object other) {
+			return this == other;
+		}
+
+		@Override
+		public int hashCode() {
+			return getClass().hashCode();
+		}
+
 	}
 
 	static class Order {

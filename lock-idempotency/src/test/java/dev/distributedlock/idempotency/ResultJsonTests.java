@@ -156,9 +156,12 @@ class ResultJsonTests {
 		Iterator<Integer> iterator = List.of(1).iterator();
 		Stream<Integer> stream = Stream.of(1);
 		InputStreamResource download = new InputStreamResource(new ByteArrayInputStream(new byte[1]));
-		for (Object result : List.of(iterator, stream, download)) {
+		Iterable<Integer> once = () -> iterator;
+		this.json.write(returning(Rows.class), new Rows(once));
+		for (Object result : List.of(iterator, stream, download, once)) {
 			this.json.write(returning(UNTYPED), Map.of("content", result));
 		}
+		assertThat(replay(Rows.class, new Rows(List.of(1)))).isEqualTo(new Rows(List.of(1)));
 		assertThat(iterator).hasNext();
 		assertThat(stream).hasSize(1);
 		assertThat(download.getContentAsByteArray()).hasSize(1);
@@ -246,6 +249,9 @@ class ResultJsonTests {
 	}
 
 	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
+	}
+
+	record Rows(Iterable<Integer> rows) {
 	}
 
 	record Numbered(@JsonProperty(access = JsonProperty.Access.READ_ONLY) Long id) {
