@@ -51,35 +51,42 @@ final class ApplicationHandlers {
 		Map<ControllerAdviceBean, ExceptionHandlerMethodResolver> advices = new LinkedHashMap<>();
 		for (ControllerAdviceBean advice : ControllerAdviceBean.findAnnotatedBeans(beans)) {
 			Class<?> type = advice.getBeanType();
-			if (type != null && type != LockExceptionHandler.class && type != ReactiveLockExceptionAdvice.class) {
+			if (type != null && type != ReactiveLockExceptionAdvice.class) {
 				advices.put(advice, new ExceptionHandlerMethodResolver(type));
 			}
 		}
 		return advices;
 	}
 
-	/** Returns the handler that Spring would choose without this library. */
+	/** Returns the handler that Spring would choose, which may be the library's. */
 	@Nullable HandlerMethod first(Throwable thrown, @Nullable HandlerMethod controller) {
-		return find(thrown, controller, (type) -> true);
+		return find(thrown, controller, (handler) -> true);
 	}
 
 	/**
-	 * Returns the first handler that declares the exception's type, or a supertype from
-	 * this library. A catch-all handler is not meant for lock exceptions: it would
-	 * respond with 500, and often with the exception's message.
+	 * Returns the application's handler for an exception. For a lock exception, it must
+	 * declare the exception's type, or a supertype from this library. A catch-all handler
+	 * would respond with 500, and often with the exception's message.
 	 */
-	@Nullable HandlerMethod declaring(DistributedLockException ex, @Nullable HandlerMethod controller) {
-		return find(ex, controller,
-				(type) -> type.isInstance(ex) && DistributedLockException.class.isAssignableFrom(type));
+	@Nullable HandlerMethod own(Throwable ex, boolean ofLock, @Nullable HandlerMethod controller) {
+		return find(ex, controller, (handler) -> handler.getHandlerMethod()
+			.getDeclaringClass() != LockExceptionHandler.class
+				&& (!ofLock || handler.getExceptionTypes()
+					.stream()
+					.anyMatch((type) -> type.isInstance(ex) && DistributedLockException.class.isAssignableFrom(type))));
+	}
+
+	/** Returns the handlers of a controller or an advice. */
+	ExceptionHandlerMethodResolver of(HandlerMethod member) {
+		return this.controllers.computeIfAbsent(member.getBeanType(), ExceptionHandlerMethodResolver::new);
 	}
 
 	private @Nullable HandlerMethod find(Throwable thrown, @Nullable HandlerMethod controller,
-			Predicate<Class<?>> declared) {
+			Predicate<ExceptionHandlerMappingInfo> wanted) {
 		Class<?> type = (controller != null) ? controller.getBeanType() : null;
 		Map<Supplier<Object>, ExceptionHandlerMethodResolver> candidates = new LinkedHashMap<>();
 		if (controller != null) {
-			candidates.put(controller::getBean,
-					this.controllers.computeIfAbsent(controller.getBeanType(), ExceptionHandlerMethodResolver::new));
+			candidates.put(controller::getBean, of(controller));
 		}
 		this.advices.obtain().forEach((advice, handlers) -> {
 			if (advice.isApplicableToBeanType(type)) {
@@ -88,7 +95,7 @@ final class ApplicationHandlers {
 		});
 		for (var candidate : candidates.entrySet()) {
 			ExceptionHandlerMappingInfo handler = candidate.getValue().resolveExceptionMapping(thrown, MediaType.ALL);
-			if (handler != null && handler.getExceptionTypes().stream().anyMatch(declared)) {
+			if (handler != null && wanted.test(handler)) {
 				return new HandlerMethod(candidate.getKey().get(), handler.getHandlerMethod());
 			}
 		}

@@ -28,19 +28,28 @@ import org.springframework.core.MethodParameter;
 import org.springframework.core.Ordered;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.method.annotation.ExceptionHandlerMappingInfo;
 import org.springframework.web.reactive.BindingContext;
 import org.springframework.web.reactive.DispatchExceptionHandler;
+import org.springframework.web.reactive.HandlerMapping;
 import org.springframework.web.reactive.HandlerResult;
 import org.springframework.web.reactive.HandlerResultHandler;
 import org.springframework.web.reactive.result.method.InvocableHandlerMethod;
+import org.springframework.web.reactive.result.method.annotation.CookieValueMethodArgumentResolver;
 import org.springframework.web.reactive.result.method.annotation.ModelMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.PathVariableMethodArgumentResolver;
 import org.springframework.web.reactive.result.method.annotation.PrincipalMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.RequestAttributeMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.RequestHeaderMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.RequestParamMethodArgumentResolver;
 import org.springframework.web.reactive.result.method.annotation.ServerWebExchangeMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.WebSessionMethodArgumentResolver;
 import org.springframework.web.server.ServerWebExchange;
 
 /**
@@ -76,11 +85,11 @@ final class ReactiveLockExceptionAdvice {
 	@ExceptionHandler(DistributedLockException.class)
 	Mono<Void> respond(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {
 		DistributedLockException ex = this.handler.unwrap(thrown);
-		HandlerMethod own = (ex != null) ? this.application.declaring(ex, controller)
-				: this.application.first(thrown, controller);
+		Exception handled = (ex != null) ? ex : thrown;
+		HandlerMethod own = this.application.own(handled, ex != null, controller);
 		Mono<HandlerResult> result;
 		if (own != null && (needsController(own) || !own.equals(this.application.first(thrown, null)))) {
-			result = invoke(own, thrown, controller, exchange);
+			result = invoke(own, handled, controller, exchange);
 		}
 		else {
 			result = (ex == null || own != null) ? this.others.getObject().handleError(exchange, thrown)
@@ -97,11 +106,25 @@ final class ReactiveLockExceptionAdvice {
 		return List.of(own.getMethod().getParameterTypes()).contains(HandlerMethod.class);
 	}
 
-	private static Mono<HandlerResult> invoke(HandlerMethod own, Exception thrown, HandlerMethod controller,
+	private Mono<HandlerResult> invoke(HandlerMethod own, Exception thrown, HandlerMethod controller,
 			ServerWebExchange exchange) {
+		ExceptionHandlerMappingInfo negotiated = Stream
+			.concat(exchange.getRequest().getHeaders().getAccept().stream(), Stream.of(MediaType.ALL))
+			.flatMap((type) -> Stream.ofNullable(this.application.of(own).resolveExceptionMapping(thrown, type)))
+			.findFirst()
+			.orElseThrow();
+		if (!negotiated.getProducibleTypes().isEmpty()) {
+			exchange.getAttributes()
+				.put(HandlerMapping.PRODUCIBLE_MEDIA_TYPES_ATTRIBUTE, negotiated.getProducibleTypes());
+		}
 		ReactiveAdapterRegistry adapters = ReactiveAdapterRegistry.getSharedInstance();
-		InvocableHandlerMethod method = new InvocableHandlerMethod(own);
-		method.setArgumentResolvers(List.of(new ServerWebExchangeMethodArgumentResolver(adapters),
+		InvocableHandlerMethod method = new InvocableHandlerMethod(own.getBean(), negotiated.getHandlerMethod());
+		method.setArgumentResolvers(List.of(new RequestHeaderMethodArgumentResolver(null, adapters),
+				new RequestAttributeMethodArgumentResolver(null, adapters),
+				new CookieValueMethodArgumentResolver(null, adapters),
+				new RequestParamMethodArgumentResolver(null, adapters, false),
+				new PathVariableMethodArgumentResolver(null, adapters),
+				new ServerWebExchangeMethodArgumentResolver(adapters), new WebSessionMethodArgumentResolver(adapters),
 				new PrincipalMethodArgumentResolver(adapters), new ModelMethodArgumentResolver(adapters)));
 		Stream<Throwable> causes = Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause);
 		return method.invoke(exchange, new BindingContext(), Stream.concat(causes, Stream.of(controller)).toArray());

@@ -74,14 +74,14 @@ final class ServletLockExceptionResolver implements HandlerExceptionResolver, Or
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception thrown) {
 		DistributedLockException ex = this.handler.unwrap(thrown);
-		if (ex == null) {
-			return null;
-		}
+		Exception handled = (ex != null) ? ex : thrown;
 		HandlerMethod controller = (handler instanceof HandlerMethod method) ? method : null;
-		HandlerMethod own = this.application.declaring(ex, controller);
-		if (own != null) {
-			return own.equals(this.application.first(thrown, controller)) ? null
-					: this.resolver.resolveException(request, response, own, ex);
+		HandlerMethod own = this.application.own(handled, ex != null, controller);
+		if (own != null && !own.equals(this.application.first(thrown, controller))) {
+			return this.resolver.resolveException(request, response, own, handled);
+		}
+		if (own != null || ex == null) {
+			return null;
 		}
 		String accepted = request.getHeader(HttpHeaders.ACCEPT);
 		return (accepted != null && accepted.startsWith(MediaType.TEXT_HTML_VALUE))

@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockShutdownException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,18 +44,19 @@ import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.error.ErrorMvcAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 import org.springframework.web.method.HandlerMethod;
@@ -144,7 +147,26 @@ class LockProblemDetailsIntegrationTests {
 			for (String path : List.of("/fail/busy", "/later/busy", "/joined/busy")) {
 				running.get(path).expectStatus().isEqualTo(423).expectBody(String.class).isEqualTo("stock");
 			}
+			for (String type : List.of("text/plain", "text/csv")) {
+				running.client.get()
+					.uri("/fail/shutting-down")
+					.header(HttpHeaders.ACCEPT, type)
+					.exchange()
+					.expectBody(String.class)
+					.isEqualTo(type);
+			}
 			verify(running, "/fail/stale-token", "stale-token", 409);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Servlet.class, Reactive.class })
+	void handlerInAParentContextWins(Class<?> application) {
+		try (ConfigurableApplicationContext parent = new SpringApplicationBuilder(StarterErrors.class)
+			.web(WebApplicationType.NONE)
+			.run("--errors=StarterErrors"); Running running = new Running(parent, application, "--errors=none")) {
+			running.get("/fail/busy").expectStatus().isEqualTo(423);
+			running.get("/own/store-unavailable").expectStatus().isEqualTo(402);
 		}
 	}
 
@@ -206,11 +228,17 @@ class LockProblemDetailsIntegrationTests {
 		private final WebTestClient client;
 
 		Running(Class<?> application, String... arguments) {
+			this(null, application, arguments);
+		}
+
+		Running(@Nullable ApplicationContext parent, Class<?> application, String... arguments) {
 			String[] all = Stream
 				.concat(Stream.of("--server.port=0", "--server.address=127.0.0.1"), Stream.of(arguments))
 				.toArray(String[]::new);
-			this.context = new SpringApplicationBuilder(application).web((Servlet.class.isAssignableFrom(application))
-					? WebApplicationType.SERVLET : WebApplicationType.REACTIVE)
+			this.context = new SpringApplicationBuilder(application)
+				.web((Servlet.class.isAssignableFrom(application)) ? WebApplicationType.SERVLET
+						: WebApplicationType.REACTIVE)
+				.initializers((context) -> context.setParent(parent))
 				.run(all);
 			this.client = WebTestClient.bindToServer()
 				.baseUrl("http://127.0.0.1:" + this.context.getEnvironment().getProperty("local.server.port"))
@@ -302,8 +330,18 @@ class LockProblemDetailsIntegrationTests {
 
 		@ExceptionHandler
 		@ResponseStatus(HttpStatus.LOCKED)
-		String busy(LockBusyException ex, HttpMethod method) {
+		String busy(LockBusyException ex, @RequestAttribute(name = "trace", required = false) String trace) {
 			return ex.lockName().orElseThrow();
+		}
+
+		@ExceptionHandler(exception = LockShutdownException.class, produces = "text/plain")
+		ResponseEntity<String> text() {
+			return ResponseEntity.status(423).body("text/plain");
+		}
+
+		@ExceptionHandler(exception = LockShutdownException.class, produces = "text/csv")
+		ResponseEntity<String> csv() {
+			return ResponseEntity.status(423).body("text/csv");
 		}
 
 		@ExceptionHandler(IllegalStateException.class)
