@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -182,6 +183,7 @@ class SilentMistakesTests {
 					.calling((beans) -> beans.getBean(Results.class).published(Flux.empty()).block())
 					.failsAtCall("Flux"),
 				result("Mono after a stream", () -> List.of(Stream.of(1), mono.get())).failsAtCall("Mono"),
+				result("sorted map", () -> new TreeMap<>(Map.of("rows", mono.get()))).failsAtCall("Mono"),
 				result("RxJava", () -> Single.fromCallable(MistakenBeans::work)).failsAtCall("Single"),
 				row(Results.class).named("Mono after a warning")
 					.calling((beans) -> Stream.of(open, mono).forEach(beans.getBean(Results.class)::locked))

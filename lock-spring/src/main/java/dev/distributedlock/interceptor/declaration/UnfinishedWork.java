@@ -88,7 +88,8 @@ public final class UnfinishedWork {
 	 */
 	private static final List<String> PLAIN_COLLECTIONS = List.of("java.util.ArrayList", "java.util.LinkedList",
 			"java.util.Arrays$", "java.util.ImmutableCollections$", "java.util.Collections$Singleton",
-			"java.util.HashSet", "java.util.LinkedHashSet", "java.util.HashMap", "java.util.LinkedHashMap");
+			"java.util.HashSet", "java.util.LinkedHashSet", "java.util.HashMap", "java.util.LinkedHashMap",
+			"java.util.TreeMap", "java.util.concurrent.ConcurrentHashMap");
 
 	private static final int MAX_DEPTH = 3;
 
