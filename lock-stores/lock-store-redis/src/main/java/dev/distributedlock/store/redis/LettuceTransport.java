@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +65,12 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	private static final int MAX_REJECTIONS = 20;
 
 	private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS, Runnable::run);
+
+	private static final Executor AFTER_GRACE = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS,
+			Runnable::run);
+
+	/** The connections that have not responded since a command timed out. */
+	private final Set<C> suspects = ConcurrentHashMap.newKeySet();
 
 	private final LazyConnection<C> commands;
 
@@ -163,6 +170,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		}
 		response.whenComplete((reply, ex) -> {
 			if (ex == null) {
+				this.suspects.remove(connection);
 				if (RedisErrors.isReadOnly(script, reply)) {
 					leaveReplica(call, connection);
 				}
@@ -193,8 +201,14 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		if (LettuceFailure.isReadOnly(ex)) {
 			leaveReplica(call, connection);
 		}
-		else if (LettuceFailure.isTimeout(ex) && leave(way(call), connection) && this.messages.isOpen()) {
-			resubscribe();
+		// After a pause of the JVM, timers fire before the responses are read. Closing a
+		// healthy connection would fail the commands that were sent since.
+		else if (LettuceFailure.isTimeout(ex) && this.suspects.add(connection)) {
+			AFTER_GRACE.execute(() -> {
+				if (this.suspects.remove(connection) && leave(way(call), connection) && this.messages.isOpen()) {
+					resubscribe();
+				}
+			});
 		}
 		call.response().fail(LettuceFailure.of(call.script().action(), ex));
 	}
