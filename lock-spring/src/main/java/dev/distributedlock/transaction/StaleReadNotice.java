@@ -17,6 +17,7 @@ package dev.distributedlock.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Warns, once per method, that reads under a transaction-scoped lock may return data from
- * before the lock, because the transaction began earlier and has a snapshot or a cache.
+ * before the lock, because the transaction has an older snapshot or a cache.
  */
 final class StaleReadNotice {
 
@@ -43,7 +44,7 @@ final class StaleReadNotice {
 
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-	private final Set<String> asked = ConcurrentHashMap.newKeySet();
+	private final Set<List<?>> asked = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Records locks of the current transaction.
@@ -60,37 +61,41 @@ final class StaleReadNotice {
 		return held.keys.addAll(requests.stream().map(LockRequest::key).toList());
 	}
 
-	/** Reports a call that has acquired a new lock in its caller's transaction. */
-	void report(String call) {
+	/**
+	 * Reports a call that has acquired a new lock.
+	 * @param joined whether the transaction began before the call
+	 */
+	void report(String call, boolean joined) {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
-			String cause = this.reported.contains(call) ? null : cause(call, resource);
+			String cause = this.reported.contains(call) ? null : cause(call, resource, joined);
 			if (cause != null && this.reported.add(call)) {
-				logger
-					.warn("{} takes a transaction-scoped lock inside transaction {}, which began earlier. Reads under "
-							+ "the lock may return older data: {}, or acquire the lock in the method that begins the "
-							+ "transaction. Reported once for each method; see docs/transactions.md", call,
-							TransactionNames.quoted(TransactionSynchronizationManager.getCurrentTransactionName()),
-							cause);
+				logger.warn("{} takes a transaction-scoped lock, but reads under the lock may return older data: {}. "
+						+ "Reported once for each method; see docs/transactions.md", call, cause);
 			}
 		}
 	}
 
-	private @Nullable String cause(String call, Object resource) {
+	private @Nullable String cause(String call, Object resource, boolean joined) {
 		try {
 			// Bound by the first statement of a mapper in the transaction.
 			if (resource.getClass().getName().equals("org.mybatis.spring.SqlSessionHolder")) {
 				Object scope = new DirectFieldAccessor(resource)
 					.getPropertyValue("sqlSession.configuration.localCacheScope");
 				return String.valueOf(scope).equals("SESSION") ? "MyBatis answers repeated queries from its session "
-						+ "cache. Set mybatis.configuration.local-cache-scope=statement" : null;
+						+ "cache. Set mybatis.configuration.local-cache-scope=statement, or acquire the lock before "
+						+ "the first query" : null;
 			}
-			Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
-			// Only once, because most drivers ask the database.
-			if (isolation == null && resource instanceof ConnectionHolder holder && this.asked.add(call)) {
-				isolation = holder.getConnection().getTransactionIsolation();
+			// Only once, because most drivers ask the database for the level.
+			Integer declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
+			if (!(resource instanceof ConnectionHolder holder) || !this.asked.add(Arrays.asList(call, joined, declared))
+					|| holder.getConnection().getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED) {
+				return null;
 			}
-			return (isolation != null && isolation > Connection.TRANSACTION_READ_COMMITTED)
-					? "at its isolation level, it sees the data as of its first query. Use READ_COMMITTED" : null;
+			if (holder.getConnection().getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+				return "at this isolation level, PostgreSQL takes its snapshot before the lock is granted. Use READ_COMMITTED";
+			}
+			return joined ? "its transaction began earlier, and sees the data as of its first query. Use "
+					+ "READ_COMMITTED, or acquire the lock in the method that begins the transaction" : null;
 		}
 		// A warning must not fail the call.
 		catch (SQLException | RuntimeException ex) {

@@ -76,7 +76,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class StaleReadsIntegrationTests {
 
-	private static final String STALE = "Reads under the lock may return older data";
+	private static final String STALE = "reads under the lock may return older data";
 
 	@ParameterizedTest
 	@EnumSource
@@ -94,6 +94,17 @@ class StaleReadsIntegrationTests {
 		runner(DatabaseServer.MYSQL).withBean(JdbcStock.class)
 			.withPropertyValues("spring.datasource.hikari.transaction-isolation=TRANSACTION_" + isolation)
 			.run((context) -> assertStale(context, isolation.equals("REPEATABLE_READ"), output, "Use READ_COMMITTED"));
+	}
+
+	/** The statement that acquires the lock is the first query. */
+	@ParameterizedTest
+	@ValueSource(strings = { "REPEATABLE_READ", "READ_COMMITTED" })
+	void snapshotOfPostgreSqlIsReportedEvenIfTheMethodBeginsTheTransaction(String isolation, CapturedOutput output) {
+		runner(DatabaseServer.POSTGRESQL).withBean(JdbcStock.class)
+			.withPropertyValues("spring.datasource.hikari.transaction-isolation=TRANSACTION_" + isolation)
+			.run((context) -> assertThat(sales(context).sell()).isTrue());
+		assertThat(output.getAll().contains("snapshot before the lock is granted"))
+			.isEqualTo(isolation.equals("REPEATABLE_READ"));
 	}
 
 	@Test
