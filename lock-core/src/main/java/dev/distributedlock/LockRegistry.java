@@ -62,7 +62,9 @@ import dev.distributedlock.internal.LockSequence;
  * <strong>Decorators.</strong> A registry may delegate to another one. It must do so on
  * the calling thread, and return the leases unchanged. A call with several locks keeps
  * its limits and its deadline, but passes each lock through the decorator separately,
- * which takes one round trip for each.
+ * which takes one round trip for each. In Spring, decorate the bean in a
+ * {@code BeanPostProcessor}. The decorator must also implement {@link LockMonitor}, as
+ * the proxy of a {@code ProxyFactory} does.
  * <p>
  * A lock is released when its caller closes the lease, whether or not a transaction is
  * active. Code that acquires a lock in a transaction must close the lease after the

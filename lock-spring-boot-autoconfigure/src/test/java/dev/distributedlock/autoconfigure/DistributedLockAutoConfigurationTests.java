@@ -16,6 +16,8 @@
 package dev.distributedlock.autoconfigure;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,6 +45,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -55,6 +61,7 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 @ExtendWith(OutputCaptureExtension.class)
 class DistributedLockAutoConfigurationTests {
@@ -235,6 +242,30 @@ class DistributedLockAutoConfigurationTests {
 		});
 		assertThatExceptionOfType(LockShutdownException.class)
 			.isThrownBy(() -> registry[0].acquire(LockRequest.of("orders", 42)));
+	}
+
+	/** Otherwise, the beans that holders use would be destroyed before they finish. */
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void decoratedRegistryIsClosedBeforeBeansAreDestroyed(boolean lazy) {
+		List<Throwable> atDestruction = new ArrayList<>();
+		this.inMemory.withBean(BeanPostProcessor.class, () -> new BeanPostProcessor() {
+
+			@Override
+			public Object postProcessAfterInitialization(Object bean, String name) {
+				return (bean instanceof LockRegistry) ? new ProxyFactory(bean).getProxy() : bean;
+			}
+
+		}).withInitializer((context) -> {
+			if (lazy) {
+				context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+			}
+		}).run((context) -> {
+			LockRegistry registry = context.getBean(LockRegistry.class);
+			((DefaultSingletonBeanRegistry) context.getBeanFactory()).registerDisposableBean("user",
+					() -> atDestruction.add(catchThrowable(() -> registry.acquire(LockRequest.of("orders")).close())));
+		});
+		assertThat(atDestruction).singleElement().isInstanceOf(LockShutdownException.class);
 	}
 
 	@Configuration(proxyBeanMethods = false)
