@@ -138,6 +138,9 @@ class CorrectProgramsTests {
 
 	static Stream<Row> declarations() {
 		return Stream.of(row("overload that delegates", Overloads.class, (orders) -> orders.cancel(1)),
+				row("overload that takes the key from an object", Overloads.class,
+						(orders) -> orders.cancel(new Receipt(1, null))),
+				row("method that declares both forms of a key", Bridge.class, (users) -> users.pay(1)),
 				row("other method under the same lock", Overloads.class, (orders) -> orders.cancelAndRefund(1)),
 				row("writer that calls a reader", Prices.class, Prices::update),
 				row("names and prefixes of different locks", Users.class, (users) -> users.pay(1)),
@@ -316,6 +319,11 @@ class CorrectProgramsTests {
 			return reason;
 		}
 
+		@DistributedLock(name = "orders", key = "#receipt.id")
+		public String cancel(Receipt receipt) {
+			return cancel(receipt.id());
+		}
+
 		@DistributedLock(name = "orders", key = "#id")
 		public String cancelAndRefund(long id) {
 			return cancel(id) + ", refunded";
@@ -358,6 +366,17 @@ class CorrectProgramsTests {
 
 		@DistributedLock(key = "'user'")
 		public void exportAll() {
+		}
+
+	}
+
+	/** Changes the form of its key in two releases. */
+	static class Bridge {
+
+		@DistributedLock(key = "'user:' + #id")
+		@DistributedLock(name = "user", key = "#id")
+		public long pay(long id) {
+			return id;
 		}
 
 	}

@@ -21,6 +21,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -735,6 +736,43 @@ public final class MistakenBeans {
 
 		@DistributedLock(name = "o", key = "#id")
 		public void cancel(long id) {
+			work();
+		}
+
+	}
+
+	static class HandsOver extends Migration {
+
+		@DistributedLock(name = "o")
+		public void start(Executor executor) {
+			executor.execute(this::migrate);
+		}
+
+	}
+
+	static class SamePosition {
+
+		@DistributedLock(name = "o", key = "#p0")
+		public void transfer(long from, long to) {
+			credit(to);
+		}
+
+		@DistributedLock(name = "o", key = "#p0")
+		public void credit(long account) {
+			work();
+		}
+
+	}
+
+	static class OverloadWithMinimum {
+
+		@DistributedLock(name = "o")
+		public void run() {
+			run(1);
+		}
+
+		@DistributedLock(name = "o", holdAtLeast = "1m")
+		public void run(int times) {
 			work();
 		}
 

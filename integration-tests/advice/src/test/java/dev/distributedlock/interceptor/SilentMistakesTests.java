@@ -47,6 +47,7 @@ import dev.distributedlock.interceptor.MistakenBeans.FinalClass;
 import dev.distributedlock.interceptor.MistakenBeans.FinalMethod;
 import dev.distributedlock.interceptor.MistakenBeans.FinalOfPrototype;
 import dev.distributedlock.interceptor.MistakenBeans.FinalTemplate;
+import dev.distributedlock.interceptor.MistakenBeans.HandsOver;
 import dev.distributedlock.interceptor.MistakenBeans.HiddenFinalClass;
 import dev.distributedlock.interceptor.MistakenBeans.IgnoredValue;
 import dev.distributedlock.interceptor.MistakenBeans.InferredClose;
@@ -65,6 +66,7 @@ import dev.distributedlock.interceptor.MistakenBeans.OnInterface;
 import dev.distributedlock.interceptor.MistakenBeans.OnType;
 import dev.distributedlock.interceptor.MistakenBeans.Order;
 import dev.distributedlock.interceptor.MistakenBeans.OverloadWithAnotherKey;
+import dev.distributedlock.interceptor.MistakenBeans.OverloadWithMinimum;
 import dev.distributedlock.interceptor.MistakenBeans.ParameterAsRoot;
 import dev.distributedlock.interceptor.MistakenBeans.ParameterInTemplate;
 import dev.distributedlock.interceptor.MistakenBeans.Partner;
@@ -80,6 +82,7 @@ import dev.distributedlock.interceptor.MistakenBeans.ReplacesCaller;
 import dev.distributedlock.interceptor.MistakenBeans.RespondsThroughObserver;
 import dev.distributedlock.interceptor.MistakenBeans.Results;
 import dev.distributedlock.interceptor.MistakenBeans.ReturnsRunnable;
+import dev.distributedlock.interceptor.MistakenBeans.SamePosition;
 import dev.distributedlock.interceptor.MistakenBeans.ServiceInCircle;
 import dev.distributedlock.interceptor.MistakenBeans.SkipsEvents;
 import dev.distributedlock.interceptor.MistakenBeans.SkipsMessages;
@@ -227,6 +230,9 @@ class SilentMistakesTests {
 				row(InheritsSelfCall.class).warns("all() calls one"), row(Step.class).warns("run() calls step"),
 				row(OverloadWithAnotherKey.class).warns("cancel() calls cancel"),
 				row(UnnamedOverloads.class).warns("cancel() calls cancel"),
+				row(HandsOver.class).warns("start() calls migrate"),
+				row(SamePosition.class).warns("transfer() calls credit"),
+				row(OverloadWithMinimum.class).warns("run() calls run"),
 				row(ReaderCallsWriter.class).warns("read() calls migrate"),
 				row(CallsSuper.class).warns("all() calls migrate"), row(ExtendsCaller.class).warns("all() calls one"),
 				row(ExtendsLocked.class).calling((beans) -> beans.getBean(ExtendsLocked.class).migrate()).locks("o"),

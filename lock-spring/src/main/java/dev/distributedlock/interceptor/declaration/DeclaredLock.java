@@ -15,7 +15,10 @@
  */
 package dev.distributedlock.interceptor.declaration;
 
+import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
@@ -50,9 +53,25 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 
 	/** Returns whether this lock has the same name and key, and excludes as much. */
 	boolean covers(DeclaredLock other) {
-		return !keyParts().isEmpty() && keyParts().equals(other.keyParts())
-				&& this.definition.key().equals(other.definition.key()) && this.inTransaction == other.inTransaction
-				&& this.maxHolders <= other.maxHolders;
+		Duration minimum = other.definition.options().holdAtLeast();
+		return !keyParts().isEmpty() && keyParts().equals(other.keyParts()) && passesKeyTo(other)
+				&& this.inTransaction == other.inTransaction && this.maxHolders <= other.maxHolders
+				&& (minimum == null || minimum.equals(this.definition.options().holdAtLeast()));
+	}
+
+	/**
+	 * An overload may take the key from other parameters, unless it also has the one that
+	 * the other key uses. Between different methods, equal positions mean nothing.
+	 */
+	private boolean passesKeyTo(DeclaredLock other) {
+		Method own = this.declaration.method();
+		boolean overload = own.getName().equals(other.declaration.method().getName());
+		String key = other.definition.key();
+		if (key.equals(this.definition.key())) {
+			return overload || !key.matches(".*#([ap]\\d|root\\b).*");
+		}
+		return overload && Stream.of(own.getParameters())
+			.noneMatch((parameter) -> key.matches(".*#" + Pattern.quote(parameter.getName()) + "\\b.*"));
 	}
 
 	/**

@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.interceptor.validation;
 
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,15 +61,19 @@ record LookalikeLocks(LockedMethodSource operations) implements StartupCheck {
 
 	/** A colon separates the name from the key, but is escaped within either. */
 	private static void reportTwoForms(String pattern, List<DeclaredLock> locks) {
-		Map<String, List<DeclaredLock>> forms = group(locks.stream(), (lock) -> lock.keyParts().toString());
-		if (forms.size() > 1) {
+		Collection<List<DeclaredLock>> forms = group(locks.stream(), (lock) -> lock.keyParts().toString()).values();
+		List<String> all = locations(locks.stream());
+		// A method that declares all forms excludes all others.
+		List<String> apart = forms.stream()
+			.map((form) -> locations(form.stream()
+				.filter((lock) -> Collections.frequency(all, lock.definition().location()) < forms.size())))
+			.filter((methods) -> !methods.isEmpty())
+			.map(List::toString)
+			.toList();
+		if (apart.size() > 1) {
 			logger.warn("The lock '{}' is divided into name and key in different ways by {}: they do NOT exclude "
 					+ "each other. A name is not the same as a prefix in the key. Use the same name and the same "
-					+ "form of key on all of them.", pattern,
-					forms.values()
-						.stream()
-						.map((form) -> locations(form.stream()).toString())
-						.collect(Collectors.joining(" and ")));
+					+ "form of key on all of them.", pattern, String.join(" and ", apart));
 		}
 	}
 
