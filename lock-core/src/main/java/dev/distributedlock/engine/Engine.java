@@ -242,7 +242,7 @@ final class Engine {
 	void ask(Attempt attempt, Ticket ticket) {
 		Bid bid = attempt.bid();
 		subscribeToLosses();
-		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()::isInLine),
+		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
 				(store) -> store.acquire(bid.command), (result, failure) -> {
 					subscribeIfDenied(bid.command, result);
 					dispatch(bid.lock, (now, effects) -> {
@@ -254,7 +254,7 @@ final class Engine {
 
 	void release(Grant grant, Ticket ticket, long sentAt) {
 		Bid bid = grant.bid;
-		this.gateway.send(Command.RELEASE, this.gateway.deadline(sentAt, () -> bid.lock.releasing == grant),
+		this.gateway.send(Command.RELEASE, this.gateway.deadline(sentAt, grant),
 				(store) -> store.release(bid.lock.key, bid.owner(), grant.firstToken()),
 				(held, failure) -> dispatch(bid.lock, (now, effects) -> {
 					this.admission.completed(ticket, failure == null, now, effects);
@@ -266,7 +266,7 @@ final class Engine {
 	void exchange(Grant grant, Attempt attempt, Ticket ticket) {
 		Bid next = attempt.bid();
 		subscribeToLosses();
-		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()::isInLine),
+		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
 				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (response, failure) -> {
 					AcquireResult result = (response != null) ? response.next() : null;
 					subscribeIfDenied(next.command, result);

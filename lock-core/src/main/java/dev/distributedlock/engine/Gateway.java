@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
@@ -97,15 +96,14 @@ final class Gateway {
 
 	/**
 	 * Returns the deadline of a command: the end of the command timeout.
-	 * @param awaited whether the response is still awaited, which keeps the command
-	 * useful
+	 * @param recipient keeps the command useful for as long as it awaits the response
 	 */
-	CommandDeadline deadline(long sentAt, BooleanSupplier awaited) {
+	CommandDeadline deadline(long sentAt, @Nullable Recipient recipient) {
 		return new CommandDeadline() {
 
 			@Override
 			public boolean hasPassed() {
-				return !awaited.getAsBoolean()
+				return (recipient == null || !recipient.awaitsResponse())
 						&& Gateway.this.time.nanos() - sentAt >= Deadline.nanos(Gateway.this.timeout);
 			}
 
@@ -244,6 +242,13 @@ final class Gateway {
 		if (open != null) {
 			open.close();
 		}
+	}
+
+	/** A caller or a grant for which a command is sent. */
+	interface Recipient {
+
+		boolean awaitsResponse();
+
 	}
 
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * What the store has granted to a bid: tokens and a validity period. Sections use it one
  * after another. Guarded by the lock's monitor; any thread may read the volatile fields.
  */
-final class Grant implements Admission.Turn {
+final class Grant implements Admission.Turn, Gateway.Recipient {
 
 	/*-
 	 * A lease is measured from just before the confirming command was sent, minus a
@@ -168,6 +168,11 @@ final class Grant implements Admission.Turn {
 			// first.
 			concludeLast(Outcome.RELEASED, effects);
 		}
+	}
+
+	@Override
+	public boolean awaitsResponse() {
+		return this.bid.lock.releasing == this;
 	}
 
 	/** Extends the deadline for its release, once, because the JVM was paused. */

@@ -333,7 +333,8 @@ final class PendingReleases {
 			Engine engine = PendingReleases.this.engine;
 			long rest = this.notBefore - sentAt;
 			awaitResponse(sentAt);
-			effects.add(() -> engine.gateway.send(Command.RELEASE, engine.gateway.deadline(sentAt, () -> false),
+			effects.add(() -> engine.gateway.send(Command.RELEASE,
+					engine.gateway.deadline(sentAt, /* recipient= */ null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
 					(done, ex) -> dispatch((now, next) -> onResponse(ticket, sentAt, rest > 0, ex, now, next))));

@@ -132,7 +132,8 @@ final class StoredNotes {
 		if (stored.stream().allMatch((entry) -> now - entry.sentAt < half)) {
 			return;
 		}
-		List<CompletionStage<Boolean>> responses = this.engine.gateway.deadline(now, () -> false)
+		List<CompletionStage<Boolean>> responses = this.engine.gateway
+			.deadline(now, /* recipient= */ null)
 			.applyTo(() -> this.engine.gateway.renewAll(stored.stream().map(Entry::renewal).toList()));
 		for (int i = 0; i < stored.size(); i++) {
 			CompletionStage<Boolean> response = responses.get(i);
@@ -143,7 +144,8 @@ final class StoredNotes {
 	/** Sends a command whose result completes within the command timeout. */
 	private <T> CompletableFuture<T> send(Function<LockStore, CompletionStage<T>> command) {
 		Gateway gateway = this.engine.gateway;
-		CompletableFuture<T> response = gateway.deadline(this.engine.now(), () -> false)
+		CompletableFuture<T> response = gateway
+			.deadline(this.engine.now(), /* recipient= */ null)
 			.applyTo(() -> CompletableFuture.completedFuture(gateway.store).thenCompose(command));
 		if (!response.isDone()) {
 			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> response.cancel(false));

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A caller that wants a lock.
  */
-final class Waiter {
+final class Waiter implements Gateway.Recipient {
 
 	final LockCall call;
 
@@ -121,6 +121,11 @@ final class Waiter {
 
 	boolean isInLine() {
 		return this.lock != null && this.decision == null;
+	}
+
+	@Override
+	public boolean awaitsResponse() {
+		return isInLine();
 	}
 
 	CompletionStage<Decision> decided() {

@@ -29,16 +29,15 @@ import org.jspecify.annotations.Nullable;
 // the lock is one of several, nor a wait limit, because properties override its options.
 public final class DecoratedCalls {
 
-	private static final ThreadLocal<@Nullable LockSequence> SEQUENCE = new ThreadLocal<>();
-
-	private static final ThreadLocal<@Nullable Duration> WAIT_LIMIT = new ThreadLocal<>();
+	/** Saves applications without a decorator two lookups for each lock. */
+	private static volatile boolean used;
 
 	private DecoratedCalls() {
 	}
 
 	/** Makes a request of a sequence that does not know the registry's settings yet. */
 	static <T extends @Nullable Object> T of(LockSequence sequence, Supplier<T> request) {
-		return with(SEQUENCE, sequence, request);
+		return with(Slots.SEQUENCE, sequence, request);
 	}
 
 	/**
@@ -49,10 +48,11 @@ public final class DecoratedCalls {
 	 * @return the result of that call
 	 */
 	public static <T> T within(Duration waitLimit, Supplier<T> request) {
-		return with(WAIT_LIMIT, waitLimit, request);
+		return with(Slots.WAIT_LIMIT, waitLimit, request);
 	}
 
 	private static <V, T extends @Nullable Object> T with(ThreadLocal<@Nullable V> slot, V value, Supplier<T> request) {
+		used = true;
 		slot.set(value);
 		try {
 			return request.get();
@@ -71,17 +71,29 @@ public final class DecoratedCalls {
 	 * locks
 	 */
 	public static @Nullable Duration arrive(LockSettings settings, Ticker clock) {
-		LockSequence sequence = SEQUENCE.get();
-		Duration waitLimit = WAIT_LIMIT.get();
+		if (!used) {
+			return null;
+		}
+		LockSequence sequence = Slots.SEQUENCE.get();
+		Duration waitLimit = Slots.WAIT_LIMIT.get();
 		// Both are removed, because listeners may make further requests on this thread.
 		if (waitLimit != null) {
-			WAIT_LIMIT.remove();
+			Slots.WAIT_LIMIT.remove();
 		}
 		if (sequence != null) {
-			SEQUENCE.remove();
+			Slots.SEQUENCE.remove();
 			sequence.limitedBy(settings, clock);
 		}
 		return waitLimit;
+	}
+
+	/** Created on first use. */
+	private static final class Slots {
+
+		static final ThreadLocal<@Nullable LockSequence> SEQUENCE = new ThreadLocal<>();
+
+		static final ThreadLocal<@Nullable Duration> WAIT_LIMIT = new ThreadLocal<>();
+
 	}
 
 }
