@@ -110,9 +110,7 @@ final class RequestDigests {
 			return "";
 		}
 		String name = user.getName();
-		// Object.toString() shows a hash code, which may differ between calls or be the
-		// same
-		// for all users.
+		// The hash code in Object.toString() may vary, or be the same for all users.
 		if (!StringUtils.hasLength(name) || name.startsWith(ObjectUtils.nullSafeClassName(user.getPrincipal()) + "@")) {
 			throw new IllegalStateException("A repeated call cannot be recognized as coming from the same user, "
 					+ "because the " + user.getClass().getName() + " has no stable name: give it one, or make its "
