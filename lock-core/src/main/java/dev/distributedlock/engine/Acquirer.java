@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -54,6 +55,8 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final LockSettings settings;
 
+	private final LongSupplier clock;
+
 	private final Reentry reentry;
 
 	private final DeadlockWatch deadlocks;
@@ -66,6 +69,7 @@ final class Acquirer implements LockBatches.Factory {
 		this.engine = engine;
 		this.rejections = engine.rejections();
 		this.settings = settings;
+		this.clock = engine::now;
 		this.reentry = new Reentry(engine);
 		this.deadlocks = deadlocks;
 		this.pools = pools;
@@ -268,7 +272,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	/** Resolves the options of a request, and checks that the store supports them. */
 	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
-		Duration passedOn = DecoratedCalls.arrive(this.settings, this.engine.time);
+		Duration passedOn = DecoratedCalls.arrive(this.settings, this.clock);
 		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockCall call = LockCall.of(request, (limit != null) ? options.withWaitLimit(limit) : options, thread);

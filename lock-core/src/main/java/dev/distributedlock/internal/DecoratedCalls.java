@@ -16,10 +16,10 @@
 package dev.distributedlock.internal;
 
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ public final class DecoratedCalls {
 	 * @throws dev.distributedlock.InvalidLockKeyException if the sequence has too many
 	 * locks
 	 */
-	public static @Nullable Duration arrive(LockSettings settings, Ticker clock) {
+	public static @Nullable Duration arrive(LockSettings settings, LongSupplier clock) {
 		if (!used) {
 			return null;
 		}

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -42,7 +43,6 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +85,7 @@ public final class LockSequence {
 	/** The longest wait time, zero if all locks are tried once. */
 	private Duration longest = Duration.ZERO;
 
-	private Ticker clock = () -> 0;
+	private LongSupplier clock = () -> 0;
 
 	private long start;
 
@@ -114,7 +114,7 @@ public final class LockSequence {
 	 * @return this
 	 * @throws InvalidLockKeyException if there are more locks than one call may acquire
 	 */
-	public LockSequence limitedBy(LockSettings settings, Ticker clock) {
+	public LockSequence limitedBy(LockSettings settings, LongSupplier clock) {
 		if (this.requests.size() > 1) {
 			this.requests.stream()
 				.collect(Collectors.groupingBy(LockRequest::name))
@@ -127,7 +127,7 @@ public final class LockSequence {
 			.max(Comparator.naturalOrder())
 			.orElse(Duration.ZERO);
 		this.clock = clock;
-		this.start = clock.nanos();
+		this.start = clock.getAsLong();
 		return this;
 	}
 
@@ -383,7 +383,7 @@ public final class LockSequence {
 	}
 
 	private Duration passed() {
-		return Duration.ofNanos(this.clock.nanos() - this.start);
+		return Duration.ofNanos(this.clock.getAsLong() - this.start);
 	}
 
 	/**
