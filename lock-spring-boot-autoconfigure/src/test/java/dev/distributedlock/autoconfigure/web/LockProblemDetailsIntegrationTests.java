@@ -317,7 +317,7 @@ class LockProblemDetailsIntegrationTests {
 	}
 
 	/** A company's starter, which is processed as late as possible. */
-	@AutoConfiguration(after = LockProblemDetailsAutoConfiguration.class)
+	@AutoConfiguration(after = { LockProblemDetailsAutoConfiguration.class })
 	@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
 	@Import({ StarterErrors.class, SelectiveErrors.class })
 	static class Starter {
