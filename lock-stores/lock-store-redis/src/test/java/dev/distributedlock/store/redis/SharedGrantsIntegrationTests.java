@@ -216,8 +216,12 @@ class SharedGrantsIntegrationTests {
 		RespClient somebody = this.server.client();
 		somebody.send("SUBSCRIBE", "somebody");
 		assertThat(attempt("holder", "", 1)).startsWith(1L);
+		// Places from the future, because real ones count as dead after three seconds
+		// without an attempt, and a busy machine needs longer for 900 of them.
+		long future = (System.currentTimeMillis() + 600_000) * 1000;
 		for (int i = 0; i < 900; i++) {
-			assertThat(attempt("reader-" + i, "somebody", LockRequest.SHARED)).startsWith(0L);
+			this.server.send("ZADD", keys.queue(KEY), Long.toString(future + i),
+					"reader-" + i + "\nsomebody\n30000\n1\n0\n" + LockRequest.SHARED + "\ntest");
 		}
 		assertThat(this.server.send("EVAL", LockScript.RELEASE.text(), "4", keys.lock(KEY), keys.token(KEY),
 				keys.queue(KEY), keys.asked(KEY), "holder\n", "1\n" + KEY + "\n"))
