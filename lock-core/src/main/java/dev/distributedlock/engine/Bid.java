@@ -96,7 +96,7 @@ final class Bid implements Admission.Turn {
 
 	@Nullable LockHolder holder;
 
-	/** The failure of the latest attempt. */
+	/** The failure of the latest attempt, or why the store holds it back. */
 	@Nullable LockStoreException lastFailure;
 
 	private @Nullable Grant grant;
@@ -129,6 +129,10 @@ final class Bid implements Admission.Turn {
 	boolean suits(Waiter waiter) {
 		return waiter == this.creator || (this.command.waiting() && !waiter.call.triesOnce() && !waiter.tentative
 				&& this.command.lease().equals(waiter.call.firstLease()));
+	}
+
+	boolean isAttemptOf(Waiter waiter) {
+		return this.attempt != null && this.attempt.waiter == waiter;
 	}
 
 	boolean awaitsFirstResponse() {

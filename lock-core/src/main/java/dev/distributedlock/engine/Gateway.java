@@ -107,6 +107,13 @@ final class Gateway {
 						&& Gateway.this.time.nanos() - sentAt >= Deadline.nanos(Gateway.this.timeout);
 			}
 
+			@Override
+			public void postponed(LockStoreException reason) {
+				if (recipient != null) {
+					recipient.postponed(reason);
+				}
+			}
+
 		};
 	}
 
@@ -248,6 +255,9 @@ final class Gateway {
 	interface Recipient {
 
 		boolean awaitsResponse();
+
+		default void postponed(LockStoreException reason) {
+		}
 
 	}
 

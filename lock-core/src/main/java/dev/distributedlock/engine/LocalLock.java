@@ -295,6 +295,13 @@ final class LocalLock {
 		return this.section != null && this.section.grant.bid.owner().equals(owner);
 	}
 
+	/** Records that the store holds back the attempt of a caller. */
+	void postponed(Waiter waiter, LockStoreException reason) {
+		if (this.asking != null && this.asking.isAttemptOf(waiter)) {
+			this.asking.lastFailure = reason;
+		}
+	}
+
 	/** Asks the store again, because the lock may be free. */
 	void wake(long now, Queue<Runnable> effects) {
 		if (this.asking != null) {

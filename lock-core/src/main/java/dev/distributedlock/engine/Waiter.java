@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -126,6 +127,12 @@ final class Waiter implements Gateway.Recipient {
 	@Override
 	public boolean awaitsResponse() {
 		return isInLine();
+	}
+
+	@Override
+	public void postponed(LockStoreException reason) {
+		LocalLock joined = Objects.requireNonNull(this.lock);
+		joined.dispatch((now, effects) -> joined.postponed(this, reason));
 	}
 
 	CompletionStage<Decision> decided() {

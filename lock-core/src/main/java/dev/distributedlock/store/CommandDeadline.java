@@ -73,6 +73,15 @@ public abstract class CommandDeadline {
 	public abstract boolean hasPassed();
 
 	/**
+	 * Reports that the store holds the command back, for example during a recovery. Until
+	 * it responds, callers whose wait time ends get this failure instead of a busy lock.
+	 * Must be called before the command completes. Does not block.
+	 * @param reason why the command has to wait
+	 */
+	public void postponed(LockStoreException reason) {
+	}
+
+	/**
 	 * Calls a store while this is the {@linkplain #current() current} deadline.
 	 * @param <T> the type of the result
 	 * @param call the call

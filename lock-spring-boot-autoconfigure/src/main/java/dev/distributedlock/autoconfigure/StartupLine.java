@@ -78,7 +78,9 @@ final class StartupLine {
 	private static String facts(Map<String, Object> facts) {
 		Object version = facts.get("version");
 		Object role = facts.get("role");
-		return ((version != null) ? " " + version : "") + ((role != null) ? " (" + role + ")" : "");
+		String recovery = String.valueOf(facts.get("recovery"));
+		return ((version != null) ? " " + version : "") + ((role != null) ? " (" + role + ")" : "")
+				+ (recovery.startsWith("off") ? " (recovery " + recovery + ")" : "");
 	}
 
 	private String declared() {

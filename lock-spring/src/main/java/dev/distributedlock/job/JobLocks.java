@@ -38,9 +38,12 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.internal.LeaseGroup;
 import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.StoreRecoveringException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Runs jobs under their locks. Thread-safe.
@@ -65,6 +68,9 @@ public final class JobLocks {
 
 	/** The time that a store may need to expire a claim. */
 	private static final Duration RELEASE = Duration.ofSeconds(1);
+
+	/** The longest grace period that a store allows. */
+	private static final Duration MAX_RECOVERY = Duration.ofMinutes(10);
 
 	private final JobSchedules schedules;
 
@@ -279,12 +285,15 @@ public final class JobLocks {
 				return attempt.get();
 			}
 			catch (LockStoreException ex) {
-				if (!ex.isRetryable() || this.schedules.clock().instant().plus(this.schedules.pause()).isAfter(end)) {
+				Instant next = this.schedules.clock().instant().plus(this.schedules.pause());
+				// A recovery delays all instances, and ends with its grace period.
+				boolean recovers = NestedExceptionUtils.getMostSpecificCause(ex) instanceof StoreRecoveringException;
+				if (!ex.isRetryable() || next.isAfter(recovers ? end.plus(MAX_RECOVERY) : end)) {
 					throw ex;
 				}
 				if (first) {
-					logger.warn("Job {} cannot start yet and will be retried until {}: {}", job.label(), end,
-							ex.getMessage());
+					logger.warn("Job {} cannot start yet and will be retried until {}: {}", job.label(),
+							recovers ? "the store has recovered" : end, ex.getMessage());
 				}
 				pauseAfter(ex);
 			}

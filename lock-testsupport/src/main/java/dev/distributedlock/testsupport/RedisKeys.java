@@ -78,12 +78,22 @@ public final class RedisKeys implements AfterEachCallback {
 	}
 
 	/**
+	 * Returns whether a key exists even if no lock is held: a counter, a gate or a
+	 * roster.
+	 * @param key the name
+	 * @return whether it belongs to no lock
+	 */
+	public static boolean isPermanent(String key) {
+		return key.matches(".*:(token|gate|roster|roster:version)");
+	}
+
+	/**
 	 * Waits until only the last tokens are left.
 	 * @param redis the server
 	 */
 	public void assertNoneLeft(RedisServer redis) {
 		soon("nothing is left in Redis")
-			.untilAsserted(() -> assertThat(on(redis)).filteredOn((key) -> !key.endsWith(":token")).isEmpty());
+			.untilAsserted(() -> assertThat(on(redis)).filteredOn((key) -> !isPermanent(key)).isEmpty());
 	}
 
 	/**

@@ -142,7 +142,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 
 	@Override
 	protected Collection<String> entries() {
-		return new RedisKeys(PREFIX).on(this.server).stream().filter((key) -> !key.endsWith(":token")).toList();
+		return new RedisKeys(PREFIX).on(this.server).stream().filter((key) -> !RedisKeys.isPermanent(key)).toList();
 	}
 
 	@Override

@@ -186,7 +186,7 @@ class RedisFaultsIntegrationTests {
 				.withStackTraceContaining("The holder is here");
 			assertThat(lease.isValid()).as("renewed beyond its first lease").isTrue();
 			lease.close();
-			assertThat(this.keys.on(redis)).allMatch((key) -> key.endsWith(":token"));
+			assertThat(this.keys.on(redis)).allMatch(RedisKeys::isPermanent);
 		}
 	}
 
@@ -296,7 +296,7 @@ class RedisFaultsIntegrationTests {
 	private List<?> counters(RedisServer redis) {
 		return this.keys.on(redis)
 			.stream()
-			.filter((key) -> key.endsWith(":token"))
+			.filter(RedisKeys::isPermanent)
 			.map((key) -> redis.send("GET", key))
 			.toList();
 	}

@@ -16,7 +16,6 @@
 package dev.distributedlock.store.redis;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +24,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Consumer;
 
 import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.CommandDeadline;
@@ -61,7 +61,9 @@ final class BatchedScripts {
 
 	private static final long MAX_PLACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-	private final RedisTransport transport;
+	private final Consumer<ScriptCall> sender;
+
+	private final boolean batches;
 
 	private final Queue<WaitingCall> waiting = new ConcurrentLinkedQueue<>();
 
@@ -83,15 +85,21 @@ final class BatchedScripts {
 	/** A single instance, so that a group runs it only once. */
 	private final Runnable endOfGroup = this::sendGroup;
 
-	BatchedScripts(RedisTransport transport, Colocation colocation) {
+	/**
+	 * Creates an instance.
+	 * @param sender sends a script, or a batch
+	 * @param batches whether one script may contain several locks
+	 */
+	BatchedScripts(Consumer<ScriptCall> sender, boolean batches, Colocation colocation) {
 		this.colocation = colocation;
-		this.transport = transport;
+		this.sender = sender;
+		this.batches = batches;
 	}
 
 	/** Sends {@link LockScript#TAKE} or {@link LockScript#RELEASE}. */
 	void send(ScriptCall call) {
-		if (!this.transport.batches()) {
-			this.transport.send(call);
+		if (!this.batches) {
+			this.sender.accept(call);
 			return;
 		}
 		long place = this.waiting.isEmpty() ? takePlace(MAX_IN_FLIGHT) : 0;
@@ -114,7 +122,7 @@ final class BatchedScripts {
 			// Until the first check is complete, calls take the places one by one.
 			Scope scope = this.colocation.scope().getNow(null);
 			if (scope != null && scope != Scope.ALL) {
-				next(LARGEST).forEach(this.transport::send);
+				next(LARGEST).forEach(this.sender);
 				continue;
 			}
 			long place = takePlace(places);
@@ -181,7 +189,7 @@ final class BatchedScripts {
 	}
 
 	private void send(ScriptCall call, long place) {
-		this.transport.send(call.withResponse((reply, failure) -> {
+		this.sender.accept(call.withResponse((reply, failure) -> {
 			// Done first, so that the next calls are in flight while these callers
 			// continue.
 			freePlace(place);
@@ -192,41 +200,15 @@ final class BatchedScripts {
 
 	/** Returns one call that does the work of several. */
 	private ScriptCall together(List<ScriptCall> calls) {
-		List<String> keys = new ArrayList<>();
-		List<String> arguments = new ArrayList<>();
-		for (ScriptCall call : calls) {
-			keys.addAll(call.keys());
-			Collections.addAll(arguments, call.arguments());
-		}
-		return new ScriptCall(LockScript.MANY, keys, arguments.toArray(new String[0]), (reply, failure) -> {
-			if (failure == null) {
-				for (int i = 0; i < calls.size(); i++) {
-					respond(calls.get(i), reply.get(i));
-				}
-			}
-			else if (RedisErrors.isCrossSlot(failure)) {
+		return ScriptCall.batch(LockScript.MANY, calls, (failure) -> {
+			if (RedisErrors.isCrossSlot(failure)) {
 				this.colocation.found(Scope.BUCKET);
-				calls.forEach(this.transport::send);
+				calls.forEach(this.sender);
 			}
 			else {
 				calls.forEach((call) -> call.response().fail(failure));
 			}
 		});
-	}
-
-	/** Completes a call with its part of a batch reply. */
-	@SuppressWarnings("unchecked")
-	private static void respond(ScriptCall call, Object part) {
-		if (part instanceof String error) {
-			call.response().fail(RedisErrors.exception(couldNot(call), RedisErrors.code(error), error, null));
-		}
-		else {
-			call.response().accept((part instanceof List<?> parts) ? (List<Object>) parts : List.of(part), null);
-		}
-	}
-
-	private static String couldNot(ScriptCall call) {
-		return "Redis could not " + call.script().action() + ": ";
 	}
 
 }

@@ -59,6 +59,9 @@ final class Colocation {
 
 	private @Nullable CompletableFuture<Scope> check;
 
+	/** The same check, for those who wait only briefly. */
+	private CompletableFuture<Scope> brief = CompletableFuture.completedFuture(Scope.UNKNOWN);
+
 	private long dueAt;
 
 	Colocation(RedisKeys keys, RedisTransport transport, Ticker ticker) {
@@ -80,55 +83,83 @@ final class Colocation {
 		if (this.transport.isCluster()) {
 			return CompletableFuture.completedFuture(Scope.BUCKET);
 		}
-		CompletableFuture<Scope> current;
-		boolean due;
-		synchronized (this) {
-			current = this.check;
-			due = current == null || (current.isDone() && this.ticker.nanos() - this.dueAt >= 0);
-			if (current == null || due) {
-				// Sending commands one by one is better than making them wait for a slow
-				// check.
-				current = new CompletableFuture<Scope>().completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
-				this.check = current;
-				this.dueAt = this.ticker.nanos() + REPEAT_NANOS;
-			}
-		}
-		if (due) {
-			check(current);
+		if (isDue()) {
+			CompletionStage<?> ignored = verify();
 		}
 		Scope known = this.scope;
-		return (known != Scope.UNKNOWN) ? CompletableFuture.completedFuture(known) : current;
+		synchronized (this) {
+			return (known != Scope.UNKNOWN) ? CompletableFuture.completedFuture(known) : this.brief;
+		}
 	}
 
-	private void check(CompletableFuture<Scope> result) {
-		CompletionStage<?> ignored = CompletableFuture.completedStage(this.keys)
+	private synchronized boolean isDue() {
+		return this.check == null || this.ticker.nanos() - this.dueAt >= 0;
+	}
+
+	/**
+	 * Checks the scope now, unless a check is in progress. The stage fails if the server
+	 * is unavailable. If it is available but the check is inconclusive, the scope stays
+	 * as it was.
+	 */
+	CompletionStage<Scope> verify() {
+		CompletableFuture<Scope> result = new CompletableFuture<>();
+		synchronized (this) {
+			if (this.check != null && !this.check.isDone()) {
+				return this.check;
+			}
+			this.check = result;
+			// Sending commands one by one is better than making them wait for a slow
+			// check.
+			this.brief = result.exceptionally((failure) -> this.scope)
+				.completeOnTimeout(Scope.UNKNOWN, 1, TimeUnit.SECONDS);
+			this.dueAt = this.ticker.nanos() + REPEAT_NANOS;
+		}
+		CompletionStage<?> ignored = check()
+			.thenCompose((found) -> (found != Scope.UNKNOWN) ? CompletableFuture.completedStage(found) : check())
+			.whenComplete((found, failure) -> conclude(result, (found != null) ? found : Scope.UNKNOWN, failure));
+		return result;
+	}
+
+	private void conclude(CompletableFuture<Scope> result, Scope found, @Nullable Throwable failure) {
+		if (found != Scope.UNKNOWN) {
+			found(found);
+		}
+		else if (failure != null && RedisErrors.isCrossSlot(failure)) {
+			found(Scope.BUCKET);
+		}
+		else if (this.scope == Scope.UNKNOWN) {
+			retrySoon();
+		}
+		if (failure != null && RedisErrors.isRetryable(failure)) {
+			result.completeExceptionally(failure);
+		}
+		else {
+			result.complete(this.scope);
+		}
+	}
+
+	private CompletionStage<Scope> check() {
+		return CompletableFuture.completedStage(this.keys)
 			.thenApply(RedisKeys::samples)
 			.thenCompose((samples) -> this.transport.test(LockScript.COLOCATION, samples, KEY_MILLIS)
-				.thenCompose((created) -> findEach(samples)))
-			.whenComplete((together, failure) -> {
-				if (failure == null) {
-					found(together ? Scope.ALL : Scope.LOCK);
-				}
-				else if (RedisErrors.isCrossSlot(failure)) {
-					found(Scope.BUCKET);
-				}
-				else if (this.scope == Scope.UNKNOWN) {
-					retrySoon();
-				}
-				result.complete(this.scope);
-			});
+				.thenCompose((created) -> find(samples).exceptionally((failure) -> Scope.UNKNOWN)));
 	}
 
 	private synchronized void retrySoon() {
 		this.dueAt = this.ticker.nanos() + RETRY_NANOS;
 	}
 
-	private CompletionStage<Boolean> findEach(List<String> samples) {
+	/**
+	 * The first key is on its own shard in any case. If it is missing after the others, a
+	 * failover, a restart or an eviction has lost the keys.
+	 */
+	private CompletionStage<Scope> find(List<String> samples) {
 		CompletionStage<Boolean> all = CompletableFuture.completedStage(true);
-		for (String sample : samples) {
+		for (String sample : samples.subList(1, samples.size())) {
 			all = all.thenCombine(this.transport.test(LockScript.COLOCATION, List.of(sample)), Boolean::logicalAnd);
 		}
-		return all;
+		return all.thenCompose((together) -> this.transport.test(LockScript.COLOCATION, samples.subList(0, 1))
+			.thenApply((kept) -> together ? Scope.ALL : kept ? Scope.LOCK : Scope.UNKNOWN));
 	}
 
 	/** Records the result of a check, or that the server has rejected a batch. */

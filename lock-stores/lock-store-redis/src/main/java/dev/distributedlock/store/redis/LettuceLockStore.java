@@ -65,11 +65,24 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * prefix share their locks
 	 */
 	public LettuceLockStore(RedisClient client, RedisURI uri, String keyPrefix) {
-		this(checked(client), Objects.requireNonNull(uri, "'uri' must not be null"), new RedisKeys(keyPrefix));
+		this(client, uri, keyPrefix, RecoveryOptions.DEFAULTS);
 	}
 
-	private LettuceLockStore(RedisClient client, RedisURI uri, RedisKeys keys) {
-		this(transport(client, uri, keys), keys);
+	/**
+	 * Creates a store like {@link #LettuceLockStore(RedisClient, RedisURI, String)}, with
+	 * recovery options.
+	 * @param client the client
+	 * @param uri the server address
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @param recovery how locks are kept across a failover or a restart
+	 */
+	public LettuceLockStore(RedisClient client, RedisURI uri, String keyPrefix, RecoveryOptions recovery) {
+		this(checked(client), Objects.requireNonNull(uri, "'uri' must not be null"), new RedisKeys(keyPrefix),
+				recovery);
+	}
+
+	private LettuceLockStore(RedisClient client, RedisURI uri, RedisKeys keys, RecoveryOptions recovery) {
+		this(transport(client, uri, keys), keys, recovery);
 	}
 
 	/**
@@ -81,15 +94,26 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * prefix share their locks
 	 */
 	public LettuceLockStore(RedisClusterClient client, String keyPrefix) {
-		this(checked(client), new RedisKeys(keyPrefix));
+		this(client, keyPrefix, RecoveryOptions.DEFAULTS);
 	}
 
-	private LettuceLockStore(RedisClusterClient client, RedisKeys keys) {
-		this(transport(client, keys), keys);
+	/**
+	 * Creates a store like {@link #LettuceLockStore(RedisClusterClient, String)}, with
+	 * recovery options.
+	 * @param client the client
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @param recovery how locks are kept across a failover or a restart
+	 */
+	public LettuceLockStore(RedisClusterClient client, String keyPrefix, RecoveryOptions recovery) {
+		this(checked(client), new RedisKeys(keyPrefix), recovery);
 	}
 
-	private LettuceLockStore(RedisTransport transport, RedisKeys keys) {
-		super(transport, keys);
+	private LettuceLockStore(RedisClusterClient client, RedisKeys keys, RecoveryOptions recovery) {
+		this(transport(client, keys), keys, recovery);
+	}
+
+	private LettuceLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
+		super(transport, keys, recovery);
 	}
 
 	/**
@@ -98,17 +122,18 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * @param shutdown shuts a client down
 	 * @param uri the server address; ignored for a cluster
 	 * @param keyPrefix the prefix of all keys and channels
+	 * @param recovery how locks are kept across a failover or a restart
 	 * @return the store
 	 */
 	@Internal
 	public static ManagedStore managed(Supplier<AbstractRedisClient> clients, Consumer<AbstractRedisClient> shutdown,
-			RedisURI uri, String keyPrefix) {
+			RedisURI uri, String keyPrefix, RecoveryOptions recovery) {
 		RedisKeys keys = new RedisKeys(keyPrefix);
 		RestartableTransport<?> transport = new RestartableTransport<>(clients,
 				(client) -> (client instanceof RedisClusterClient cluster) ? transport(checked(cluster), keys)
 						: transport(checked((RedisClient) client), uri, keys),
 				shutdown);
-		return new ManagedStore(new LettuceLockStore(transport, keys), transport, keys);
+		return new ManagedStore(new LettuceLockStore(transport, keys, recovery), transport, keys);
 	}
 
 	private static RedisTransport transport(RedisClient client, RedisURI uri, RedisKeys keys) {

@@ -224,6 +224,13 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	@Override
+	public void reconnect(String key) {
+		if (!this.cluster) {
+			List.of(this.commands, this.renewals).forEach(LazyConnection::drop);
+		}
+	}
+
+	@Override
 	public CompletionStage<Set<String>> keys(String pattern, int limit) {
 		ScanArgs step = new ScanArgs().match(pattern).limit(SEARCH_STEP);
 		if (this.searches.incrementAndGet() > MAX_SEARCHES) {

@@ -71,6 +71,10 @@ enum LockScript {
 
 	SHORTEN("shorten a lease"),
 
+	HEARTBEAT("register this instance"),
+
+	RECLAIM("reclaim locks"),
+
 	RAISE("raise the tokens of a lock"),
 
 	HOLDER("look up the holder of a lock"),

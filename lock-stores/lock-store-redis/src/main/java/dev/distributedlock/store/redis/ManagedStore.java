@@ -73,6 +73,7 @@ public final class ManagedStore {
 	 * @return whether there is no client now
 	 */
 	public boolean disconnect() {
+		this.store.pause();
 		return this.transport.disconnect();
 	}
 

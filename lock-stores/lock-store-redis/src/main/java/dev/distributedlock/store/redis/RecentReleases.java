@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
@@ -42,7 +41,8 @@ import dev.distributedlock.store.Ticker;
 final class RecentReleases implements StoreListener {
 
 	/*-
-	 * Redis does not announce a failover to its clients, so there are three signs of one:
+	 * Redis does not announce a failover to its clients. Recovery detects it; where that is
+	 * off, there are three signs of one:
 	 *
 	 * - The subscription to grants becomes active again. The first subscription does not count.
 	 * - A server rejects a command because it is a replica. The subscription may stay there.
@@ -83,6 +83,8 @@ final class RecentReleases implements StoreListener {
 
 	private final Set<Release> due = new LinkedHashSet<>();
 
+	private CompletableFuture<Boolean> drained = CompletableFuture.completedFuture(true);
+
 	private boolean allDue;
 
 	private boolean sending;
@@ -107,7 +109,7 @@ final class RecentReleases implements StoreListener {
 	}
 
 	/**
-	 * Records a release that Redis has acknowledged.
+	 * Records a release that was sent to Redis.
 	 * @param key the lock
 	 * @param token the first token of the grant, or {@link LockStore#ANY_GRANT}
 	 * @param sentIn the {@link #epoch()} before the release was sent
@@ -167,14 +169,29 @@ final class RecentReleases implements StoreListener {
 	@Override
 	public void resumed() {
 		synchronized (this) {
-			if (this.subscribed) {
-				this.epoch++;
-				this.allDue = true;
-				this.retryAt = this.ticker.nanos();
+			if (!this.subscribed) {
+				this.subscribed = true;
+				return;
 			}
-			this.subscribed = true;
+		}
+		CompletionStage<?> ignored = resendAll();
+	}
+
+	/**
+	 * Resends all recent releases, newest first, because the master may have changed.
+	 * @return completes when there is nothing left to send
+	 */
+	CompletionStage<?> resendAll() {
+		CompletionStage<?> result;
+		synchronized (this) {
+			this.epoch++;
+			this.allDue = true;
+			this.retryAt = this.ticker.nanos();
+			this.drained = this.drained.isDone() ? new CompletableFuture<>() : this.drained;
+			result = this.drained;
 		}
 		sendDue();
+		return result;
 	}
 
 	private void sendDue() {
@@ -189,6 +206,14 @@ final class RecentReleases implements StoreListener {
 				return;
 			}
 		}
+		CompletableFuture<Boolean> finished;
+		synchronized (this) {
+			if (this.sending || this.allDue) {
+				return;
+			}
+			finished = this.drained;
+		}
+		finished.complete(true);
 	}
 
 	private synchronized List<Release> takeDue() {
@@ -213,7 +238,7 @@ final class RecentReleases implements StoreListener {
 		return CompletableFuture.completedFuture(release.repetition)
 			.thenCompose((repetition) -> repetition.get().thenApply((reply) -> true))
 			.exceptionally((ex) -> {
-				if (RedisErrors.unwrapped(ex) instanceof LockStoreException failure && failure.isRetryable()) {
+				if (RedisErrors.isRetryable(ex)) {
 					failed(release, sentIn);
 				}
 				return false;

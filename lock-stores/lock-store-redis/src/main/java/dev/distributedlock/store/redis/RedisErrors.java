@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.StoreRecoveringException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RedisErrors {
 
 	private static final Pattern CODE = Pattern.compile("(?:^|[ :]-?)(READONLY|LOADING|MASTERDOWN|CLUSTERDOWN|TRYAGAIN"
-			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT)\\b");
+			+ "|ASK|MOVED|BUSY|NOREPLICAS|NOAUTH|WRONGPASS|NOPERM|OOM|MISCONF|WRONGTYPE|LOCKFORMAT|RECOVERING)\\b");
 
 	// the Redis message, which has no error code, for a command within a script
 	private static final Pattern NO_PERMISSION = Pattern.compile("The user executing the script|ACL failure in script");
@@ -77,6 +78,11 @@ final class RedisErrors {
 		return String.valueOf(failure.getMessage()).contains("CROSSSLOT");
 	}
 
+	/** Returns whether the failure of a stage may be transient. */
+	static boolean isRetryable(Throwable failure) {
+		return unwrapped(failure) instanceof LockStoreException known && known.isRetryable();
+	}
+
 	/**
 	 * Returns the failure of a stage, which may be wrapped.
 	 */
@@ -119,6 +125,12 @@ final class RedisErrors {
 				&& responses.stream().anyMatch((response) -> response instanceof String text && isReadOnly(text));
 	}
 
+	/** Creates the exception for a command that a recovery has rejected or delayed. */
+	static LockStoreException recovering() {
+		return new StoreRecoveringException("Redis has restarted or has a new master, and grants no locks "
+				+ "until all instances have reclaimed theirs; a retry may succeed");
+	}
+
 	/**
 	 * Creates the exception for an error with a code.
 	 * @param what the failed action, as the beginning of a sentence
@@ -127,6 +139,9 @@ final class RedisErrors {
 	 * @param cause the cause, without keys
 	 */
 	static LockStoreException exception(String what, @Nullable String code, String text, @Nullable Throwable cause) {
+		if ("RECOVERING".equals(code)) {
+			return recovering();
+		}
 		String passing = (code != null) ? PASSING.get(code) : null;
 		if (passing != null) {
 			return new LockStoreException(what + code + ", " + passing + "; a retry may succeed", cause, true);

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisKeys {
 
-	private static final int BUCKETS = 64;
+	static final int BUCKETS = 64;
 
 	private final String prefix;
 
@@ -60,7 +60,11 @@ final class RedisKeys {
 
 	/** Returns the keys of a lock, in the order in which scripts expect them. */
 	List<String> all(LockKey key) {
-		String[] begin = this.names[bucket(key)];
+		return all(key, bucket(key));
+	}
+
+	List<String> all(LockKey key, int bucket) {
+		String[] begin = this.names[bucket];
 		String end = key.value();
 		return List.of(begin[0].concat(end), begin[1], begin[2].concat(end), begin[3].concat(end));
 	}
@@ -102,6 +106,17 @@ final class RedisKeys {
 	List<String> probe() {
 		String lock = bucket(0) + ":probe";
 		return List.of(lock, lock + ":token", lock + ":queue", lock + ":asked");
+	}
+
+	/** Returns the gate, the roster and the roster's version in a bucket. */
+	List<String> roster(int bucket) {
+		return List.of(bucket(bucket) + ":gate", bucket(bucket) + ":roster", bucket(bucket) + ":roster:version");
+	}
+
+	/** Returns the bucket of a Redis name. */
+	int bucketOf(String name) {
+		int digits = this.prefix.length() + ":{b".length();
+		return Integer.parseInt(name, digits, digits + 2, 10);
 	}
 
 	/** Returns a random key in each bucket. */

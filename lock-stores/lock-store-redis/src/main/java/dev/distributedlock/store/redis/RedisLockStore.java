@@ -16,11 +16,11 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +32,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -40,6 +41,7 @@ import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.redis.Claims.Recorder;
 import dev.distributedlock.store.redis.Colocation.Scope;
 import dev.distributedlock.store.redis.ScriptCall.Response;
 import org.jspecify.annotations.Nullable;
@@ -82,13 +84,17 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private final ServerInfo facts = new ServerInfo();
 
-	RedisLockStore(RedisTransport transport, RedisKeys keys) {
+	private final Recovery recovery;
+
+	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
 		this.traits = traits(transport);
 		this.keys = keys;
 		this.transport = transport;
 		this.colocation = new Colocation(keys, transport, Ticker.system());
-		this.batched = new BatchedScripts(transport, this.colocation);
-		this.renewals = new Renewals(keys, transport, this.colocation);
+		this.recovery = new Recovery(transport, keys, this.colocation, this.releases, this.facts,
+				Objects.requireNonNull(recovery, "'recovery' must not be null"));
+		this.batched = new BatchedScripts(this.recovery::send, transport.batches(), this.colocation);
+		this.renewals = new Renewals(keys, transport, this.recovery::send, this.colocation);
 		this.listing = new LockListing(keys, transport);
 		this.followsMaster = !transport.isCluster() && transport.countsListeners().equals("0");
 		this.mustSubscribe = new AtomicBoolean(this.followsMaster);
@@ -117,8 +123,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		watchMaster();
-		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command)
-				: attempt("", command, RedisLockStore::result);
+		return (command.maxHolders() == 1 && command.tokenFloor() == 0) ? take(command) : attempt("", command,
+				RedisLockStore::result, (claims, result, now) -> claims.attempted(command, result, now));
 	}
 
 	/**
@@ -141,33 +147,46 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
 				'\n' + instance(command) + "\n1", channel + '\n' + countsListeners() + '\n' + command.key().value() };
-		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		Response response = Response.completing(result,
+		int bucket = RedisKeys.bucket(command.key());
+		List<String> names = this.keys.all(command.key(), bucket);
+		Membership membership = this.recovery.of(bucket);
+		membership.expect(command);
+		return new GatedCall<>(membership, /* grants= */ true,
+				(response) -> this.batched
+					.send(new ScriptCall(LockScript.TAKE, names, arguments, notingDenial(command, channel, response))),
 				(reply) -> (reply.size() == 1 && reply.get(0) instanceof Long token)
-						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply));
-		this.batched.send(new ScriptCall(LockScript.TAKE, keys(command.key()), arguments,
-				notingDenial(command, channel, response)));
-		return result;
+						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply),
+				(claims, result, now) -> claims.attempted(command, result, now))
+			.send();
 	}
 
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		int epoch = this.releases.epoch();
-		return attempt(grant(previous, token), next, (reply) -> {
-			noteRelease(next.key(), previous, token, epoch);
-			return new Exchange((Long) reply.get(1) == 1, result(reply));
-		});
+		Release release = new Release(next.key(), previous, token);
+		return release.watch(attempt(grant(previous, token), next,
+				(reply) -> new Exchange(release.acknowledged(reply.get(1)), result(reply)), (claims, exchange, now) -> {
+					claims.ended(previous, token);
+					claims.attempted(next, exchange.next(), now);
+				}));
 	}
 
-	private <T> CompletionStage<T> attempt(String previous, AcquireCommand command, Function<List<Object>, T> reader) {
+	private <T> CompletionStage<T> attempt(String previous, AcquireCommand command, Function<List<Object>, T> reader,
+			Recorder<T> recorder) {
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), instance(command), channel,
 				Integer.toString(command.tokens()), command.key().value(), countsListeners(), previous,
 				Integer.toString(command.maxHolders()), Long.toString(command.tokenFloor()) };
-		CompletableFuture<T> result = new CompletableFuture<>();
-		this.transport.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
-				notingDenial(command, channel, Response.completing(result, reader))));
-		return result;
+		Membership membership = membership(command.key());
+		membership.expect(command);
+		return new GatedCall<>(membership, /* grants= */ true,
+				(response) -> this.recovery.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
+						notingDenial(command, channel, response))),
+				reader, recorder)
+			.send();
+	}
+
+	private Membership membership(LockKey key) {
+		return this.recovery.of(RedisKeys.bucket(key));
 	}
 
 	/**
@@ -200,7 +219,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				"0", Integer.toString(command.maxHolders()), instance(command));
 	}
 
-	private static String instance(AcquireCommand command) {
+	static String instance(AcquireCommand command) {
 		return command.instance().replace('\n', ' ');
 	}
 
@@ -227,42 +246,18 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		CompletableFuture<Boolean> result = new CompletableFuture<>();
-		int epoch = this.releases.epoch();
-		Response response = Response.completing(result, (reply) -> {
-			noteRelease(key, owner, token, epoch);
-			return (Long) reply.get(0) == 1;
-		});
-		release(key, owner, token, this.places.of(owner), (reply, failure) -> {
-			noteReplica(failure);
-			response.accept(reply, failure);
-		});
-		return result;
-	}
-
-	private void release(LockKey key, String owner, long token, String place, Response response) {
-		String[] arguments = { grant(owner, token), countsListeners() + '\n' + key.value() + '\n' + place };
-		this.batched.send(new ScriptCall(LockScript.RELEASE, keys(key), arguments, response));
-	}
-
-	/**
-	 * Records an acknowledged release, even if the grant was not held: it may have been
-	 * ended by an earlier release whose response was lost.
-	 */
-	private void noteRelease(LockKey key, String owner, long token, int epoch) {
-		// The owner is no longer queued. Without a position, the server would scan the
-		// whole queue.
-		this.releases.add(key, token, epoch, () -> {
-			CompletableFuture<List<Object>> repeated = new CompletableFuture<>();
-			release(key, owner, token, owner, Response.completing(repeated, (reply) -> reply));
-			return repeated;
-		});
+		Release release = new Release(key, owner, token);
+		return release.watch(release.send(this.places.of(owner), (reply) -> release.acknowledged(reply.get(0))));
 	}
 
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return this.transport.test(LockScript.SHORTEN, List.of(this.keys.lock(key)), owner,
-				millis(rest.plusNanos(999_999)));
+		String[] arguments = { owner, millis(rest.plusNanos(999_999)) };
+		return new GatedCall<>(membership(key), /* grants= */ false,
+				(response) -> this.recovery
+					.send(new ScriptCall(LockScript.SHORTEN, List.of(this.keys.lock(key)), arguments, response)),
+				RedisLockStore::isTrue, (claims, held, now) -> claims.shortened(owner, held, now + rest.toNanos()))
+			.send();
 	}
 
 	@Override
@@ -276,12 +271,12 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		Objects.requireNonNull(listener, "'listener' must not be null");
 		if (this.followsMaster) {
 			watchMaster();
-			return this.transport.subscribe(listener);
+			return this.recovery.subscribe(listener);
 		}
 		// Done first, so that the locks are free when the other listener wakes its
 		// waiters.
 		Subscription own = this.transport.subscribe(this.releases);
-		Subscription its = this.transport.subscribe(listener);
+		Subscription its = this.recovery.subscribe(listener);
 		return () -> {
 			its.close();
 			own.close();
@@ -302,32 +297,74 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	@Override
 	public CompletionStage<Boolean> revoke(LockKey key, long token) {
-		return this.transport.test(LockScript.REVOKE, keys(key), Long.toString(token), key.value(), countsListeners());
+		String[] arguments = { Long.toString(token), key.value(), countsListeners() };
+		return new GatedCall<>(membership(key), /* grants= */ true,
+				(response) -> this.recovery.send(new ScriptCall(LockScript.REVOKE, keys(key), arguments, response)),
+				RedisLockStore::isTrue, (claims, revoked, now) -> {
+				})
+			.send();
 	}
 
 	@Override
 	public CompletionStage<Map<String, Object>> probe() {
 		return this.transport.list(LockScript.PROBE, this.keys.probe(), this.facts.wanted() ? "1" : "0")
 			.thenApply(this.facts::read)
-			.thenCompose(
-					(details) -> (this.colocation.known() != Scope.UNKNOWN) ? CompletableFuture.completedStage(details)
-							: this.colocation.scope().thenApply((scope) -> details));
+			.thenCompose((details) -> prepare().thenApply((prepared) -> {
+				Map<String, Object> all = new LinkedHashMap<>(details);
+				all.put("recovery", this.recovery.describe());
+				return all;
+			}));
+	}
+
+	/** Does what the first lock would otherwise wait for, within about a second. */
+	private CompletionStage<?> prepare() {
+		CompletionStage<?> joined = this.recovery.start();
+		return (this.colocation.known() != Scope.UNKNOWN) ? joined
+				: this.colocation.scope().thenCompose((scope) -> joined);
 	}
 
 	@Override
 	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-		return this.renewals.renew(commands);
+		return CommandGroup.send(() -> commands.stream().map(this::renew).toList());
+	}
+
+	private CompletionStage<Boolean> renew(RenewCommand command) {
+		String[] arguments = { grant(command.owner(), command.token()),
+				Long.toString(Math.max(1, command.lease().toMillis())) };
+		List<String> lock = List.of(this.keys.lock(command.key()));
+		return new GatedCall<>(membership(command.key()), /* grants= */ false,
+				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
+				RedisLockStore::isTrue, (claims, held, now) -> claims.renewed(command, held, now))
+			.send();
 	}
 
 	/**
-	 * Ends the subscription to grants, waiting for at most two seconds, and returns or
-	 * closes the connections that were used for locks.
+	 * Returns how many recoveries after a failover or a restart this instance has seen.
+	 * @param outcome how they have ended
+	 * @return their number since the store was created
+	 */
+	public long recoveries(RecoveryOutcome outcome) {
+		return this.recovery.count(outcome);
+	}
+
+	/** Leaves the roster until the next command. Waits for at most half a second. */
+	void pause() {
+		this.recovery.stop().join();
+	}
+
+	/**
+	 * Ends the heartbeats and the subscription to grants, waiting for at most two
+	 * seconds, and returns or closes the connections that were used for locks. No later
+	 * recovery waits for this store.
 	 */
 	@Override
 	public void close() {
 		this.mustSubscribe.set(false);
 		try {
-			this.transport.close().toCompletableFuture().get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+			this.recovery.close()
+				.thenCompose((left) -> this.transport.close())
+				.toCompletableFuture()
+				.get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -335,6 +372,10 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		catch (ExecutionException | TimeoutException ex) {
 			// the server ends the subscription with the connection
 		}
+	}
+
+	private static boolean isTrue(List<Object> reply) {
+		return (Long) reply.get(0) == 1;
 	}
 
 	private static AcquireResult result(List<Object> reply) {
@@ -366,6 +407,75 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			throw new IllegalArgumentException("'lease' must be at least 1 ms but was " + lease);
 		}
 		return Long.toString(millis);
+	}
+
+	/** The release of one owner, which is remembered in case a new master lacks it. */
+	private final class Release {
+
+		private final int epoch = RedisLockStore.this.releases.epoch();
+
+		private final LockKey key;
+
+		private final String owner;
+
+		private final long token;
+
+		/**
+		 * A release that is repeated in a new epoch may have succeeded in the old one.
+		 */
+		private boolean released;
+
+		Release(LockKey key, String owner, long token) {
+			this.key = key;
+			this.owner = owner;
+			this.token = token;
+		}
+
+		CompletionStage<Boolean> send(String place, Function<List<Object>, Boolean> reader) {
+			String[] arguments = { grant(this.owner, this.token),
+					countsListeners() + '\n' + this.key.value() + '\n' + place };
+			int bucket = RedisKeys.bucket(this.key);
+			List<String> names = RedisLockStore.this.keys.all(this.key, bucket);
+			return new GatedCall<>(RedisLockStore.this.recovery.of(bucket), /* grants= */ false,
+					(response) -> RedisLockStore.this.batched
+						.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
+							noteReplica(failure);
+							response.accept(reply, failure);
+						})),
+					reader, (claims, result, now) -> claims.ended(this.owner, this.token))
+				.send();
+		}
+
+		/**
+		 * Remembers it even if the grant was not held: an earlier release whose response
+		 * was lost may have ended it.
+		 */
+		boolean acknowledged(Object reply) {
+			remember();
+			this.released |= (Long) reply == 1;
+			return this.released;
+		}
+
+		/** A grant whose release has failed must not be reclaimed. */
+		<T> CompletionStage<T> watch(CompletionStage<T> response) {
+			CompletionStage<?> ignored = response.whenComplete((result, failure) -> {
+				if (failure != null) {
+					membership(this.key).ended(this.owner, this.token);
+				}
+				if (failure != null && this.token != ANY_GRANT) {
+					remember();
+				}
+			});
+			return response;
+		}
+
+		private void remember() {
+			// The owner is no longer queued. Without a position, the server would scan
+			// the whole queue.
+			RedisLockStore.this.releases.add(this.key, this.token, this.epoch,
+					() -> send(this.owner, RedisLockStore::isTrue));
+		}
+
 	}
 
 }

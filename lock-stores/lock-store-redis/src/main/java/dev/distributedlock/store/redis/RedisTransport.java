@@ -92,6 +92,12 @@ interface RedisTransport {
 	/** Adds a listener for messages. */
 	Subscription subscribe(StoreListener listener);
 
+	/**
+	 * Replaces the command connections to the master of a key, because they may lead to
+	 * different servers. Does nothing in a cluster, whose nodes redirect commands.
+	 */
+	void reconnect(String key);
+
 	/** Ends subscriptions, and returns or closes connections. */
 	CompletionStage<Void> close();
 

@@ -64,15 +64,26 @@ public final class RedissonLockStore extends RedisLockStore {
 	 * same in all instances
 	 */
 	public RedissonLockStore(RedissonClient client, String keyPrefix, int replicas) {
-		this(Objects.requireNonNull(client, "'client' must not be null"), new RedisKeys(keyPrefix), replicas);
+		this(client, keyPrefix, replicas, RecoveryOptions.DEFAULTS);
 	}
 
-	private RedissonLockStore(RedissonClient client, RedisKeys keys, int replicas) {
-		this(transport(client, keys, replicas), keys);
+	/**
+	 * Creates a store with all options. Does not connect.
+	 * @param client the client to use, with any codec
+	 * @param keyPrefix the prefix of all keys and channels
+	 * @param replicas how many replicas must have a grant, zero for none
+	 * @param recovery how locks are kept across a failover or a restart
+	 */
+	public RedissonLockStore(RedissonClient client, String keyPrefix, int replicas, RecoveryOptions recovery) {
+		this(Objects.requireNonNull(client, "'client' must not be null"), new RedisKeys(keyPrefix), replicas, recovery);
 	}
 
-	private RedissonLockStore(RedisTransport transport, RedisKeys keys) {
-		super(transport, keys);
+	private RedissonLockStore(RedissonClient client, RedisKeys keys, int replicas, RecoveryOptions recovery) {
+		this(transport(client, keys, replicas), keys, recovery);
+	}
+
+	private RedissonLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
+		super(transport, keys, recovery);
 	}
 
 	private static RedisTransport transport(RedissonClient client, RedisKeys keys, int replicas) {
@@ -86,15 +97,16 @@ public final class RedissonLockStore extends RedisLockStore {
 	 * @param shutdown shuts a client down
 	 * @param keyPrefix the prefix of all keys and channels
 	 * @param replicas how many replicas must have a grant
+	 * @param recovery how locks are kept across a failover or a restart
 	 * @return the store
 	 */
 	@Internal
 	public static ManagedStore managed(Supplier<RedissonClient> clients, Consumer<RedissonClient> shutdown,
-			String keyPrefix, int replicas) {
+			String keyPrefix, int replicas, RecoveryOptions recovery) {
 		RedisKeys keys = new RedisKeys(keyPrefix);
 		RestartableTransport<?> transport = new RestartableTransport<>(clients,
 				(client) -> new RedissonTransport(client, keys, replicas), shutdown);
-		return new ManagedStore(new RedissonLockStore(transport, keys), transport, keys);
+		return new ManagedStore(new RedissonLockStore(transport, keys, recovery), transport, keys);
 	}
 
 	/**

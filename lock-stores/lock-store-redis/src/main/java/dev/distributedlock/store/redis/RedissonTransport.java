@@ -185,6 +185,13 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	@Override
+	public void reconnect(String key) {
+		if (!this.cluster) {
+			DemotedMaster.leave(this.client, key);
+		}
+	}
+
+	@Override
 	public CompletionStage<Set<String>> keys(String pattern, int limit) {
 		return this.searches.call(() -> this.mapping.call(() -> {
 			Set<String> found = new LinkedHashSet<>();

@@ -19,14 +19,16 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
-import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.redis.Colocation.Scope;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Renews many locks with few scripts. The {@link Colocation} determines which locks a
@@ -40,39 +42,59 @@ final class Renewals {
 	 */
 	static final int LARGEST = 1000;
 
+	private final Queue<ScriptCall> queued = new ConcurrentLinkedQueue<>();
+
+	/** A single instance, so that a group runs it only once. */
+	private final Runnable endOfGroup = this::sendQueued;
+
 	private final RedisKeys keys;
 
 	private final RedisTransport transport;
 
+	private final Consumer<ScriptCall> gated;
+
 	private final Colocation colocation;
 
-	Renewals(RedisKeys keys, RedisTransport transport, Colocation colocation) {
+	/**
+	 * Creates an instance.
+	 * @param gated sends a script together with the epoch of this instance
+	 */
+	Renewals(RedisKeys keys, RedisTransport transport, Consumer<ScriptCall> gated, Colocation colocation) {
 		this.colocation = colocation;
 		this.keys = keys;
 		this.transport = transport;
+		this.gated = gated;
 	}
 
-	List<CompletionStage<Boolean>> renew(List<RenewCommand> commands) {
-		List<Renewal> renewals = commands.stream().map(Renewal::new).toList();
+	/**
+	 * Sends {@link LockScript#RENEW} for one lock, at the end of the current
+	 * {@link CommandGroup}, which must exist.
+	 */
+	void send(ScriptCall renewal) {
+		this.queued.add(renewal);
+		CommandGroup.whenComplete(this.endOfGroup);
+	}
+
+	private void sendQueued() {
+		List<ScriptCall> renewals = Stream.generate(this.queued::poll).takeWhile(Objects::nonNull).toList();
 		if (renewals.size() < 2) {
 			sendEvenly(renewals);
+			return;
 		}
-		else {
-			CompletionStage<?> ignored = this.colocation.scope()
-				.thenAccept((scope) -> send(renewals, scope))
-				.exceptionally((failure) -> {
-					renewals.forEach((renewal) -> renewal.fail(failure));
-					return null;
-				});
-		}
-		return renewals.stream().<CompletionStage<Boolean>>map(Renewal::outcome).toList();
+		CompletionStage<?> ignored = this.colocation.scope()
+			.thenAccept((scope) -> send(renewals, scope))
+			.exceptionally((ex) -> {
+				LockStoreException failure = LockStoreException.retryable("Renewals could not be sent", ex);
+				renewals.forEach((renewal) -> renewal.response().fail(failure));
+				return null;
+			});
 	}
 
-	private void send(List<Renewal> renewals, Scope scope) {
+	private void send(List<ScriptCall> renewals, Scope scope) {
 		if (scope == Scope.BUCKET) {
-			Map<String, List<Renewal>> buckets = new LinkedHashMap<>();
-			for (Renewal renewal : renewals) {
-				buckets.computeIfAbsent(this.keys.token(renewal.command.key()), (bucket) -> new ArrayList<>())
+			Map<Integer, List<ScriptCall>> buckets = new LinkedHashMap<>();
+			for (ScriptCall renewal : renewals) {
+				buckets.computeIfAbsent(this.keys.bucketOf(renewal.keys().get(0)), (bucket) -> new ArrayList<>())
 					.add(renewal);
 			}
 			buckets.values().forEach(this::sendEvenly);
@@ -81,79 +103,34 @@ final class Renewals {
 			sendEvenly(renewals);
 		}
 		else {
-			renewals.forEach((renewal) -> sendScript(List.of(renewal)));
+			renewals.forEach((renewal) -> this.gated.accept(together(List.of(renewal))));
 		}
 	}
 
-	private void sendEvenly(List<Renewal> renewals) {
+	private void sendEvenly(List<ScriptCall> renewals) {
 		int parts = (renewals.size() + LARGEST - 1) / LARGEST;
 		for (int part = 0; part < parts; part++) {
-			List<Renewal> some = renewals.subList((int) ((long) renewals.size() * part / parts),
-					(int) ((long) renewals.size() * (part + 1) / parts));
-			sendScript(some);
+			this.gated.accept(together(renewals.subList((int) ((long) renewals.size() * part / parts),
+					(int) ((long) renewals.size() * (part + 1) / parts))));
 		}
 	}
 
-	private void sendScript(List<Renewal> renewals) {
-		List<String> locks = new ArrayList<>(renewals.size());
-		String[] arguments = new String[2 * renewals.size()];
-		for (int i = 0; i < renewals.size(); i++) {
-			RenewCommand command = renewals.get(i).command;
-			locks.add(this.keys.lock(command.key()));
-			arguments[2 * i] = RedisLockStore.grant(command.owner(), command.token());
-			arguments[2 * i + 1] = Long.toString(Math.max(1, command.lease().toMillis()));
-		}
-		this.transport.list(LockScript.RENEW, locks, arguments)
-			.whenComplete((reply, failure) -> onReply(renewals, reply, failure));
-	}
-
-	private void onReply(List<Renewal> renewals, @Nullable List<Object> reply, @Nullable Throwable failure) {
-		if (reply != null) {
-			for (int i = 0; i < renewals.size(); i++) {
-				renewals.get(i).respond(reply.get(i));
+	private ScriptCall together(List<ScriptCall> renewals) {
+		return ScriptCall.batch(LockScript.RENEW, renewals, (failure) -> {
+			if (renewals.size() > 1 && RedisErrors.isCrossSlot(failure)) {
+				this.colocation.found(Scope.BUCKET);
+				send(renewals, Scope.LOCK);
 			}
-		}
-		else if (failure != null && renewals.size() > 1 && RedisErrors.isCrossSlot(failure)) {
-			this.colocation.found(Scope.BUCKET);
-			send(renewals, Scope.LOCK);
-		}
-		else if (failure != null && renewals.size() > 1 && mentions(failure, "TRYAGAIN")) {
-			// While a slot is being migrated, a node rejects scripts if it lacks some of
-			// their keys.
-			renewals.forEach((renewal) -> sendScript(List.of(renewal)));
-		}
-		else {
-			renewals.forEach((renewal) -> renewal.fail(failure));
-		}
-	}
-
-	private static boolean mentions(Throwable failure, String code) {
-		return String.valueOf(failure.getMessage()).contains(code);
-	}
-
-	private record Renewal(RenewCommand command, CompletableFuture<Boolean> outcome) {
-
-		Renewal(RenewCommand command) {
-			this(command, new CompletableFuture<>());
-		}
-
-		private void respond(Object reply) {
-			if (reply instanceof Long renewed) {
-				this.outcome.complete(renewed == 1);
+			else if (String.valueOf(failure.getMessage()).contains("TRYAGAIN")) {
+				// While a slot is being migrated, a node rejects scripts if it lacks some
+				// of their keys. The gate is such a key, too.
+				renewals.forEach((renewal) -> this.transport
+					.send(ScriptCall.batch(LockScript.RENEW, List.of(renewal), renewal.response()::fail)));
 			}
 			else {
-				String text = (String) reply;
-				this.outcome.completeExceptionally(RedisErrors.exception(
-						"Redis could not " + LockScript.RENEW.action() + ": ", RedisErrors.code(text), text, null));
+				renewals.forEach((renewal) -> renewal.response().fail(failure));
 			}
-		}
-
-		private void fail(@Nullable Throwable failure) {
-			Throwable cause = (failure != null) ? Futures.unwrap(failure) : null;
-			this.outcome.completeExceptionally(
-					(cause != null) ? cause : LockStoreException.retryable("Redis returned no result"));
-		}
-
+		});
 	}
 
 }

@@ -93,18 +93,18 @@ final class RestartableTransport<C> implements RedisTransport {
 
 	/** Returns the client, after creating one if necessary. */
 	C client() {
-		reconnect();
+		connect();
 		return Objects.requireNonNull(this.client, "The store has been closed");
 	}
 
 	private RedisTransport connected() {
 		if (this.client == null) {
-			reconnect();
+			connect();
 		}
 		return this.transport;
 	}
 
-	private synchronized void reconnect() {
+	private synchronized void connect() {
 		if (this.client == null && !this.closed) {
 			C created = this.clients.get();
 			this.transport = transport(created);
@@ -180,6 +180,11 @@ final class RestartableTransport<C> implements RedisTransport {
 	@Override
 	public CompletionStage<Set<String>> keys(String pattern, int limit) {
 		return connected().keys(pattern, limit);
+	}
+
+	@Override
+	public void reconnect(String key) {
+		this.transport.reconnect(key);
 	}
 
 	@Override

@@ -15,8 +15,12 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
@@ -33,9 +37,53 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent")
 record ScriptCall(LockScript script, List<String> keys, String[] arguments, Response response) {
 
+	/**
+	 * Returns one call that does the work of several, and passes each its part of the
+	 * reply.
+	 * @param failed handles a failure of the whole script
+	 */
+	static ScriptCall batch(LockScript script, List<ScriptCall> calls, Consumer<LockStoreException> failed) {
+		List<String> keys = new ArrayList<>();
+		List<String> arguments = new ArrayList<>();
+		for (ScriptCall call : calls) {
+			keys.addAll(call.keys);
+			Collections.addAll(arguments, call.arguments);
+		}
+		return new ScriptCall(script, keys, arguments.toArray(new String[0]), (reply, failure) -> {
+			if (failure != null) {
+				failed.accept(failure);
+				return;
+			}
+			for (int i = 0; i < calls.size(); i++) {
+				calls.get(i).respond(reply.get(i));
+			}
+		});
+	}
+
+	/** Returns the same call with one more key and one more argument. */
+	ScriptCall with(String key, String argument) {
+		List<String> names = new ArrayList<>(this.keys);
+		names.add(key);
+		String[] values = Arrays.copyOf(this.arguments, this.arguments.length + 1);
+		values[this.arguments.length] = argument;
+		return new ScriptCall(this.script, names, values, this.response);
+	}
+
 	/** Returns the same call with another receiver. */
 	ScriptCall withResponse(Response other) {
 		return new ScriptCall(this.script, this.keys, this.arguments, other);
+	}
+
+	/** Completes this call with its part of the reply to a batch. */
+	@SuppressWarnings("unchecked")
+	private void respond(Object part) {
+		if (part instanceof String error) {
+			this.response.fail(RedisErrors.exception("Redis could not " + this.script.action() + ": ",
+					RedisErrors.code(error), error, null));
+		}
+		else {
+			this.response.accept((part instanceof List<?> parts) ? (List<Object>) parts : List.of(part), null);
+		}
 	}
 
 	/**

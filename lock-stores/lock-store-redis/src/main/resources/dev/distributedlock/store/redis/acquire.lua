@@ -5,8 +5,12 @@
 -- or empty. maxHolders: the limit. floor: the minimum for the first token of a new grant, or nothing.
 -- Returns 1, released, first token, last token, contested
 -- or 0, released, instance, token, held for in µs, remaining in ms, other holders, last token.
+-- include gate
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local owner, lease, instance, channel, tokens, key, trusted, previous, maxHolders, floor = unpack(ARGV)
+if recovering then
+	error('RECOVERING locks', 0)
+end
 -- include time
 -- include holding
 local released = 0

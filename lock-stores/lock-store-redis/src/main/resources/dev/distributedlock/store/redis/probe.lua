@@ -3,6 +3,7 @@
 -- replica, full memory, a missing command or permission, too few replicas) makes the probe fail.
 -- wanted: '1' to request facts about the server.
 -- Returns the texts of INFO that the user may read.
+-- include gate
 local queue, wanted = KEYS[3], ARGV[1]
 local function take(KEYS, ARGV)
 	-- include take

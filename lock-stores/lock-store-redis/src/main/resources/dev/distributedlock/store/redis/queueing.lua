@@ -1,4 +1,4 @@
--- Grants to the queue.
+-- Grants to the queue, except during a recovery.
 -- Such a grant lasts for three seconds, until its owner renews it. A place is skipped if its
 -- channel has no listeners, because its instance has died. It is also skipped if its channel has made
 -- no attempt for three seconds, because a host can vanish without closing its connections. Where the
@@ -42,7 +42,7 @@ local function hasDied(channel, since, now, trusted)
 end
 local function grantFirst(now, key, trusted, asking)
 	local granted = 0
-	while not single and granted < 500 do
+	while not recovering and not single and granted < 500 do
 		local free = count == 0
 		local place, since = unpack(free and redis.call('ZPOPMIN', queue)
 			or redis.call('ZRANGE', queue, '0', '0', 'WITHSCORES'))

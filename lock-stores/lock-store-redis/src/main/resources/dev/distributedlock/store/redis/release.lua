@@ -4,6 +4,7 @@
 -- in the queue, or nothing if it is unknown.
 -- Returns 1, or 0 if the grant was not held. A failed grant to the queue must not undo the release;
 -- the waiting instances try again.
+-- include gate
 local lock, queue, granted = KEYS[1], KEYS[3], ARGV[1]
 local held = redis.pcall('GET', lock)
 local alone = type(held) == 'string' and string.sub(held, 1, #granted) == granted

@@ -4,6 +4,7 @@
 -- cannot be renewed does not affect the others.
 -- A master that was demoted may have an old lease. It refuses only writes, so a renewal that extends
 -- nothing needs one, too. WAIT also waits for nothing but writes.
+-- include gate
 -- include time
 -- include missing
 local function renew(lock, grant, lease)

@@ -2,6 +2,7 @@
 -- token: one of the tokens of the grant. key: the lock's key, for messages. trusted: whether the
 -- number of listeners to a channel is reliable, as in 'acquire'.
 -- Returns 1, or 0 if no holder has a grant with that token.
+-- include gate
 local lock, counter, queue, notes = KEYS[1], KEYS[2], KEYS[3], KEYS[4]
 local token, key, trusted = tonumber(ARGV[1]), ARGV[2], ARGV[3]
 -- include time

@@ -1,6 +1,7 @@
 -- Lets the grant of an owner end after a time from now, if it would last for longer.
 -- owner: must hold the lock. rest: in ms.
 -- Returns 1, or 0 if the owner does not hold the lock.
+-- include gate
 local lock = KEYS[1]
 local owner, rest = ARGV[1], tonumber(ARGV[2])
 -- include time

@@ -5,8 +5,12 @@
 -- listeners is reliable; the lock's key. Each is a line. The rest is as in 'acquire'.
 -- Returns the first token, as a number, if the lock was free and has no queue, otherwise the same as
 -- 'acquire'.
+-- include gate
 local lock, counter, queue = KEYS[1], KEYS[2], KEYS[3]
 local owner, lease, tokens, mark, waiting = ARGV[1], ARGV[2], ARGV[3], ARGV[4], ARGV[5]
+if recovering then
+	error('RECOVERING locks', 0)
+end
 -- include time
 if redis.call('EXISTS', lock, queue) == 0 then
 	local now = time()

@@ -33,18 +33,16 @@ class BatchedScriptsTests {
 
 	private final List<ScriptCall> sent = new CopyOnWriteArrayList<>();
 
-	/** Never responds to an attempt. */
+	/** Passes the check for shards. */
 	private final RedisTransport transport = (RedisTransport) Proxy.newProxyInstance(getClass().getClassLoader(),
 			new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> switch (method.getName()) {
-				case "send" -> this.sent.add((ScriptCall) arguments[0]);
-				case "batches" -> true;
 				case "isCluster" -> false;
 				default -> CompletableFuture.completedStage(true);
 			});
 
 	@Test
 	void commandsOfAGroupDoNotWaitForAResponse() {
-		BatchedScripts scripts = new BatchedScripts(this.transport,
+		BatchedScripts scripts = new BatchedScripts(this.sent::add, true,
 				new Colocation(new RedisKeys("lock"), this.transport, Ticker.system()));
 		CommandGroup.send(() -> {
 			for (int i = 0; i < 128; i++) {

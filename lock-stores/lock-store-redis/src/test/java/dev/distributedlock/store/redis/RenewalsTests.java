@@ -17,14 +17,13 @@ package dev.distributedlock.store.redis;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.store.Ticker;
 import org.junit.jupiter.api.Test;
 
@@ -41,24 +40,29 @@ class RenewalsTests {
 	void locksAreRenewedOneByOneWhileTheirSlotIsMoved() {
 		RedisTransport transport = (RedisTransport) Proxy.newProxyInstance(getClass().getClassLoader(),
 				new Class<?>[] { RedisTransport.class }, (proxy, method, arguments) -> answer(method, arguments));
-		List<RenewCommand> commands = Stream.of("moved", "held")
-			.map((name) -> new RenewCommand(LockKey.of(name), "owner", 1, Duration.ofSeconds(30)))
-			.toList();
 		RedisKeys keys = new RedisKeys("lock");
-		assertThat(new Renewals(keys, transport, new Colocation(keys, transport, Ticker.system())).renew(commands))
-			.allSatisfy((renewed) -> assertThat(renewed).isCompletedWithValue(true));
+		Renewals renewals = new Renewals(keys, transport, (call) -> transport.send(call.with("gate", "epoch")),
+				new Colocation(keys, transport, Ticker.system()));
+		List<Object> replies = new ArrayList<>();
+		CommandGroup.send(() -> {
+			Stream.of("moved", "held")
+				.forEach((name) -> renewals.send(new ScriptCall(LockScript.RENEW, List.of(name),
+						new String[] { "owner\n1\n", "30000" }, (reply, failure) -> replies.addAll(reply))));
+			return true;
+		});
+		assertThat(replies).containsExactly(1L, 1L);
 	}
 
 	private static Object answer(Method method, Object[] arguments) {
 		if (method.getName().equals("isCluster")) {
 			return false;
 		}
-		if (arguments[0] == LockScript.COLOCATION) {
-			return CompletableFuture.completedStage(true);
-		}
-		return (((List<?>) arguments[1]).size() == 1) ? CompletableFuture.completedStage(List.of(1L))
-				: CompletableFuture.failedStage(LockStoreException
+		if (arguments[0] instanceof ScriptCall call) {
+			call.response()
+				.accept(List.of(1L), (call.keys().size() == 1) ? null : LockStoreException
 					.retryable("Redis could not renew a lock: TRYAGAIN, slots of the cluster are being moved"));
+		}
+		return CompletableFuture.completedStage(true);
 	}
 
 }

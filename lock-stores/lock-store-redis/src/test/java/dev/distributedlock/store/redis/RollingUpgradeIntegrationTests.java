@@ -92,9 +92,10 @@ class RollingUpgradeIntegrationTests extends RedissonLockStoreContract {
 
 		private LockStore store(RedissonClient client, String prefix) {
 			try {
+				Class<?> options = loadClass(RecoveryOptions.class.getName());
 				return (LockStore) loadClass(RedissonLockStore.class.getName())
-					.getConstructor(RedissonClient.class, String.class)
-					.newInstance(client, prefix);
+					.getConstructor(RedissonClient.class, String.class, int.class, options)
+					.newInstance(client, prefix, 0, options.getField("DISABLED").get(null));
 			}
 			catch (ReflectiveOperationException ex) {
 				throw new IllegalStateException(ex);

@@ -246,7 +246,8 @@ public final class RedlockLockStore implements LockStore {
 					return Quorum.failed("Only " + voters + " of " + this.quorum.size() + " stores can vote",
 							responses.failure());
 				}
-				return CompletableFuture.completedStage(Map.of("stores", voters + " of " + this.quorum.size()));
+				return CompletableFuture.completedStage(Map.of("stores", voters + " of " + this.quorum.size(),
+						"recovery", "off: a quorum keeps the locks"));
 			});
 	}
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.redisson.Redisson;
@@ -65,7 +66,9 @@ final class FiveServers implements AutoCloseable {
 
 	/** Returns the store of each client, over keys with a prefix. */
 	static List<RedissonLockStore> stores(List<RedissonClient> clients, String prefix) {
-		return clients.stream().map((client) -> new RedissonLockStore(client, prefix)).toList();
+		return clients.stream()
+			.map((client) -> new RedissonLockStore(client, prefix, 0, RecoveryOptions.DISABLED))
+			.toList();
 	}
 
 	@Override

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.ManagedStore;
+import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Standalone;
 import io.lettuce.core.AbstractRedisClient;
@@ -40,6 +42,7 @@ import io.netty.channel.ChannelOption;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisPassword;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceClientConfiguration;
@@ -61,10 +64,13 @@ final class LettuceConnector {
 
 	private final RedisLockStoreProperties properties;
 
-	LettuceConnector(DistributedLockProperties common, RedisLockStoreProperties properties) {
+	private final RecoveryOptions recovery;
+
+	LettuceConnector(DistributedLockProperties common, RedisLockStoreProperties properties, Environment environment) {
 		this.keyPrefix = common.keyPrefix();
 		this.commandTimeout = common.commandTimeoutOrDefault();
 		this.properties = properties;
+		this.recovery = properties.recovery().options(InstanceName.of(common, environment));
 	}
 
 	/** Creates the client for the servers of a factory. Does not connect. */
@@ -94,8 +100,9 @@ final class LettuceConnector {
 		}
 		LettuceTarget target = new LettuceTargetFactory(factory, this.commandTimeout).create();
 		ManagedStore store = ConfiguredValues.use("distributed-lock",
-				"key-prefix=" + this.keyPrefix + ", redis.replicas=0", () -> LettuceLockStore
-					.managed(() -> client(target), LettuceConnector::shutDown, target.uris().get(0), this.keyPrefix));
+				"key-prefix=" + this.keyPrefix + ", redis.replicas=0",
+				() -> LettuceLockStore.managed(() -> client(target), LettuceConnector::shutDown, target.uris().get(0),
+						this.keyPrefix, this.recovery));
 		return new LockRedisClient(store, target.description(), origin);
 	}
 

@@ -27,6 +27,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /**
@@ -46,8 +47,8 @@ public final class LettuceLockStoreAutoConfiguration {
 	@ConditionalOnProperty(name = "distributed-lock.redis.client", havingValue = "lettuce", matchIfMissing = true)
 	@Lazy
 	LettuceConnector distributedLockLettuceConnector(DistributedLockProperties properties,
-			RedisLockStoreProperties redisProperties) {
-		return new LettuceConnector(properties, redisProperties);
+			RedisLockStoreProperties redisProperties, Environment environment) {
+		return new LettuceConnector(properties, redisProperties, environment);
 	}
 
 }

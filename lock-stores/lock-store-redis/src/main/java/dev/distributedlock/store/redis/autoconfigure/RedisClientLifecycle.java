@@ -25,6 +25,7 @@ import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.ManagedStore;
+import dev.distributedlock.store.redis.RecoveryOutcome;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -65,6 +66,12 @@ final class RedisClientLifecycle implements SmartLifecycle {
 	/** Sets the store, which is only created if the application needs it. */
 	void manage(ManagedStore store) {
 		this.store = store;
+	}
+
+	/** Returns the number of recoveries, without causing the store to be created. */
+	long recoveries(RecoveryOutcome outcome) {
+		ManagedStore managed = this.store;
+		return (managed != null) ? managed.store().recoveries(outcome) : 0;
 	}
 
 	@Override

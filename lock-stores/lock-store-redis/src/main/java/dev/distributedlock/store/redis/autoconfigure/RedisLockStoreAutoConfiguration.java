@@ -16,13 +16,18 @@
 package dev.distributedlock.store.redis.autoconfigure;
 
 import java.time.Duration;
+import java.util.Locale;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.store.redis.RedisLockStore;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.redisson.api.RedissonClient;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -133,8 +138,9 @@ public final class RedisLockStoreAutoConfiguration {
 		@Bean("dev.distributedlock.redissonConnector")
 		@Lazy
 		RedissonConnector distributedLockRedissonConnector(ConfigurableListableBeanFactory beans,
-				DistributedLockProperties properties, RedisLockStoreProperties redisProperties) {
-			return new RedissonConnector(beans, properties, redisProperties);
+				DistributedLockProperties properties, RedisLockStoreProperties redisProperties,
+				Environment environment) {
+			return new RedissonConnector(beans, properties, redisProperties, environment);
 		}
 
 	}
@@ -148,6 +154,22 @@ public final class RedisLockStoreAutoConfiguration {
 		ApplicationFactories distributedLockRedisFactories(ObjectProvider<RedisConnectionFactory> factories,
 				ConfigurableListableBeanFactory beans) {
 			return new ApplicationFactories(factories, beans);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterBinder.class)
+	static final class MetricsConfiguration {
+
+		@Bean("dev.distributedlock.recoveryMeters")
+		MeterBinder distributedLockRecoveryMeters(ObjectProvider<RedisClientLifecycle> lifecycles) {
+			return (registry) -> lifecycles.ifAvailable((lifecycle) -> Stream.of(RecoveryOutcome.values())
+				.forEach((outcome) -> FunctionCounter
+					.builder("distributed.lock.recoveries", lifecycle, (it) -> it.recoveries(outcome))
+					.description("Recoveries after a failover or a restart of Redis")
+					.tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
+					.register(registry)));
 		}
 
 	}

@@ -17,6 +17,8 @@ package dev.distributedlock.store.redis.autoconfigure;
 
 import java.time.Duration;
 
+import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.store.redis.RecoveryOptions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -47,12 +49,32 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param connectionPoolSize maximum number of command connections to each Redis master
  * @param connectionMinimumIdleSize minimum number of open command connections to each
  * Redis master
+ * @param recovery how locks are kept across a failover or a restart
  */
 @ConfigurationProperties("distributed-lock.redis")
 record RedisLockStoreProperties(@Nullable Client client, @Nullable String url, @DefaultValue("true") boolean failFast,
 		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("0") int replicas, @DefaultValue("2") int threads,
 		@DefaultValue("2") int nettyThreads, @DefaultValue("8") int connectionPoolSize,
-		@DefaultValue("1") int connectionMinimumIdleSize) {
+		@DefaultValue("1") int connectionMinimumIdleSize, @DefaultValue Recovery recovery) {
+
+	/**
+	 * Properties of the recovery after a failover or a restart.
+	 *
+	 * @param enabled whether instances reclaim their locks from a new master before it
+	 * grants any. When disabled, a failover or a restart can give a lock two holders.
+	 * @param gracePeriod maximum time for which a new master waits for an instance to
+	 * reclaim its locks. Must cover the time between the first and the last instance
+	 * reaching it, and should be the same for all instances.
+	 */
+	public record Recovery(@DefaultValue("true") boolean enabled, @DefaultValue("10s") Duration gracePeriod) {
+
+		RecoveryOptions options(String instance) {
+			return ConfiguredValues.use("distributed-lock.redis.recovery",
+					"grace-period=" + this.gracePeriod.toMillis() + "ms",
+					() -> new RecoveryOptions(this.enabled, this.gracePeriod, instance));
+		}
+
+	}
 
 	/** The client libraries. */
 	public enum Client {

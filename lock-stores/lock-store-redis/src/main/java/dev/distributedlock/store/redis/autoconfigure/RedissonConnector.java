@@ -22,11 +22,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.store.redis.FrozenNameMapper;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.ManagedStore.Marker;
+import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.RedissonApi;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
@@ -39,6 +41,7 @@ import org.redisson.client.codec.StringCodec;
 import org.redisson.config.Config;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.env.Environment;
 
 /**
  * Creates a small Redisson client that only the locks use.
@@ -55,12 +58,15 @@ final class RedissonConnector {
 
 	private final RedisLockStoreProperties properties;
 
+	private final RecoveryOptions recovery;
+
 	RedissonConnector(ConfigurableListableBeanFactory beans, DistributedLockProperties common,
-			RedisLockStoreProperties properties) {
+			RedisLockStoreProperties properties, Environment environment) {
 		this.beans = beans;
 		this.keyPrefix = common.keyPrefix();
 		this.commandTimeout = common.commandTimeoutOrDefault();
 		this.properties = properties;
+		this.recovery = properties.recovery().options(InstanceName.of(common, environment));
 	}
 
 	/** Returns the application's only or primary client, {@code null} if it has none. */
@@ -120,7 +126,7 @@ final class RedissonConnector {
 		};
 		ManagedStore store = checkingProperties(() -> RedissonLockStore.managed(clients,
 				(client) -> LockClient.closeInTime(() -> client.shutdown(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS)),
-				this.keyPrefix, this.properties.replicas()));
+				this.keyPrefix, this.properties.replicas(), this.recovery));
 		return new LockRedisClient(store, target.description(), origin);
 	}
 

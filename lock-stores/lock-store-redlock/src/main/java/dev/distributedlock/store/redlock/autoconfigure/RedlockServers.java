@@ -30,6 +30,7 @@ import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.RedissonApi;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
@@ -144,7 +145,7 @@ final class RedlockServers implements AutoCloseable {
 		this.clients.add(client);
 		watch.watch(client);
 		RedissonLockStore store = ConfiguredValues.use("distributed-lock.key-prefix", keyPrefix,
-				() -> new RedissonLockStore(client, keyPrefix));
+				() -> new RedissonLockStore(client, keyPrefix, 0, RecoveryOptions.DISABLED));
 		this.stores.add(store);
 		Duration delay = properties.restartDelay();
 		this.members.add(new Member(delay.isZero() ? store : new ForgetfulStore(store, delay), watch));

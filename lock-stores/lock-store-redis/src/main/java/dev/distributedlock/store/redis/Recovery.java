@@ -1,0 +1,443 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.redis;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.StoreRecoveringException;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.LockStore.Subscription;
+import dev.distributedlock.store.StoreListener;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.store.redis.Claims.Held;
+import dev.distributedlock.store.redis.Colocation.Scope;
+import dev.distributedlock.store.redis.Membership.Heartbeat;
+import dev.distributedlock.store.redis.ScriptCall.Response;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps locks across failovers and restarts: a new master grants nothing until all
+ * instances have reclaimed their locks, or a grace period has passed. NFS (RFC 7530,
+ * section 9.6.2) and Chubby (Burrows, 2006, section 2.9) recover in the same way. The
+ * model is {@code docs/model/Recovery.tla}. Thread-safe.
+ */
+final class Recovery {
+
+	/*-
+	 * A server has one gate and one roster. A cluster has them in each bucket, because
+	 * buckets move and fail over separately. Their heartbeats take turns, and a change in one
+	 * bucket causes a heartbeat in all of them.
+	 *
+	 * Where recovery cannot work, scripts are sent without the gate. Claims are still
+	 * recorded, so that it can be switched on again.
+	 */
+
+	private static final int CLUSTER_HEARTBEATS_PER_SECOND = 8;
+
+	private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+	private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	/** How long a recovery waits for resent releases. The rest follow afterwards. */
+	private static final long RELEASES_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	private static final long LEAVE_MILLIS = 500;
+
+	private final TimerThread timer = new TimerThread("distributed-lock-redis-heartbeat");
+
+	private final StoreListeners listeners = new StoreListeners(this.timer);
+
+	private final AtomicBoolean sweepPlanned = new AtomicBoolean();
+
+	private final AtomicBoolean investigating = new AtomicBoolean();
+
+	private final RedisTransport transport;
+
+	private final RedisKeys keys;
+
+	private final Colocation colocation;
+
+	private final RecentReleases releases;
+
+	private final ServerInfo facts;
+
+	private final RecoveryOptions options;
+
+	private final RecoveryReport report;
+
+	private final String member;
+
+	private final List<Membership> memberships;
+
+	private final long tickNanos;
+
+	/** Cancels the heartbeats; {@code null} while there are none. */
+	private volatile @Nullable Runnable ticking;
+
+	/** Why recovery is off; {@code null} if it is on. */
+	private volatile @Nullable String off;
+
+	/** Whether the current server has ever accepted a heartbeat. */
+	private volatile boolean proved;
+
+	private volatile boolean closed;
+
+	// guarded by 'this'
+	private CompletionStage<?> joined = CompletableFuture.completedStage(true);
+
+	// The timer's thread uses these.
+	private long ticks;
+
+	private long reviewedAt;
+
+	Recovery(RedisTransport transport, RedisKeys keys, Colocation colocation, RecentReleases releases, ServerInfo facts,
+			RecoveryOptions options) {
+		this.transport = transport;
+		this.keys = keys;
+		this.colocation = colocation;
+		this.releases = releases;
+		this.facts = facts;
+		this.options = options;
+		this.report = new RecoveryReport(this.timer, options.gracePeriod());
+		this.member = UUID.randomUUID().toString().substring(24) + ' ' + options.instance();
+		this.off = options.enabled() ? null : "disabled";
+		boolean cluster = transport.isCluster();
+		this.tickNanos = TimeUnit.SECONDS.toNanos(1) / (cluster ? CLUSTER_HEARTBEATS_PER_SECOND : 1);
+		this.memberships = IntStream.range(0, cluster ? RedisKeys.BUCKETS : 1)
+			.mapToObj((bucket) -> new Membership(this, keys.roster(bucket)))
+			.toList();
+	}
+
+	/** Returns the membership for the locks of a bucket. */
+	Membership of(int bucket) {
+		if (this.ticking == null && isEnabled()) {
+			CompletionStage<?> ignored = start();
+		}
+		return this.memberships.get(bucket % this.memberships.size());
+	}
+
+	/** Sends a script that includes the gate, with the epoch of this instance. */
+	void send(ScriptCall call) {
+		int bucket = (this.memberships.size() > 1) ? this.keys.bucketOf(call.keys().get(0)) : 0;
+		this.transport.send(isOn() ? this.memberships.get(bucket).gate(call) : call);
+	}
+
+	boolean isEnabled() {
+		return this.options.enabled();
+	}
+
+	boolean isOn() {
+		return this.off == null;
+	}
+
+	/** Returns the state for operators. */
+	String describe() {
+		String reason = this.off;
+		return (reason != null) ? "off: " + reason : this.report.isInProgress() ? "in progress" : "on";
+	}
+
+	long count(RecoveryOutcome outcome) {
+		return this.report.count(outcome);
+	}
+
+	/**
+	 * Begins the heartbeats, unless they have begun.
+	 * @return completes when the first ones have succeeded or failed, or after a second
+	 */
+	CompletionStage<?> start() {
+		CompletableFuture<Boolean> first = new CompletableFuture<>();
+		synchronized (this) {
+			if (this.ticking != null || this.closed || !isEnabled()) {
+				return this.joined;
+			}
+			this.ticking = this.timer.every(this.tickNanos, this::tick);
+			this.joined = first.completeOnTimeout(false, 1, TimeUnit.SECONDS);
+		}
+		CompletionStage<?> ignored = beatAll().thenRun(() -> first.complete(true));
+		return first;
+	}
+
+	private CompletableFuture<?> beatAll() {
+		return CompletableFuture
+			.allOf(this.memberships.stream().map(Membership::beat).toArray(CompletableFuture<?>[]::new));
+	}
+
+	private void tick() {
+		Membership next = this.memberships.get((int) (this.ticks++ % this.memberships.size()));
+		if (this.ticks / this.memberships.size() % 60 == 0) {
+			next.removeAbandoned();
+		}
+		if (!isOn() && now() - this.reviewedAt < REVIEW_NANOS) {
+			return;
+		}
+		this.reviewedAt = now();
+		if (this.ticking != null) {
+			CompletionStage<?> ignored = next.beat();
+		}
+	}
+
+	/**
+	 * Returns whether the server can have a gate, after finding that out if necessary.
+	 */
+	CompletionStage<Boolean> prepare() {
+		if (!isEnabled() || this.closed || this.transport.isCluster()) {
+			return CompletableFuture.completedStage(isEnabled() && !this.closed);
+		}
+		Scope known = this.colocation.known();
+		CompletionStage<Scope> scope = (known == Scope.ALL) ? CompletableFuture.completedStage(known)
+				: (known == Scope.UNKNOWN && isOn()) ? this.colocation.verify() : this.colocation.scope();
+		return scope.thenApply((found) -> {
+			if (found != Scope.ALL) {
+				switchOff((found == Scope.UNKNOWN) ? "the check for shards has not succeeded"
+						: "the address leads to several shards");
+			}
+			return found == Scope.ALL;
+		});
+	}
+
+	void switchOff(String reason) {
+		this.off = reason;
+		this.proved = false;
+	}
+
+	/** Returns the arguments of a heartbeat. */
+	List<String> heartbeat(Heartbeat last, boolean reclaimed) {
+		long periodMillis = TimeUnit.NANOSECONDS.toMillis(this.tickNanos * this.memberships.size());
+		return new ArrayList<>(List.of(this.member, last.gate(), this.facts.wanted() ? last.server() : "-",
+				last.version(), reclaimed ? "1" : "0", Long.toString(periodMillis),
+				Long.toString(this.options.gracePeriod().toMillis())));
+	}
+
+	CompletionStage<List<Object>> send(LockScript script, List<String> names, List<String> arguments) {
+		return this.transport.list(script, names, arguments.toArray(new String[0]));
+	}
+
+	/** Records the reply to a heartbeat. */
+	void observed(Heartbeat before, Heartbeat next, int missed) {
+		this.proved = true;
+		if (!this.closed) {
+			this.off = null;
+		}
+		this.report.observed(before, next, missed);
+		if (before.isKnown() && !before.epoch().equals(next.epoch())) {
+			sweep();
+			if (!next.recovering()) {
+				CompletionStage<?> ignored = this.releases.resendAll();
+			}
+		}
+	}
+
+	/**
+	 * Records that a heartbeat or a reclaim has failed.
+	 * @return the failure for the calls that wait, {@code null} if they may continue
+	 */
+	@Nullable Throwable failed(Throwable failure) {
+		if (failure instanceof StoreRecoveringException) {
+			return null;
+		}
+		if (failure instanceof LockStoreException known && !known.isRetryable()
+				&& (!this.proved || RedisErrors.isCrossSlot(failure))) {
+			switchOff(String.valueOf(failure.getMessage()));
+		}
+		return isOn() ? failure : null;
+	}
+
+	/** The new master of one bucket has other buckets as well. */
+	private void sweep() {
+		if (this.memberships.size() > 1 && !this.sweepPlanned.getAndSet(true)) {
+			after(SWEEP_NANOS, () -> {
+				if (this.ticking != null) {
+					CompletionStage<?> ignored = beatAll();
+				}
+				this.sweepPlanned.set(false);
+				settle();
+			});
+		}
+	}
+
+	/** Reclaims grants of one bucket or server, and returns how many were restored. */
+	CompletionStage<Long> reclaim(List<Held> grants) {
+		List<String> names = new ArrayList<>();
+		List<String> arguments = new ArrayList<>();
+		long now = now();
+		for (Held held : grants) {
+			AcquireCommand command = held.command();
+			names.addAll(this.keys.all(command.key()).subList(0, 2));
+			Collections.addAll(arguments, command.owner(), Long.toString(held.tokens().token()),
+					Long.toString(held.tokens().lastToken()),
+					Long.toString(Math.max(0, TimeUnit.NANOSECONDS.toMillis(held.until() - now)) + 1),
+					RedisLockStore.instance(command), Integer.toString(command.maxHolders()));
+		}
+		CompletableFuture<Long> restored = new CompletableFuture<>();
+		send(new ScriptCall(LockScript.RECLAIM, names, arguments.toArray(new String[0]),
+				Response.completing(restored, (reply) -> (Long) reply.get(0))));
+		return restored;
+	}
+
+	/**
+	 * Records a reclaim, and resends releases so that free locks do not appear busy when
+	 * the recovery ends.
+	 */
+	CompletionStage<?> reclaimed(long locks) {
+		this.report.reclaimed(locks);
+		return this.releases.resendAll()
+			.thenApply((sent) -> true)
+			.toCompletableFuture()
+			.completeOnTimeout(false, RELEASES_NANOS, TimeUnit.NANOSECONDS);
+	}
+
+	/** Ends the report and wakes the waiters, if the last bucket has recovered. */
+	void settle() {
+		if (this.report.isInProgress() && !this.sweepPlanned.get()
+				&& (!isOn() || this.memberships.stream().noneMatch((it) -> it.isRecovering() || it.isBusy()))
+				&& this.report.end()) {
+			this.listeners.publish(StoreListener::resumed);
+		}
+	}
+
+	/**
+	 * Finds out why the server contradicts itself: a proxy may have a new shard, or some
+	 * connections may still lead to the old master.
+	 */
+	void investigate(String key) {
+		if (this.transport.isCluster() || this.investigating.getAndSet(true)) {
+			return;
+		}
+		CompletionStage<?> ignored = this.colocation.verify().whenComplete((scope, failure) -> {
+			if (this.colocation.known() == Scope.ALL) {
+				this.transport.reconnect(key);
+			}
+			after(this.tickNanos, () -> this.investigating.set(false));
+		});
+	}
+
+	/** Adds a listener for messages, of which it gets only those that are safe to use. */
+	Subscription subscribe(StoreListener listener) {
+		Subscription messages = this.transport.subscribe(new Messages(listener));
+		Subscription ends = this.listeners.add(listener, this.timer);
+		return () -> {
+			ends.close();
+			messages.close();
+		};
+	}
+
+	/**
+	 * Ends the heartbeats and leaves the rosters, waiting only briefly for that. The next
+	 * command joins them again.
+	 */
+	CompletableFuture<?> stop() {
+		synchronized (this) {
+			Runnable cancel = this.ticking;
+			if (cancel == null) {
+				return CompletableFuture.completedFuture(true);
+			}
+			cancel.run();
+			this.ticking = null;
+			this.timer.retire();
+		}
+		return CompletableFuture
+			.allOf(this.memberships.stream()
+				.map((membership) -> membership.leave().toCompletableFuture())
+				.toArray(CompletableFuture<?>[]::new))
+			.handle((left, failure) -> true)
+			.completeOnTimeout(false, LEAVE_MILLIS, TimeUnit.MILLISECONDS);
+	}
+
+	/** Stops for good. */
+	CompletionStage<?> close() {
+		synchronized (this) {
+			this.closed = true;
+		}
+		return stop().thenRun(() -> {
+			switchOff("the store is closed");
+			this.timer.close();
+			this.memberships.forEach((membership) -> membership
+				.resumeWaiting(LockStoreException.retryable("The store was closed during a recovery")));
+		});
+	}
+
+	long now() {
+		return this.timer.nanos();
+	}
+
+	void after(long nanos, Runnable task) {
+		Runnable ignored = this.timer.after(nanos, task);
+	}
+
+	/** Returns the name of this instance in the roster. */
+	String member() {
+		return this.member;
+	}
+
+	static String instanceOf(String member) {
+		return member.substring(member.indexOf(' ') + 1);
+	}
+
+	/** Records messages in the claims before the engine sees them. */
+	private final class Messages implements StoreListener {
+
+		private final StoreListener listener;
+
+		Messages(StoreListener listener) {
+			this.listener = listener;
+		}
+
+		@Override
+		public void granted(Grant grant) {
+			if (membership(grant.key()).granted(grant)) {
+				this.listener.granted(grant);
+			}
+			else {
+				this.listener.mayBeFree(grant.key());
+			}
+		}
+
+		@Override
+		public void revoked(LockKey key, String owner) {
+			membership(key).ended(owner, LockStore.ANY_GRANT);
+			this.listener.revoked(key, owner);
+		}
+
+		@Override
+		public void mayBeFree(LockKey key) {
+			this.listener.mayBeFree(key);
+		}
+
+		@Override
+		public void resumed() {
+			this.listener.resumed();
+		}
+
+		private Membership membership(LockKey key) {
+			List<Membership> all = Recovery.this.memberships;
+			return all.get((all.size() > 1) ? RedisKeys.bucket(key) : 0);
+		}
+
+	}
+
+}
