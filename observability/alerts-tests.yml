@@ -27,6 +27,8 @@ tests:
         values: 0x9 1x10
       - series: distributed_lock_deadlocks_total{job="shop", instance="a", lock_name="stock"}
         values: 0x9 1x10
+      - series: distributed_lock_recoveries_total{job="shop", instance="a", outcome="timeout"}
+        values: 0x9 1x10
       - series: distributed_lock_leader{job="shop", instance="a", lock_name="feed"}
         values: 0x20
       - series: distributed_lock_leader{job="shop", instance="b", lock_name="feed"}
@@ -48,6 +50,7 @@ tests:
           - { labels: '{alertname="DistributedLockSeldomCallsFail", lock_name="stock"}', value: 1 }
           - { labels: '{alertname="DistributedLockSeldomCallsFail", lock_name="refund"}', value: 1 }
           - { labels: '{alertname="DistributedLockRenewalsFail", lock_name="stock"}', value: 1 }
+          - { labels: '{alertname="DistributedLockRecoveryIncomplete"}', value: 1 }
           - { labels: '{alertname="DistributedLockTimeouts", lock_name="order"}', value: 1 }
           - { labels: '{alertname="DistributedLockQueueGrows", lock_name="order"}', value: 1 }
           - { labels: '{alertname="DistributedLockReleasesUnconfirmed", lock_name="stock"}', value: 1 }
@@ -66,6 +69,9 @@ tests:
         values: 0+1x20
       - series: distributed_lock_acquire_seconds_count{job="shop", instance="b", lock_name="report", outcome="skipped"}
         values: 0+1x20
+      # All instances reclaim their locks after a failover.
+      - series: distributed_lock_recoveries_total{job="shop", instance="a", outcome="complete"}
+        values: 0x13 1x7
       # The store fails once.
       - series: distributed_lock_acquire_seconds_count{job="shop", instance="a", lock_name="stock", outcome="error"}
         values: 0x13 1x7

@@ -39,6 +39,13 @@ groups:
           summary: "Leases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not being renewed in time"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#renewals-are-failing
 
+      - alert: DistributedLockRecoveryIncomplete
+        expr: sum by (job, outcome) (increase(distributed_lock_recoveries_total{outcome!="complete"}[10m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "An instance of {{ $labels.job }} did not reclaim its locks after a failover or a restart of Redis ({{ $labels.outcome }})"
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-recovery-was-incomplete
+
       - alert: DistributedLockTimeouts
         expr: |
           sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="timeout"}[5m]))

@@ -84,7 +84,7 @@ public final class RedisKeys implements AfterEachCallback {
 	 * @return whether it belongs to no lock
 	 */
 	public static boolean isPermanent(String key) {
-		return key.matches(".*:(token|gate|roster|roster:version)");
+		return key.matches(".*:(token|gate|gate:backup|roster|roster:version)");
 	}
 
 	/**

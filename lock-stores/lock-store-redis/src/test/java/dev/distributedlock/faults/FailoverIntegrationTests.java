@@ -227,8 +227,11 @@ class FailoverIntegrationTests {
 				}
 			}
 			catch (LockLostException ex) {
-				// granted by the master that died and unknown to the new one, as
-				// documented
+				// A short lease may expire during the failover, but nothing else loses
+				// it.
+				if (String.valueOf(ex.getMessage()).contains("no longer held")) {
+					this.unexpected.add(ex);
+				}
 			}
 			catch (LockBusyException ex) {
 				// behind a holder that waits for the response to its release

@@ -22,12 +22,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 
@@ -56,6 +58,8 @@ final class FaultProxy implements AutoCloseable {
 	private boolean repliesPass = true;
 
 	private volatile long delayNanos;
+
+	private volatile UnaryOperator<String> rewriter = UnaryOperator.identity();
 
 	@GuardedBy("guard")
 	private int connections;
@@ -135,6 +139,15 @@ final class FaultProxy implements AutoCloseable {
 		}
 	}
 
+	/** Changes requests, whose length must stay the same. */
+	void rewrite(UnaryOperator<String> rewriter) {
+		this.rewriter = rewriter;
+	}
+
+	int port() {
+		return this.server.getLocalPort();
+	}
+
 	private void set(boolean requests, boolean replies) {
 		this.guard.lock();
 		try {
@@ -151,19 +164,28 @@ final class FaultProxy implements AutoCloseable {
 	private void accept() {
 		try {
 			while (true) {
-				Socket client = this.server.accept();
-				Socket upstream = new Socket(this.host, this.port);
-				client.setTcpNoDelay(true);
-				upstream.setTcpNoDelay(true);
-				this.sockets.add(client);
-				this.sockets.add(upstream);
-				int number = nextNumber();
-				start(() -> pump(number, client, upstream, /* requests= */ true));
-				start(() -> pump(number, upstream, client, /* requests= */ false));
+				connect(this.server.accept());
 			}
 		}
 		catch (IOException ex) {
-			// Closed, or the server is gone: the client sees its connection end.
+			// Closed.
+		}
+	}
+
+	private void connect(Socket client) throws IOException {
+		try {
+			Socket upstream = new Socket(this.host, this.port);
+			client.setTcpNoDelay(true);
+			upstream.setTcpNoDelay(true);
+			this.sockets.add(client);
+			this.sockets.add(upstream);
+			int number = nextNumber();
+			start(() -> pump(number, client, upstream, /* requests= */ true));
+			start(() -> pump(number, upstream, client, /* requests= */ false));
+		}
+		catch (IOException ex) {
+			// The server is gone: the client sees its connection end.
+			client.close();
 		}
 	}
 
@@ -186,7 +208,8 @@ final class FaultProxy implements AutoCloseable {
 				long arrivedAt = System.nanoTime();
 				awaitPassage(number, requests);
 				awaitDelay(arrivedAt);
-				out.write(buffer, 0, count);
+				String text = new String(buffer, 0, count, StandardCharsets.ISO_8859_1);
+				out.write((requests ? this.rewriter.apply(text) : text).getBytes(StandardCharsets.ISO_8859_1));
 				out.flush();
 			}
 		}

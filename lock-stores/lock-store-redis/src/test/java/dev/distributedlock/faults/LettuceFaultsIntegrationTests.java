@@ -85,7 +85,7 @@ class LettuceFaultsIntegrationTests extends FaultsContract {
 		LockKey key = LockKey.of("demoted");
 		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).succeedsWithin(PATIENCE).isEqualTo(false);
 		List<String> renewals = connections("eval");
-		assertThat(renewals).hasSize(1);
+		assertThat(renewals).as("with the connection of the heartbeat").hasSize(2);
 		this.server.send("REPLICAOF", "127.0.0.1", Integer.toString(RedisServer.freePort()));
 		assertThat(store.renew(key, "owner", LockStore.ANY_GRANT, TIMEOUT)).failsWithin(PATIENCE)
 			.withThrowableThat()

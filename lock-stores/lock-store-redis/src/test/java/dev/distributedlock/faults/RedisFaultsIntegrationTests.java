@@ -296,7 +296,7 @@ class RedisFaultsIntegrationTests {
 	private List<?> counters(RedisServer redis) {
 		return this.keys.on(redis)
 			.stream()
-			.filter(RedisKeys::isPermanent)
+			.filter((key) -> key.endsWith(":token"))
 			.map((key) -> redis.send("GET", key))
 			.toList();
 	}

@@ -26,6 +26,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import org.awaitility.Awaitility;
@@ -105,7 +106,7 @@ class ReplicasIntegrationTests {
 		this.master.kill();
 		this.replica.send("REPLICAOF", "NO", "ONE");
 		RedissonClient other = client(this.replica);
-		try (RedissonLockStore promoted = new RedissonLockStore(other, "lock");
+		try (RedissonLockStore promoted = new RedissonLockStore(other, "lock", 0, RecoveryOptions.DISABLED);
 				DefaultLockRegistry others = DefaultLockRegistry.builder(promoted).build()) {
 			assertThat(others.tryAcquire(ORDER)).isEmpty();
 			assertThat(others.findHolder(ORDER.key()).orElseThrow().token()).isEqualTo(token);
@@ -129,7 +130,7 @@ class ReplicasIntegrationTests {
 		try (RedisServer other = replicaOf(this.master);
 				RedissonLockStore store = new RedissonLockStore(this.client, "lock", replicas);
 				DefaultLockRegistry registry = DefaultLockRegistry.builder(store).build();
-				RedissonLockStore next = new RedissonLockStore(promoted, "lock");
+				RedissonLockStore next = new RedissonLockStore(promoted, "lock", 0, RecoveryOptions.DISABLED);
 				DefaultLockRegistry others = DefaultLockRegistry.builder(next).build()) {
 			awaitLink(other);
 			LockLease lease = registry.acquire(request);

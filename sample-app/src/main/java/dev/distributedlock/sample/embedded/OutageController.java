@@ -27,13 +27,13 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * <strong>Demo only.</strong> Stops the embedded lock server for five seconds. Responds
+ * <strong>Demo only.</strong> Stops the embedded lock server for three seconds. Responds
  * when the outage is over.
  */
 @RestController
 final class OutageController {
 
-	private static final Duration OUTAGE = Duration.ofSeconds(5);
+	private static final Duration OUTAGE = Duration.ofSeconds(3);
 
 	private final ObjectProvider<EmbeddedServer> servers;
 

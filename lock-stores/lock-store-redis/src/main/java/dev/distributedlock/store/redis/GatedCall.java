@@ -64,6 +64,9 @@ final class GatedCall<T> implements Response {
 
 	private int rejections;
 
+	/** Whether recovery was switched off before it was repeated. */
+	private boolean sentWithoutGate;
+
 	private long waitingSince;
 
 	/**
@@ -121,11 +124,12 @@ final class GatedCall<T> implements Response {
 	}
 
 	private void rejected(LockStoreException failure) {
-		if (++this.rejections > 1 && !this.membership.isGated()) {
+		if (this.sentWithoutGate) {
 			this.result.completeExceptionally(failure);
 			return;
 		}
-		if (this.rejections % SUSPICIOUS_REJECTIONS == 0) {
+		this.sentWithoutGate = !this.membership.isGated();
+		if (++this.rejections % SUSPICIOUS_REJECTIONS == 0) {
 			this.membership.investigate();
 		}
 		postpone();

@@ -74,9 +74,6 @@ final class Membership {
 
 	private boolean reclaimed;
 
-	/** Whether the instance is leaving the roster, or has not joined it. */
-	private boolean absent = true;
-
 	/** The exchange in progress, or the last one. It does not fail. */
 	private CompletableFuture<Boolean> exchange = CompletableFuture.completedFuture(true);
 
@@ -154,13 +151,18 @@ final class Membership {
 
 	/** Resumes a call after the next heartbeat. */
 	void await(GatedCall<?> call) {
+		boolean planned;
 		synchronized (this) {
 			this.waiting.add(call);
-			if (this.polling && this.last.recovering) {
-				return;
-			}
+			planned = this.polling && this.last.recovering;
 		}
-		CompletionStage<?> ignored = beat();
+		this.recovery.start();
+		if (this.recovery.isClosed()) {
+			resumeWaiting(Recovery.closed());
+		}
+		else if (!planned) {
+			CompletionStage<?> ignored = beat();
+		}
 	}
 
 	/**
@@ -170,11 +172,10 @@ final class Membership {
 	CompletableFuture<Boolean> beat() {
 		CompletableFuture<Boolean> started = new CompletableFuture<>();
 		synchronized (this) {
-			if (!this.exchange.isDone()) {
+			if (!this.exchange.isDone() || !this.recovery.isStarted()) {
 				return this.exchange;
 			}
 			this.exchange = started;
-			this.absent = false;
 		}
 		CompletionStage<?> ignored = CompletableFuture.completedStage(this.recovery)
 			.thenCompose(Recovery::prepare)
@@ -214,7 +215,8 @@ final class Membership {
 			this.last = next;
 			if (!next.epoch().equals(before.epoch())) {
 				flaps = before.isKnown() && this.changedAt != 0 && now - this.changedAt < FLAPPING_NANOS;
-				adopt(before, next, now);
+				this.changedAt = before.isKnown() ? now | 1 : 0;
+				adopt('\u0001' + next.epoch(), before.isKnown());
 			}
 			if (!this.reclaimed && next.recovering) {
 				held = this.claims.held(now);
@@ -231,12 +233,11 @@ final class Membership {
 		return (held != null) ? reclaim(held) : CompletableFuture.completedStage(true);
 	}
 
-	private void adopt(Heartbeat before, Heartbeat next, long now) {
-		this.argument = '\u0001' + next.epoch();
+	private void adopt(String epoch, boolean leavesMaster) {
+		this.argument = epoch;
 		this.reclaimed = false;
-		if (before.isKnown()) {
-			this.changedAt = now | 1;
-			this.generation = (this.generation + 1) & Integer.MAX_VALUE;
+		this.generation = (this.generation + 1) & Integer.MAX_VALUE;
+		if (leavesMaster) {
 			this.claims.masterChanged();
 		}
 	}
@@ -275,15 +276,12 @@ final class Membership {
 	private void poll() {
 		synchronized (this) {
 			this.polling = false;
-			if (this.absent && this.waiting.isEmpty()) {
-				return;
-			}
 		}
 		CompletionStage<?> ignored = beat();
 	}
 
 	/** Sends the waiting calls again, or fails them. */
-	void resumeWaiting(@Nullable Throwable failure) {
+	private void resumeWaiting(@Nullable Throwable failure) {
 		List<GatedCall<?>> calls;
 		synchronized (this) {
 			calls = List.copyOf(this.waiting);
@@ -298,21 +296,24 @@ final class Membership {
 
 	/** Leaves the roster, so that no recovery waits for this instance. */
 	CompletionStage<?> leave() {
+		CompletableFuture<Boolean> leaving = new CompletableFuture<>();
 		CompletionStage<Boolean> pending;
 		synchronized (this) {
-			this.absent = true;
 			pending = this.exchange;
+			this.exchange = leaving;
 		}
 		return pending.thenCompose((done) -> {
 			synchronized (this) {
-				if (!this.absent || !this.last.isKnown()) {
+				if (!this.last.isKnown()) {
 					return CompletableFuture.completedStage(List.of());
 				}
 				this.last = Heartbeat.NONE;
-				this.reclaimed = false;
-				this.argument = NO_EPOCH;
+				adopt(NO_EPOCH, /* leavesMaster= */ true);
 			}
 			return this.recovery.send(LockScript.HEARTBEAT, this.keys, List.of(this.recovery.member()));
+		}).whenComplete((reply, failure) -> {
+			leaving.complete(true);
+			resumeWaiting(null);
 		});
 	}
 

@@ -133,12 +133,16 @@ final class Recovery {
 			.toList();
 	}
 
-	/** Returns the membership for the locks of a bucket. */
-	Membership of(int bucket) {
+	/** Returns the membership for a lock, and joins the rosters if necessary. */
+	Membership of(LockKey key) {
 		if (this.ticking == null && isEnabled()) {
-			CompletionStage<?> ignored = start();
+			start();
 		}
-		return this.memberships.get(bucket % this.memberships.size());
+		return membership(key);
+	}
+
+	private Membership membership(LockKey key) {
+		return this.memberships.get((this.memberships.size() > 1) ? RedisKeys.bucket(key) : 0);
 	}
 
 	/** Sends a script that includes the gate, with the epoch of this instance. */
@@ -165,21 +169,37 @@ final class Recovery {
 		return this.report.count(outcome);
 	}
 
-	/**
-	 * Begins the heartbeats, unless they have begun.
-	 * @return completes when the first ones have succeeded or failed, or after a second
-	 */
-	CompletionStage<?> start() {
-		CompletableFuture<Boolean> first = new CompletableFuture<>();
+	/** Begins the heartbeats, unless they have begun. */
+	void start() {
+		CompletableFuture<Boolean> first;
 		synchronized (this) {
-			if (this.ticking != null || this.closed || !isEnabled()) {
-				return this.joined;
+			if (isStarted() || this.closed || !isEnabled()) {
+				return;
 			}
 			this.ticking = this.timer.every(this.tickNanos, this::tick);
-			this.joined = first.completeOnTimeout(false, 1, TimeUnit.SECONDS);
+			first = new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.SECONDS);
+			this.joined = first;
 		}
 		CompletionStage<?> ignored = beatAll().thenRun(() -> first.complete(true));
-		return first;
+	}
+
+	/**
+	 * Completes when the first heartbeats have succeeded or failed, or after a second.
+	 */
+	synchronized CompletionStage<?> joined() {
+		return this.joined;
+	}
+
+	boolean isStarted() {
+		return this.ticking != null;
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	static LockStoreException closed() {
+		return LockStoreException.nonRetryable("The Redis store has been closed");
 	}
 
 	private CompletableFuture<?> beatAll() {
@@ -196,17 +216,15 @@ final class Recovery {
 			return;
 		}
 		this.reviewedAt = now();
-		if (this.ticking != null) {
-			CompletionStage<?> ignored = next.beat();
-		}
+		CompletionStage<?> ignored = next.beat();
 	}
 
 	/**
 	 * Returns whether the server can have a gate, after finding that out if necessary.
 	 */
 	CompletionStage<Boolean> prepare() {
-		if (!isEnabled() || this.closed || this.transport.isCluster()) {
-			return CompletableFuture.completedStage(isEnabled() && !this.closed);
+		if (this.transport.isCluster()) {
+			return CompletableFuture.completedStage(true);
 		}
 		Scope known = this.colocation.known();
 		CompletionStage<Scope> scope = (known == Scope.ALL) ? CompletableFuture.completedStage(known)
@@ -260,6 +278,11 @@ final class Recovery {
 		if (failure instanceof StoreRecoveringException) {
 			return null;
 		}
+		if (RedisErrors.isShutDown(failure)) {
+			// A store that nobody closes must not keep its thread.
+			CompletionStage<?> ignored = stop();
+			return failure;
+		}
 		if (failure instanceof LockStoreException known && !known.isRetryable()
 				&& (!this.proved || RedisErrors.isCrossSlot(failure))) {
 			switchOff(String.valueOf(failure.getMessage()));
@@ -271,9 +294,7 @@ final class Recovery {
 	private void sweep() {
 		if (this.memberships.size() > 1 && !this.sweepPlanned.getAndSet(true)) {
 			after(SWEEP_NANOS, () -> {
-				if (this.ticking != null) {
-					CompletionStage<?> ignored = beatAll();
-				}
+				CompletionStage<?> ignored = beatAll();
 				this.sweepPlanned.set(false);
 				settle();
 			});
@@ -376,8 +397,6 @@ final class Recovery {
 		return stop().thenRun(() -> {
 			switchOff("the store is closed");
 			this.timer.close();
-			this.memberships.forEach((membership) -> membership
-				.resumeWaiting(LockStoreException.retryable("The store was closed during a recovery")));
 		});
 	}
 
@@ -431,11 +450,6 @@ final class Recovery {
 		@Override
 		public void resumed() {
 			this.listener.resumed();
-		}
-
-		private Membership membership(LockKey key) {
-			List<Membership> all = Recovery.this.memberships;
-			return all.get((all.size() > 1) ? RedisKeys.bucket(key) : 0);
 		}
 
 	}

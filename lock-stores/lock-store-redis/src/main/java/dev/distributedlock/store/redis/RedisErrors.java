@@ -78,6 +78,11 @@ final class RedisErrors {
 		return String.valueOf(failure.getMessage()).contains("CROSSSLOT");
 	}
 
+	/** Returns whether a command has failed because its client is closed for good. */
+	static boolean isShutDown(Throwable failure) {
+		return String.valueOf(failure.getMessage()).endsWith("client has been shut down");
+	}
+
 	/** Returns whether the failure of a stage may be transient. */
 	static boolean isRetryable(Throwable failure) {
 		return unwrapped(failure) instanceof LockStoreException known && known.isRetryable();

@@ -33,6 +33,14 @@ final class RedisKeys {
 
 	static final int BUCKETS = 64;
 
+	private static final int RECENT = 128;
+
+	/**
+	 * Lets a release use the names of its attempt. Races are harmless, because the entries
+	 * are immutable.
+	 */
+	private final @Nullable Recent[] recent = new Recent[RECENT];
+
 	private final String prefix;
 
 	/** The name prefixes of each bucket, precomputed because every lock needs them. */
@@ -59,14 +67,18 @@ final class RedisKeys {
 	}
 
 	/** Returns the keys of a lock, in the order in which scripts expect them. */
+	@SuppressWarnings("ReferenceEquality")
 	List<String> all(LockKey key) {
-		return all(key, bucket(key));
-	}
-
-	List<String> all(LockKey key, int bucket) {
-		String[] begin = this.names[bucket];
+		int slot = key.hashCode() & (RECENT - 1);
+		Recent known = this.recent[slot];
+		if (known != null && known.key == key) {
+			return known.names;
+		}
+		String[] begin = this.names[bucket(key)];
 		String end = key.value();
-		return List.of(begin[0].concat(end), begin[1], begin[2].concat(end), begin[3].concat(end));
+		List<String> all = List.of(begin[0].concat(end), begin[1], begin[2].concat(end), begin[3].concat(end));
+		this.recent[slot] = new Recent(key, all);
+		return all;
 	}
 
 	String lock(LockKey key) {
@@ -108,9 +120,10 @@ final class RedisKeys {
 		return List.of(lock, lock + ":token", lock + ":queue", lock + ":asked");
 	}
 
-	/** Returns the gate, the roster and the roster's version in a bucket. */
+	/** Returns the gate, the roster, its version and the gate's backup in a bucket. */
 	List<String> roster(int bucket) {
-		return List.of(bucket(bucket) + ":gate", bucket(bucket) + ":roster", bucket(bucket) + ":roster:version");
+		String name = bucket(bucket);
+		return List.of(name + ":gate", name + ":roster", name + ":roster:version", name + ":gate:backup");
 	}
 
 	/** Returns the bucket of a Redis name. */
@@ -141,6 +154,9 @@ final class RedisKeys {
 
 	private String bucket(int number) {
 		return this.prefix + ":{b" + number / 10 + number % 10 + "}";
+	}
+
+	private record Recent(LockKey key, List<String> names) {
 	}
 
 }

@@ -147,9 +147,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
 				'\n' + instance(command) + "\n1", channel + '\n' + countsListeners() + '\n' + command.key().value() };
-		int bucket = RedisKeys.bucket(command.key());
-		List<String> names = this.keys.all(command.key(), bucket);
-		Membership membership = this.recovery.of(bucket);
+		List<String> names = keys(command.key());
+		Membership membership = this.recovery.of(command.key());
 		membership.expect(command);
 		return new GatedCall<>(membership, /* grants= */ true,
 				(response) -> this.batched
@@ -176,17 +175,13 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String[] arguments = { command.owner(), millis(command.lease()), instance(command), channel,
 				Integer.toString(command.tokens()), command.key().value(), countsListeners(), previous,
 				Integer.toString(command.maxHolders()), Long.toString(command.tokenFloor()) };
-		Membership membership = membership(command.key());
+		Membership membership = this.recovery.of(command.key());
 		membership.expect(command);
 		return new GatedCall<>(membership, /* grants= */ true,
 				(response) -> this.recovery.send(new ScriptCall(LockScript.ACQUIRE, keys(command.key()), arguments,
 						notingDenial(command, channel, response))),
 				reader, recorder)
 			.send();
-	}
-
-	private Membership membership(LockKey key) {
-		return this.recovery.of(RedisKeys.bucket(key));
 	}
 
 	/**
@@ -253,7 +248,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
 		String[] arguments = { owner, millis(rest.plusNanos(999_999)) };
-		return new GatedCall<>(membership(key), /* grants= */ false,
+		return new GatedCall<>(this.recovery.of(key), /* grants= */ false,
 				(response) -> this.recovery
 					.send(new ScriptCall(LockScript.SHORTEN, List.of(this.keys.lock(key)), arguments, response)),
 				RedisLockStore::isTrue, (claims, held, now) -> claims.shortened(owner, held, now + rest.toNanos()))
@@ -298,7 +293,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	@Override
 	public CompletionStage<Boolean> revoke(LockKey key, long token) {
 		String[] arguments = { Long.toString(token), key.value(), countsListeners() };
-		return new GatedCall<>(membership(key), /* grants= */ true,
+		return new GatedCall<>(this.recovery.of(key), /* grants= */ true,
 				(response) -> this.recovery.send(new ScriptCall(LockScript.REVOKE, keys(key), arguments, response)),
 				RedisLockStore::isTrue, (claims, revoked, now) -> {
 				})
@@ -318,7 +313,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	/** Does what the first lock would otherwise wait for, within about a second. */
 	private CompletionStage<?> prepare() {
-		CompletionStage<?> joined = this.recovery.start();
+		this.recovery.start();
+		CompletionStage<?> joined = this.recovery.joined();
 		return (this.colocation.known() != Scope.UNKNOWN) ? joined
 				: this.colocation.scope().thenCompose((scope) -> joined);
 	}
@@ -332,7 +328,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		String[] arguments = { grant(command.owner(), command.token()),
 				Long.toString(Math.max(1, command.lease().toMillis())) };
 		List<String> lock = List.of(this.keys.lock(command.key()));
-		return new GatedCall<>(membership(command.key()), /* grants= */ false,
+		return new GatedCall<>(this.recovery.of(command.key()), /* grants= */ false,
 				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
 				RedisLockStore::isTrue, (claims, held, now) -> claims.renewed(command, held, now))
 			.send();
@@ -434,9 +430,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		CompletionStage<Boolean> send(String place, Function<List<Object>, Boolean> reader) {
 			String[] arguments = { grant(this.owner, this.token),
 					countsListeners() + '\n' + this.key.value() + '\n' + place };
-			int bucket = RedisKeys.bucket(this.key);
-			List<String> names = RedisLockStore.this.keys.all(this.key, bucket);
-			return new GatedCall<>(RedisLockStore.this.recovery.of(bucket), /* grants= */ false,
+			List<String> names = keys(this.key);
+			return new GatedCall<>(RedisLockStore.this.recovery.of(this.key), /* grants= */ false,
 					(response) -> RedisLockStore.this.batched
 						.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
 							noteReplica(failure);
@@ -460,7 +455,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		<T> CompletionStage<T> watch(CompletionStage<T> response) {
 			CompletionStage<?> ignored = response.whenComplete((result, failure) -> {
 				if (failure != null) {
-					membership(this.key).ended(this.owner, this.token);
+					RedisLockStore.this.recovery.of(this.key).ended(this.owner, this.token);
 				}
 				if (failure != null && this.token != ANY_GRANT) {
 					remember();

@@ -62,11 +62,12 @@ record ScriptCall(LockScript script, List<String> keys, String[] arguments, Resp
 
 	/** Returns the same call with one more key and one more argument. */
 	ScriptCall with(String key, String argument) {
-		List<String> names = new ArrayList<>(this.keys);
-		names.add(key);
-		String[] values = Arrays.copyOf(this.arguments, this.arguments.length + 1);
+		String[] names = this.keys.toArray(new String[this.keys.size() + 1]);
+		names[names.length - 1] = key;
+		String[] values = new String[this.arguments.length + 1];
+		System.arraycopy(this.arguments, 0, values, 0, this.arguments.length);
 		values[this.arguments.length] = argument;
-		return new ScriptCall(this.script, names, values, this.response);
+		return new ScriptCall(this.script, Arrays.asList(names), values, this.response);
 	}
 
 	/** Returns the same call with another receiver. */

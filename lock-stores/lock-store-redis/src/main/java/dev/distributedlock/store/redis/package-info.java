@@ -27,17 +27,20 @@
  * each of 64 buckets. It therefore keeps rising when the counters are lost (restart
  * without persistence, {@code FLUSHALL}, failover), unless the clock was set back by more
  * than the duration of the outage. The counters are all that remains in Redis when no
- * lock is held.</li>
+ * instance is running.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first token, so
  * a lost grant cannot be mistaken for a later one to the same owner.</li>
  * <li><b>Queue</b>: waiters are kept in a sorted set, ordered by the server's time of
  * their first attempt. A release grants the lock to the first waiter and publishes the
  * grant to the channel of its instance, so a change of holder takes one command and one
  * message. Nothing is published for a lock without waiters.</li>
+ * <li><b>Recovery</b>: after a failover or a restart, nothing is granted until all
+ * instances have reclaimed their locks, or a grace period has passed. A heartbeat keeps
+ * each instance in a roster, from its first command until its store is closed.</li>
  * </ul>
- * <b>Not guaranteed:</b> Redis replicates asynchronously. A failover can lose the newest
- * grants, and so can an eviction policy other than {@code noeviction}; then two holders
- * exist until the first one's next renewal, and only the token tells them apart.
+ * <b>Not guaranteed:</b> a lock can get a second holder if an instance stays with the old
+ * master or reaches the new one too late, if recovery is off, or with an eviction policy
+ * other than {@code noeviction}. Then only the token tells the holders apart.
  * <p>
  * <b>Layout</b> for a key prefix {@code lock}. The braces keep the keys of a lock on one
  * node of a cluster; the bucket is the CRC-32 of the key's UTF-8 form modulo 64.
@@ -49,6 +52,11 @@
  * lock:{b07}:asked:&lt;key&gt;  hash of channels, and when their instances last retried, expires
  *                         after three seconds; with Sentinel, replicas or cluster
  * lock:{b07}:token        the counter
+ * lock:{b00}:gate         the epoch of this master, not replicated; a cluster has this and the
+ *                         next three keys in each bucket
+ * lock:{b00}:gate:backup  the same value, for a gate that expires while the server stalls
+ * lock:{b00}:roster       sorted set of instances, by the time of their last heartbeat
+ * lock:{b00}:roster:version  changes with the members; all expire within a minute
  * lock:{b00}:probe        written and deleted by the probe
  * lock:{b00}:probe:&lt;id&gt;   written at startup, and deleted through the application's own client
  * lock:{b07}:probe:&lt;id&gt;   written and deleted by the check for shards, expires after 30 seconds
@@ -64,9 +72,10 @@
  *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping
  * </pre>
  *
- * A database other than 0 also requires {@code +select}. With {@code +info} the probe
- * reports version and role, and warns about an eviction policy that may evict locks.
- * Locks with several holders, Sentinel, replicas and clusters need {@code +hget +hset
+ * A database other than 0 also requires {@code +select}. With {@code +info} a lost gate
+ * is not mistaken for a restart, and the probe reports version and role, and warns about
+ * an eviction policy that may evict locks. Locks with several holders, Sentinel, replicas
+ * and clusters need {@code +hget +hset
  * +hdel +hgetall}. Grants that count only when replicas have them need {@code +wait}.
  * Listing all locks needs {@code +scan} and {@code +hgetall}. Sentinel and clusters also
  * need their topology commands; see the client's documentation.

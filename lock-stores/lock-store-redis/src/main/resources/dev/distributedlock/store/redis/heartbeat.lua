@@ -1,6 +1,7 @@
 -- Keeps an instance in the roster, and begins and ends a recovery.
 -- The gate holds the epoch, followed by the start time (µs) during a recovery. That value is not
 -- replicated: replicas and the append-only file get 'copy'. It expires, so an old snapshot lacks it.
+-- The backup has the same value for longer. Only the server that wrote it may use it.
 -- The roster has the time (µs) of each instance's last heartbeat, or 0 until it has reclaimed its locks.
 -- The version changes with the members, so that a heartbeat does not get slower with their number.
 -- seen, server, known: the gate, the server's id and the version from the last reply, at first empty.
@@ -8,7 +9,7 @@
 -- Further arguments: the members that it knows, on request. With its name alone, an instance leaves.
 -- Returns the gate, the server's id ('-' without INFO), the version, the time, and the members if they
 -- have changed; or 1 to request the members; or 0 if this server would replicate the gate.
-local gate, roster, version = KEYS[1], KEYS[2], KEYS[3]
+local gate, roster, version, backup = unpack(KEYS)
 local me, seen, server, known, reclaimed, period, grace = unpack(ARGV, 1, 7)
 if not seen then
 	redis.call('DEL', version)
@@ -34,16 +35,16 @@ if changed then
 		local info = redis.pcall('INFO', 'replication')
 		server = type(info) == 'string' and string.match(info, 'master_replid:(%x+)') or '-'
 	end
-	local stale = not epoch or tonumber(epoch) < tonumber(mine)
-	if stale and server ~= '-' and server == before and state ~= 'copy' then
+	if not state and server ~= '-' and server == before then
 		-- No failover and no restart: the gate has expired during a stall, or was evicted or flushed.
-		epoch, since = string.match(seen, '^(%d+) ?(%d*)$')
-		restored = true
-	elseif not state and mine == '0' then
+		state, restored = redis.call('GET', backup) or seen, true
+		epoch, since = string.match(state, '^(%d+) ?(%d*)$')
+	end
+	if not state and mine == '0' then
 		-- No instance has been here lately, and the first one has nobody to wait for.
 		redis.call('DEL', roster)
 		epoch, since = now, ''
-	elseif stale then
+	elseif not epoch or tonumber(epoch) < tonumber(mine) then
 		epoch, since = string.format('%.0f', math.max(now, mine + 1)), now
 		for i, member in ipairs(redis.call('ZRANGE', roster, '0', '-1')) do
 			redis.call('ZADD', roster, '0', member)
@@ -69,6 +70,7 @@ local current = not changed and redis.call('GET', version) or now
 state = since == '' and epoch or epoch .. ' ' .. since
 redis.call('PEXPIRE', roster, '60000')
 redis.call('SET', version, current, 'PX', '60000')
+redis.call('SET', backup, state, 'PX', '60000')
 redis.call('SET', gate, 'copy', 'PX', '60000')
 redis.set_repl(redis.REPL_NONE)
 redis.call('SET', gate, state, 'PX', period + 4000)

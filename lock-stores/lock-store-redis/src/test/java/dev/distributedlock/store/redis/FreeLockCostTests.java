@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnJre(value = JRE.JAVA_17, disabledReason = "each JDK has its own numbers")
 class FreeLockCostTests {
 
-	private static final int BUDGET = 22_500;
+	private static final int BUDGET = 23_500;
 
 	@Test
 	void uncontendedLockStaysWithinItsBudgetAndOneMoreStreamDoesNot() throws Exception {

@@ -62,8 +62,8 @@ final class RedisStoreView implements StoreView {
 	@Override
 	public Set<String> entries() {
 		Set<String> names = all();
-		names
-			.removeIf((name) -> name.matches(".*:\\{b[0-6][0-9]}:(token|gate|roster|roster:version)") || isNotes(name));
+		names.removeIf((name) -> name.matches(".*:\\{b[0-6][0-9]}:(token|gate|gate:backup|roster|roster:version)")
+				|| isNotes(name));
 		return names;
 	}
 

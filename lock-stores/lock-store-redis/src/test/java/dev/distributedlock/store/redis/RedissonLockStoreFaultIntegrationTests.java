@@ -129,7 +129,9 @@ class RedissonLockStoreFaultIntegrationTests {
 		for (int i = 0; i < 500; i++) {
 			assertThat(get(this.store.release(LockKey.of("k", i), "a"))).isTrue();
 		}
-		assertThat(this.view.all()).hasSize(64).allMatch((name) -> name.matches("lock:\\{b[0-6][0-9]}:token"));
+		assertThat(this.view.all()).filteredOn((name) -> !name.matches("lock:\\{b00}:(gate|roster).*"))
+			.hasSize(64)
+			.allMatch((name) -> name.matches("lock:\\{b[0-6][0-9]}:token"));
 	}
 
 	@Test
@@ -208,7 +210,8 @@ class RedissonLockStoreFaultIntegrationTests {
 			.atMost(Duration.ofSeconds(30))
 			.ignoreExceptions()
 			.until(() -> get(this.store.probe()) != null);
-		assertThat(get(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE))).isFalse();
+		assertThat(get(this.store.renew(KEY, "a", LockStore.ANY_GRANT, LEASE))).as("reclaimed").isTrue();
+		assertThat(get(this.store.release(KEY, "a", before))).isTrue();
 		assertThat(acquire("b")).isGreaterThan(before);
 		// As in the engine, no owner is used again: a new subscription repeats releases.
 		AtomicInteger turns = new AtomicInteger();
@@ -377,7 +380,7 @@ class RedissonLockStoreFaultIntegrationTests {
 			Recorder recorder = new Recorder();
 			own.subscribe(recorder, Ticker.system());
 			Awaitility.await("subscribed").until(() -> recorder.resumed.get() > 0);
-			assertThat(get(own.probe())).isEmpty();
+			assertThat(get(own.probe())).containsOnlyKeys("recovery");
 			assertThat(get(own.acquire(command(KEY, "a", false)))).isInstanceOf(Acquired.class);
 			assertThat(get(own.acquire(command(KEY, "a", false)))).isInstanceOf(Acquired.class);
 			assertThat(get(own.acquire(command(KEY, "b", true)))).isInstanceOf(Denied.class);
@@ -386,7 +389,7 @@ class RedissonLockStoreFaultIntegrationTests {
 			assertThat(get(own.release(KEY, "a"))).isTrue();
 			Awaitility.await("the grant").until(() -> recorder.granted.get() > 0);
 			assertThat(get(own.release(KEY, "b"))).isTrue();
-			assertThat(get(own.probe())).isEmpty();
+			assertThat(get(own.probe())).containsOnlyKeys("recovery");
 			List<?> log = (List<?>) this.server.send("ACL", "LOG");
 			assertThat(String.valueOf(log)).doesNotContain("lock:")
 				.doesNotContainIgnoringCase("script")

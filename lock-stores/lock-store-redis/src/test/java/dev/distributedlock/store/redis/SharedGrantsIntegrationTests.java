@@ -69,7 +69,8 @@ class SharedGrantsIntegrationTests {
 		this.server = RedisServer.start(version);
 		this.view = new RedisStoreView(this.server, "lock");
 		this.client = Clients.connect(this.server);
-		this.store = new RedissonLockStore(this.client, "lock");
+		// Without heartbeats, whose commands would be counted.
+		this.store = new RedissonLockStore(this.client, "lock", 0, RecoveryOptions.DISABLED);
 	}
 
 	@AfterEach

@@ -87,7 +87,13 @@ public final class RedisLockStoreAutoConfiguration {
 		RedisLockStore store = client.managedStore().store();
 		StoreProbe.check(store, client.target(), redisProperties.failFast(), budget(properties, redisProperties),
 				(target, failure) -> RedisDiagnosis.unavailable(target, client.origin(), failure));
-		LocationCheck.run(client, redisProperties.failFast());
+		try {
+			LocationCheck.run(client, redisProperties.failFast());
+		}
+		catch (RuntimeException ex) {
+			store.close();
+			throw ex;
+		}
 		lifecycle.manage(client.managedStore());
 		return store;
 	}

@@ -93,6 +93,7 @@ class OutdatedSentinelIntegrationTests {
 	void oldMasterGrantsNothingWithMinReplicasToWriteOrThroughLettuce() {
 		LockRegistry redisson = instance("redisson");
 		LockRegistry lettuce = instance("lettuce");
+		LockRegistry withoutRecovery = instance("redisson", "distributed-lock.redis.recovery.enabled=false");
 		partition();
 		// Redisson asks a random sentinel, so it reaches both masters sooner or later.
 		for (Outcome expected : List.of(Outcome.NEW_MASTER, Outcome.NO_REPLICAS)) {
@@ -104,11 +105,10 @@ class OutdatedSentinelIntegrationTests {
 		}
 		this.oldMaster.send("CONFIG", "SET", "min-replicas-to-write", "0");
 		Awaitility.await("Lettuce has followed").atMost(PATIENCE).until(() -> lock(lettuce) == Outcome.NEW_MASTER);
-		// The limitation that the guide describes, and proof that the remedies are
-		// needed.
-		Awaitility.await("a grant of the old master through Redisson").atMost(PATIENCE).until(() -> {
+		// Proof that Redisson still reaches the old master.
+		Awaitility.await("a grant of the old master without recovery").atMost(PATIENCE).until(() -> {
 			assertThat(lock(lettuce)).isNotEqualTo(Outcome.OLD_MASTER);
-			return lock(redisson) == Outcome.OLD_MASTER;
+			return lock(withoutRecovery) == Outcome.OLD_MASTER;
 		});
 	}
 
@@ -141,7 +141,7 @@ class OutdatedSentinelIntegrationTests {
 		}
 	}
 
-	private LockRegistry instance(String client) {
+	private LockRegistry instance(String client, String... properties) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		this.instances.add(context);
 		String nodes = this.sentinels.stream().map((it) -> "127.0.0.1:" + it.port()).collect(Collectors.joining(","));
@@ -150,6 +150,7 @@ class OutdatedSentinelIntegrationTests {
 			.of("spring.data.redis.sentinel.master=main", "spring.data.redis.sentinel.nodes=" + nodes,
 					"distributed-lock.redis.client=" + client, "distributed-lock.command-timeout=15s",
 					"distributed-lock.redis.connect-timeout=15s")
+			.and(properties)
 			.applyTo(context);
 		context.register(Configurations
 			.getClasses(AutoConfigurations.of(DataRedisAutoConfiguration.class, LettuceLockStoreAutoConfiguration.class,

@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -263,7 +264,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 				.withPropertyValues("spring.data.redis.url=redis://default:right-secret@127.0.0.1:" + own.port() + "/2")
 				.run((context) -> {
 					assertThat(acquire(context, LockKey.of("d"))).isInstanceOf(AcquireResult.Acquired.class);
-					assertThat(own.send("DBSIZE")).isEqualTo(2L);
+					assertThat((List<?>) own.send("KEYS", "*:lock:*")).as("not in database 0").hasSize(1);
 				});
 		}
 		assertThat(output).doesNotContain("wrong-secret").doesNotContain("right-secret");
