@@ -73,6 +73,23 @@ final class DemotedMaster {
 		return client;
 	}
 
+	/**
+	 * Returns whether commands wait for a connection to the master of a key, in a pool
+	 * that is small enough for Redisson to send them recursively.
+	 */
+	static boolean smallPoolHasWaiters(RedissonClient client, RedissonNameMapper mapper, String key) {
+		try {
+			return client instanceof Redisson redisson
+					&& redisson.getServiceManager().getConfig().getMasterConnectionPoolSize() < 10
+					&& masterOf(client, mapper, key) instanceof MasterSlaveEntry node
+					&& node.getEntry().getConnectionsHolder().getFreeConnectionsCounter().queueSize() > 0;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.debug("The state of the connection pool is unknown", ex);
+			return false;
+		}
+	}
+
 	private static void leave(ConnectionManager connections, String name) {
 		MasterSlaveEntry node = connections.getServiceManager().isShuttingDown() ? null
 				: connections.getWriteEntry(connections.calcSlot(name));

@@ -18,6 +18,7 @@ package dev.distributedlock.store.redis;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.Ticker;
@@ -36,14 +37,25 @@ final class InFlightLimit {
 	 * overflows. Redisson swallows the error, and the affected command has no timeout
 	 * yet, so its stage never completes. Redisson 4.8 overflows a stack of 1 MB after
 	 * about 170 commands, and interrupts the recursion after 25, then after 50, and so
-	 * on.
+	 * on. A stack of 256 KB holds only a few dozen.
+	 *
+	 * Only commands that wait for a connection add to the recursion. Calls beyond the first
+	 * few are therefore sent one at a time, and only while no command waits for a connection.
+	 * A lower fixed limit would reduce the throughput on a slow network. A larger pool would
+	 * too, because Redisson then holds a connection until the response arrives.
 	 *
 	 * Each master has its own limit, so that one that hangs does not delay the others.
 	 */
 
 	static final int MAX_IN_FLIGHT = 128;
 
+	/** The number of calls in flight up to which the state of the pool is ignored. */
+	static final int ALWAYS_ADMITTED = 16;
+
 	private final Consumer<ScriptCall> sender;
+
+	/** Whether a call would queue behind other commands that wait for a connection. */
+	private final Predicate<ScriptCall> poolHasWaiters;
 
 	private final Ticker ticker;
 
@@ -57,8 +69,9 @@ final class InFlightLimit {
 	 */
 	private boolean draining;
 
-	InFlightLimit(Consumer<ScriptCall> sender, Ticker ticker) {
+	InFlightLimit(Consumer<ScriptCall> sender, Predicate<ScriptCall> poolHasWaiters, Ticker ticker) {
 		this.sender = sender;
+		this.poolHasWaiters = poolHasWaiters;
 		this.ticker = ticker;
 	}
 
@@ -72,7 +85,7 @@ final class InFlightLimit {
 	}
 
 	private synchronized boolean admitOrQueue(ScriptCall call) {
-		if (this.inFlight < MAX_IN_FLIGHT && this.waiting.isEmpty()) {
+		if (this.inFlight < ALWAYS_ADMITTED && this.waiting.isEmpty()) {
 			this.inFlight++;
 			return true;
 		}
@@ -121,6 +134,10 @@ final class InFlightLimit {
 
 	private synchronized @Nullable WaitingCall beginNext() {
 		if (this.waiting.isEmpty() || this.draining || this.inFlight == MAX_IN_FLIGHT) {
+			return null;
+		}
+		if (this.inFlight >= ALWAYS_ADMITTED && this.poolHasWaiters.test(this.waiting.getFirst().call())) {
+			// The next response or timeout resumes the draining.
 			return null;
 		}
 		this.draining = true;

@@ -127,7 +127,12 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	private InFlightLimit newLimit() {
-		return new InFlightLimit((call) -> run(call, /* bySha1= */ true), Ticker.system());
+		return new InFlightLimit((call) -> run(call, /* bySha1= */ true), this::poolHasWaiters, Ticker.system());
+	}
+
+	private boolean poolHasWaiters(ScriptCall call) {
+		return DemotedMaster.smallPoolHasWaiters(this.client, this.mapper,
+				call.keys().isEmpty() ? "" : call.keys().get(0));
 	}
 
 	private void run(ScriptCall call, boolean bySha1) {

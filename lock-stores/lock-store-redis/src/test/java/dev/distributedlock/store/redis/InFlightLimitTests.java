@@ -41,6 +41,8 @@ class InFlightLimitTests {
 
 	private boolean answersImmediately;
 
+	private boolean poolHasWaiters;
+
 	private final InFlightLimit limit = new InFlightLimit((call) -> {
 		if (this.answersImmediately) {
 			call.response().accept(List.of(), null);
@@ -48,7 +50,7 @@ class InFlightLimitTests {
 		else {
 			this.inFlight.add(call);
 		}
-	}, this.now::get);
+	}, (call) -> this.poolHasWaiters, this.now::get);
 
 	@BeforeEach
 	void reachTheLimit() {
@@ -67,6 +69,20 @@ class InFlightLimitTests {
 			assertThat(this.inFlight).hasSize(InFlightLimit.MAX_IN_FLIGHT);
 			assertThat(this.inFlight.get(InFlightLimit.MAX_IN_FLIGHT - 1).keys()).containsExactly(expected);
 		}
+	}
+
+	@Test
+	void fewCallsAreSentWhileCommandsWaitForAConnection() {
+		this.poolHasWaiters = true;
+		for (int i = 0; i < InFlightLimit.MAX_IN_FLIGHT; i++) {
+			send(LockScript.TAKE, "late");
+			send(LockScript.RELEASE, "late");
+			answerOne();
+		}
+		assertThat(this.inFlight).hasSize(InFlightLimit.ALWAYS_ADMITTED);
+		this.poolHasWaiters = false;
+		answerOne();
+		assertThat(this.inFlight).hasSize(InFlightLimit.MAX_IN_FLIGHT);
 	}
 
 	@Test
