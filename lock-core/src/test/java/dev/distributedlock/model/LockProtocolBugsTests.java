@@ -16,8 +16,6 @@
 package dev.distributedlock.model;
 
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,40 +67,25 @@ class LockProtocolBugsTests {
 
 	@Test
 	void leaseWithoutMarginBreaksMutualExclusion() throws Exception {
-		String planted = replace(ModelChecker.configuration("Renewals"), "Margin = 1", "Margin = 0");
-		assertThat(check(single(planted, "INVARIANT", "MutualExclusion")).violated()).isEqualTo("MutualExclusion");
+		String planted = Configurations.replace(ModelChecker.configuration("Renewals"), "Margin = 1", "Margin = 0");
+		assertThat(check(Configurations.single(planted, "INVARIANT", "MutualExclusion")).violated())
+			.isEqualTo("MutualExclusion");
 	}
 
 	@Test
 	void waiterWithoutPollIsStrandedByLostGrant() throws Exception {
-		String planted = single(plant("Liveness", "no-poll"), "PROPERTY", "NobodyIsStranded");
+		String planted = Configurations.single(Configurations.plant("Liveness", "no-poll"), "PROPERTY",
+				"NobodyIsStranded");
 		assertThat(check(planted).violated()).isEqualTo(Verdict.TEMPORAL);
 	}
 
 	private void find(String bugs, String configuration, String property) throws Exception {
-		String planted = single(plant(configuration, bugs), "INVARIANT", property);
+		String planted = Configurations.single(Configurations.plant(configuration, bugs), "INVARIANT", property);
 		assertThat(check(planted).violated()).isEqualTo(property);
 	}
 
 	private Verdict check(String configuration) throws Exception {
-		return new ModelChecker(this.directory).check(configuration);
-	}
-
-	private static String plant(String configuration, String bugs) throws Exception {
-		String names = Stream.of(bugs.split(" ")).map((bug) -> '"' + bug + '"').collect(Collectors.joining(", "));
-		return replace(ModelChecker.configuration(configuration), "Bugs = {}", "Bugs = {" + names + "}");
-	}
-
-	// Checks only the given property, so that no other violation hides it.
-	private static String single(String configuration, String kind, String property) {
-		int properties = configuration.indexOf(kind.equals("PROPERTY") ? "PROPERTIES" : "INVARIANTS");
-		assertThat(configuration.substring(properties)).contains(property);
-		return configuration.substring(0, properties) + kind + " " + property + "\n";
-	}
-
-	private static String replace(String text, String target, String replacement) {
-		assertThat(text).contains(target);
-		return text.replace(target, replacement);
+		return new ModelChecker("LockProtocol", this.directory).check(configuration);
 	}
 
 }

@@ -58,7 +58,8 @@ class LockProtocolTests {
 	}
 
 	private void check(String configuration, long leastStates) throws Exception {
-		Verdict verdict = new ModelChecker(this.directory).check(ModelChecker.configuration(configuration));
+		Verdict verdict = new ModelChecker("LockProtocol", this.directory)
+			.check(ModelChecker.configuration(configuration));
 		assertThat(verdict.violated()).as(verdict::output).isEqualTo(Verdict.NOTHING);
 		assertThat(verdict.states()).isGreaterThanOrEqualTo(leastStates);
 	}

@@ -25,21 +25,22 @@ import java.util.concurrent.TimeUnit;
 import tlc2.TLC;
 
 /**
- * Runs TLC on the model. Each run has its own JVM, since TLC keeps its state in static
+ * Runs TLC on a model. Each run has its own JVM, since TLC keeps its state in static
  * fields, and its own directory, where TLC may leave files.
  */
 final class ModelChecker {
 
 	static final Path MODEL = Path.of(System.getProperty("basedir", "")).resolve("../docs/model").toAbsolutePath();
 
-	private static final String MODULE = "LockProtocol.tla";
-
 	// The longest run takes some minutes of CPU time; this limit is for runs that hang.
 	private static final int MINUTES = 30;
 
+	private final String module;
+
 	private final Path directory;
 
-	ModelChecker(Path directory) {
+	ModelChecker(String module, Path directory) {
+		this.module = module + ".tla";
 		this.directory = directory;
 	}
 
@@ -52,7 +53,7 @@ final class ModelChecker {
 	 * @param configuration the text of the TLC configuration
 	 */
 	Verdict check(String configuration) throws IOException, InterruptedException {
-		Files.copy(MODEL.resolve(MODULE), this.directory.resolve(MODULE));
+		Files.copy(MODEL.resolve(this.module), this.directory.resolve(this.module));
 		Files.writeString(this.directory.resolve("Run.cfg"), configuration);
 		Path output = this.directory.resolve("output.txt");
 		Process process = new ProcessBuilder(command()).directory(this.directory.toFile())
@@ -75,7 +76,7 @@ final class ModelChecker {
 	private List<String> command() {
 		return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx1g", "-XX:+UseSerialGC",
 				"-Djava.io.tmpdir=" + this.directory, "-cp", classPath(), TLC.class.getName(), "-workers", "1",
-				"-deadlock", "-metadir", this.directory.toString(), "-config", "Run.cfg", MODULE);
+				"-deadlock", "-metadir", this.directory.toString(), "-config", "Run.cfg", this.module);
 	}
 
 	private static String classPath() {
