@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 /**
- * Checks the model of the protocol in {@code docs/model}.
+ * Checks the models in {@code docs/model}.
  */
 @NullMarked
 package dev.distributedlock.model;
