@@ -22,7 +22,9 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import javax.net.ServerSocketFactory;
@@ -35,6 +37,9 @@ import dev.distributedlock.store.tck.LossyConnection;
  * out.
  */
 public final class TcpProxy implements AutoCloseable {
+
+	/** How many bytes at the start of a connection identify its client. */
+	private static final int HANDSHAKE_LENGTH = 256;
 
 	private final ServerSocket listener;
 
@@ -49,6 +54,10 @@ public final class TcpProxy implements AutoCloseable {
 	 * gaps.
 	 */
 	private final Set<Socket> incomplete = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> partitioned = ConcurrentHashMap.newKeySet();
+
+	private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
 
 	private volatile boolean silent;
 
@@ -152,6 +161,17 @@ public final class TcpProxy implements AutoCloseable {
 		this.refusing = refusing;
 	}
 
+	/**
+	 * Partitions some clients from the server until this proxy is closed. Their existing
+	 * and new connections deliver nothing in either direction, not even the end of the
+	 * stream.
+	 * @param marker a string that only these clients send in their handshake, such as
+	 * {@code REPLCONF} for Redis replicas
+	 */
+	public void partition(String marker) {
+		this.partitioned.add(marker);
+	}
+
 	private void accept() {
 		while (!this.listener.isClosed()) {
 			try {
@@ -170,8 +190,9 @@ public final class TcpProxy implements AutoCloseable {
 					close(client);
 					close(server);
 				}
-				daemon(() -> pump(client, server, false));
-				daemon(() -> pump(server, client, true));
+				StringBuffer handshake = new StringBuffer();
+				daemon(() -> pump(client, server, false, handshake));
+				daemon(() -> pump(server, client, true, handshake));
 			}
 			catch (IOException ex) {
 				// The listener was closed, or the server is not available.
@@ -190,17 +211,23 @@ public final class TcpProxy implements AutoCloseable {
 		}
 	}
 
-	private void pump(Socket from, Socket to, boolean answers) {
+	private void pump(Socket from, Socket to, boolean answers, StringBuffer handshake) {
 		byte[] buffer = new byte[8192];
 		try (InputStream in = from.getInputStream(); OutputStream out = to.getOutputStream()) {
 			int length = in.read(buffer);
 			while (length >= 0) {
+				if (!answers && handshake.length() < HANDSHAKE_LENGTH) {
+					handshake
+						.append(new String(buffer, 0, Math.min(length, HANDSHAKE_LENGTH), StandardCharsets.ISO_8859_1));
+				}
+				blockIfPartitioned(handshake);
 				if (!answers || !isHeldBack(to)) {
 					out.write(buffer, 0, length);
 					out.flush();
 				}
 				length = in.read(buffer);
 			}
+			blockIfPartitioned(handshake);
 		}
 		catch (IOException ex) {
 			// One of the two sockets is closed; the other one is closed below.
@@ -211,6 +238,12 @@ public final class TcpProxy implements AutoCloseable {
 			this.open.remove(from);
 			this.open.remove(to);
 			this.incomplete.remove(to);
+		}
+	}
+
+	private void blockIfPartitioned(StringBuffer handshake) {
+		if (this.partitioned.stream().anyMatch((marker) -> handshake.indexOf(marker) >= 0)) {
+			this.closed.join();
 		}
 	}
 
@@ -248,6 +281,7 @@ public final class TcpProxy implements AutoCloseable {
 			throw new UncheckedIOException(ex);
 		}
 		cut();
+		this.closed.complete(true);
 	}
 
 }
