@@ -25,6 +25,7 @@ import dev.distributedlock.benchmarks.scenario.BehaviorTable;
 import dev.distributedlock.benchmarks.scenario.ContendedBenchmark;
 import dev.distributedlock.benchmarks.scenario.ContenderProcess;
 import dev.distributedlock.benchmarks.scenario.DrainBenchmark;
+import dev.distributedlock.benchmarks.scenario.FailoverTable;
 import dev.distributedlock.benchmarks.scenario.HolderProcess;
 import dev.distributedlock.benchmarks.scenario.JvmsBenchmark;
 import dev.distributedlock.benchmarks.scenario.ParallelBenchmark;
@@ -75,6 +76,7 @@ public final class Benchmarks {
 			case "scale" -> new ScaleBenchmark(report).run();
 			case "advice" -> new AdviceReport(report).run();
 			case "behavior" -> new BehaviorTable(report).run();
+			case "failover" -> new FailoverTable(report).run();
 			case PROXY -> ProxyProcess.run(args[1], args[2], args[3]);
 			case STORE -> ScaleProcess.run(args[1], args[2]);
 			case CONTENDER -> ContenderProcess.run(args[1], args[2], args[3]);
@@ -82,7 +84,7 @@ public final class Benchmarks {
 			default -> {
 				System.err.println("Usage: java [-Drivals=ours,RLock] [-Drtt=600us] [-Dredis.url=redis://host:port] "
 						+ "-jar benchmarks.jar "
-						+ "summary|uncontended|parallel|contended|jvms|drain|renewal|stores|scale|advice|behavior");
+						+ "summary|uncontended|parallel|contended|jvms|drain|renewal|stores|scale|advice|behavior|failover");
 				System.err.println("Rivals: " + Rivals.NAMES);
 				System.exit(2);
 			}

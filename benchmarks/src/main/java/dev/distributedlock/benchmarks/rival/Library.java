@@ -110,6 +110,14 @@ public enum Library {
 		boolean look();
 
 		/**
+		 * Returns whether the holder knows, without asking the server, that the lock is
+		 * no longer valid.
+		 */
+		default boolean isKnownInvalid() {
+			return false;
+		}
+
+		/**
 		 * Registers a listener for the loss of the lock.
 		 * @param listener the listener
 		 * @return whether the library has such listeners

@@ -52,18 +52,31 @@ final class OurApplication implements AutoCloseable {
 	 * @param properties additional properties of this application
 	 */
 	OurApplication(String url, @Nullable RedissonClient client, Map<String, Object> properties) {
-		this.context = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
-			.properties("spring.data.redis.url=" + url, "spring.main.banner-mode=off",
-					"distributed-lock.redis.client=redisson",
+		this(new SpringApplicationBuilder(Application.class)
+			.properties("spring.data.redis.url=" + url, "distributed-lock.redis.client=redisson",
 					// Every waiting thread must get the lock eventually.
 					"distributed-lock.defaults.wait-time=10m", "distributed-lock.defaults.max-waiting=0")
-			.properties(Settings.ofOurs())
-			.properties(properties)
 			.initializers((context) -> {
 				if (client != null) {
 					context.getBeanFactory().registerSingleton("redissonClient", client);
 				}
-			})
+			}), properties);
+	}
+
+	/**
+	 * Starts an application with the default settings of the library.
+	 * @param properties the properties of this application, including the location of
+	 * Redis
+	 */
+	OurApplication(Map<String, Object> properties) {
+		this(new SpringApplicationBuilder(Application.class), properties);
+	}
+
+	private OurApplication(SpringApplicationBuilder builder, Map<String, Object> properties) {
+		this.context = builder.web(WebApplicationType.NONE)
+			.properties("spring.main.banner-mode=off")
+			.properties(Settings.ofOurs())
+			.properties(properties)
 			.run();
 	}
 

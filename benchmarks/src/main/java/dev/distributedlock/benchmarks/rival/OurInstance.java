@@ -32,8 +32,11 @@ final class OurInstance implements Instance {
 	private final OurApplication application;
 
 	OurInstance(String url, Duration lease) {
-		this.application = new OurApplication(url, null,
-				Map.of("distributed-lock.defaults.lease-time", lease.toMillis() + "ms"));
+		this(new OurApplication(url, null, Map.of("distributed-lock.defaults.lease-time", lease.toMillis() + "ms")));
+	}
+
+	OurInstance(OurApplication application) {
+		this.application = application;
 	}
 
 	@Override
@@ -67,6 +70,11 @@ final class OurInstance implements Instance {
 		@Override
 		public boolean look() {
 			return this.lease.isValid();
+		}
+
+		@Override
+		public boolean isKnownInvalid() {
+			return !this.lease.isValid();
 		}
 
 		@Override

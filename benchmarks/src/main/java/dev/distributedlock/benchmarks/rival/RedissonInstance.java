@@ -42,6 +42,10 @@ final class RedissonInstance implements Instance {
 		this.client = Redisson.create(config);
 	}
 
+	RedissonInstance(Config config) {
+		this.client = Redisson.create(config);
+	}
+
 	@Override
 	public @Nullable Held lock(String key, Duration wait) throws InterruptedException {
 		return lock(this.client.getLock(key), wait);
