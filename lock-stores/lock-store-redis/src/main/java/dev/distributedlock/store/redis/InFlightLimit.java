@@ -17,6 +17,8 @@ package dev.distributedlock.store.redis;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the commands that Redisson has in flight to one master. Further calls wait for a
- * response, with renewals taking priority. Thread-safe.
+ * response, with renewals and recoveries taking priority. Thread-safe.
  */
 final class InFlightLimit {
 
@@ -51,6 +53,10 @@ final class InFlightLimit {
 
 	/** The number of calls in flight up to which the state of the pool is ignored. */
 	static final int ALWAYS_ADMITTED = 16;
+
+	/** The scripts that keep held locks. */
+	private static final Set<LockScript> URGENT = EnumSet.of(LockScript.RENEW, LockScript.HEARTBEAT,
+			LockScript.RECLAIM);
 
 	private final Consumer<ScriptCall> sender;
 
@@ -90,7 +96,7 @@ final class InFlightLimit {
 			return true;
 		}
 		WaitingCall queued = new WaitingCall(call, this.ticker.nanos(), CommandDeadline.current());
-		if (call.script() == LockScript.RENEW) {
+		if (URGENT.contains(call.script())) {
 			this.waiting.addFirst(queued);
 		}
 		else {

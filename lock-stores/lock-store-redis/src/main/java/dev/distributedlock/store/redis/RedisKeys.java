@@ -36,8 +36,8 @@ final class RedisKeys {
 	private static final int RECENT = 128;
 
 	/**
-	 * Lets a release use the names of its attempt. Races are harmless, because the entries
-	 * are immutable.
+	 * Lets a release use the names of its attempt. Races are harmless, because the
+	 * entries are immutable.
 	 */
 	private final @Nullable Recent[] recent = new Recent[RECENT];
 

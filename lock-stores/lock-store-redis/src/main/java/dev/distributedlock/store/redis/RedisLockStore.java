@@ -431,8 +431,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			String[] arguments = { grant(this.owner, this.token),
 					countsListeners() + '\n' + this.key.value() + '\n' + place };
 			List<String> names = keys(this.key);
-			return new GatedCall<>(RedisLockStore.this.recovery.of(this.key), /* grants= */ false,
-					(response) -> RedisLockStore.this.batched
+			return new GatedCall<>(RedisLockStore.this.recovery.of(this.key),
+					/* grants= */ false, (response) -> RedisLockStore.this.batched
 						.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
 							noteReplica(failure);
 							response.accept(reply, failure);

@@ -78,6 +78,14 @@ final class LockRedissonConfig extends Config {
 			// Until the next scan, a replaced master still grants locks.
 			sentinel.setScanInterval(Math.min(sentinel.getScanInterval(), MAX_SCAN_MILLIS));
 		}
+		if (servers instanceof ClusterServersConfig cluster) {
+			// A client that reads only from masters cannot follow a redirection to a
+			// promoted replica until the next scan.
+			cluster.setScanInterval(Math.min(cluster.getScanInterval(), MAX_SCAN_MILLIS));
+		}
+		if (servers instanceof ReplicatedServersConfig replicated) {
+			replicated.setScanInterval(Math.min(replicated.getScanInterval(), MAX_SCAN_MILLIS));
+		}
 		if (servers instanceof SingleServerConfig single) {
 			single.setConnectionPoolSize(properties.connectionPoolSize())
 				.setConnectionMinimumIdleSize(properties.connectionMinimumIdleSize())
