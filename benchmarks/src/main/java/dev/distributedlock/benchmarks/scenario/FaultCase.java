@@ -64,7 +64,7 @@ enum FaultCase implements Behavior {
 
 	},
 
-	DATA_LOST("Redis loses its data during a call") {
+	DATA_LOST("Redis is flushed during a call") {
 
 		@Override
 		public String observe(Stage stage) {

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,16 +45,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.annotation.EnableAspectJAutoProxy;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-import static dev.distributedlock.faults.Deployment.await;
-import static dev.distributedlock.faults.Deployment.once;
-import static dev.distributedlock.faults.Deployment.patient;
-import static dev.distributedlock.faults.Deployment.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -79,30 +72,31 @@ class RecoveryIntegrationTests {
 		Stage stage = new Stage(loss);
 		Application holder = stage.application("redis.client=" + client, LONG_GRACE);
 		Application rival = stage.application(LONG_GRACE);
-		LockLease released = holder.locks().acquire(patient("released"));
+		LockLease released = holder.locks().acquire(Deployment.patient("released"));
 		stage.stopSaving();
 		released.close();
-		List<LockLease> leases = new ArrayList<>(List.of(holder.locks().acquire(patient("exclusive")),
-				holder.locks().acquire(patient("fair").fair(true)), holder.locks().acquire(patient("read").shared()),
-				rival.locks().acquire(patient("read").shared()).detach(),
-				holder.locks().acquire(patient("permit").permits(2)).detach(),
-				rival.locks().acquire(patient("permit").permits(2)).detach(), handedOver(rival, holder)));
-		LockLeases several = holder.locks().acquireAll(List.of(patient("from"), patient("to")));
-		holder.locks().acquire(patient("claim").holdAtLeast(Duration.ofMinutes(5))).close();
+		List<LockLease> leases = new ArrayList<>(List.of(holder.locks().acquire(Deployment.patient("exclusive")),
+				holder.locks().acquire(Deployment.patient("fair").fair(true)),
+				holder.locks().acquire(Deployment.patient("read").shared()),
+				rival.locks().acquire(Deployment.patient("read").shared()).detach(),
+				holder.locks().acquire(Deployment.patient("permit").permits(2)).detach(),
+				rival.locks().acquire(Deployment.patient("permit").permits(2)).detach(), handedOver(rival, holder)));
+		LockLeases several = holder.locks().acquireAll(List.of(Deployment.patient("from"), Deployment.patient("to")));
+		holder.locks().acquire(Deployment.patient("claim").holdAtLeast(Duration.ofMinutes(5))).close();
 		LeaderElection leader = this.deployment.own(new LeaderElection(holder.locks(), "leader"));
 		leader.start();
-		await().until(leader::isLeader);
+		Deployment.await().until(leader::isLeader);
 		long term = leader.term().orElseThrow();
 
 		stage.fail();
 
-		long next = tokenOf(rival, patient("released"));
+		long next = tokenOf(rival, Deployment.patient("released"));
 		for (String key : List.of("exclusive", "fair", "from", "to", "claim", "handed")) {
-			assertThat(rival.locks().tryAcquire(once(key))).as(key).isEmpty();
+			assertThat(rival.locks().tryAcquire(Deployment.once(key))).as(key).isEmpty();
 		}
 		Application newcomer = stage.application();
-		assertThat(newcomer.locks().tryAcquire(once("read"))).isEmpty();
-		assertThat(newcomer.locks().tryAcquire(once("permit").permits(2))).isEmpty();
+		assertThat(newcomer.locks().tryAcquire(Deployment.once("read"))).isEmpty();
+		assertThat(newcomer.locks().tryAcquire(Deployment.once("permit").permits(2))).isEmpty();
 		assertThat(newcomer.store().holder(LockKey.of("orders", "read")).toCompletableFuture().join())
 			.hasValueSatisfying((readers) -> assertThat(readers.others()).isOne());
 		assertThat(newcomer.store().list(null, 100).toCompletableFuture().join())
@@ -113,17 +107,19 @@ class RecoveryIntegrationTests {
 		several.close();
 		assertThat(leader.term()).hasValue(term);
 		assertThat(next).isGreaterThan(released.token());
-		assertThat(tokenOf(rival, once("exclusive"))).isGreaterThan(leases.get(0).token());
-		await().until(() -> holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
-		await().untilAsserted(() -> assertThat(output).contains("It grants no locks until 2 instances")
-			.contains("this instance reclaimed 9 locks, and all instances returned"));
+		assertThat(tokenOf(rival, Deployment.once("exclusive"))).isGreaterThan(leases.get(0).token());
+		Deployment.await().until(() -> holder.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		Deployment.await()
+			.untilAsserted(() -> assertThat(output).contains("It grants no locks until 2 instances")
+				.contains("this instance reclaimed 9 locks, and all instances returned"));
 	}
 
 	/** Returns a lock that was granted to a waiter in a message. */
 	private static LockLease handedOver(Application from, Application to) {
-		LockLease first = from.locks().acquire(patient("handed"));
-		CompletionStage<LockLease> second = to.locks().acquireAsync(patient("handed"));
-		await().until(() -> !from.store().list(first.key(), 1).toCompletableFuture().join().get(0).waiters().isEmpty());
+		LockLease first = from.locks().acquire(Deployment.patient("handed"));
+		CompletionStage<LockLease> second = to.locks().acquireAsync(Deployment.patient("handed"));
+		Deployment.await()
+			.until(() -> !from.store().list(first.key(), 1).toCompletableFuture().join().get(0).waiters().isEmpty());
 		first.close();
 		return second.toCompletableFuture().join();
 	}
@@ -141,9 +137,11 @@ class RecoveryIntegrationTests {
 		Application holder = stage.application("redis.recovery.enabled=false");
 		Application rival = stage.application("redis.recovery.enabled=false");
 		stage.stopSaving();
-		LockLease lease = holder.locks().acquire(patient(1).renew(false).leaseTime(Duration.ofMinutes(5)));
+		LockLease lease = holder.locks()
+			.acquire(Deployment.patient(1).renew(false).leaseTime(Duration.ofMinutes(5)))
+			.detach();
 		stage.fail();
-		rival.locks().acquire(patient(1)).close();
+		rival.locks().acquire(Deployment.patient(1)).close();
 		assertThat(lease.isValid()).isTrue();
 		assertThat(holder.recovery()).isEqualTo("off: disabled");
 	}
@@ -159,17 +157,17 @@ class RecoveryIntegrationTests {
 		List<LockLease> leases = joined(IntStream.range(0, 10_000)
 			.mapToObj((i) -> all.get((i < 5_000) ? 0 : i % 32)
 				.locks()
-				.acquireAsync(patient(i).leaseTime(Duration.ofMinutes(5)))));
+				.acquireAsync(Deployment.patient(i).leaseTime(Duration.ofMinutes(5)))));
 		stage.fail();
 		long start = System.nanoTime();
-		all.get(1).locks().acquire(patient("free")).close();
+		all.get(1).locks().acquire(Deployment.patient("free")).close();
 		System.out.println("Service returned after " + (System.nanoTime() - start) / 1_000_000 + " ms");
 		Application rival = stage.application("command-timeout=10s");
 		for (int i = 0; i < 10_000; i++) {
-			assertThat(rival.locks().tryAcquire(once(i))).isEmpty();
+			assertThat(rival.locks().tryAcquire(Deployment.once(i))).isEmpty();
 		}
 		joined(leases.stream().map(LockLease::closeAsync));
-		await().until(() -> all.stream().allMatch((it) -> it.recoveries(RecoveryOutcome.COMPLETE) == 1));
+		Deployment.await().until(() -> all.stream().allMatch((it) -> it.recoveries(RecoveryOutcome.COMPLETE) == 1));
 	}
 
 	private static <T> List<T> joined(Stream<CompletionStage<T>> stages) {
@@ -181,14 +179,16 @@ class RecoveryIntegrationTests {
 		RedisServer server = this.deployment.server();
 		Application dead = this.deployment.application(server);
 		Application live = this.deployment.application(this.deployment.proxy(server), List.of(Job.class));
-		LockLease held = live.locks().acquire(patient("held").leaseTime(Duration.ofSeconds(6)));
+		LockLease held = live.locks().acquire(Deployment.patient("held").leaseTime(Duration.ofSeconds(6)));
 		dead.kill();
-		restart(server);
-		await().until(() -> live.recovery().equals("in progress"));
+		Deployment.restart(server);
+		Deployment.await().until(() -> live.recovery().equals("in progress"));
 		// The job may wait for two seconds if the store is unavailable.
-		live.context.getBean(Job.class).runNow();
+		live.context.getBean(ScheduledTaskHolder.class)
+			.getScheduledTasks()
+			.forEach((task) -> new Thread(task.getTask().getRunnable()).start());
 		List<CompletionStage<LockLease>> impatient = Stream.of(0, 0, 100, 500, 1000, 2500)
-			.map((millis) -> live.locks().acquireAsync(once("free").waitTime(Duration.ofMillis(millis))))
+			.map((millis) -> live.locks().acquireAsync(Deployment.once("free").waitTime(Duration.ofMillis(millis))))
 			.toList();
 		for (CompletionStage<LockLease> call : impatient) {
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(call.toCompletableFuture()::join)
@@ -196,12 +196,13 @@ class RecoveryIntegrationTests {
 				.isInstanceOf(LockStoreException.class)
 				.withMessageContaining("until all instances have reclaimed theirs");
 		}
-		live.locks().acquire(patient("free")).close();
+		live.locks().acquire(Deployment.patient("free")).close();
 		held.close();
-		await().until(() -> live.context.getBean(Job.class).runs() == 1);
-		await().until(() -> live.recoveries(RecoveryOutcome.TIMEOUT) == 1);
+		Deployment.await().until(() -> live.context.getBean(Job.class).runs() == 1);
+		Deployment.await().until(() -> live.recoveries(RecoveryOutcome.TIMEOUT) == 1);
 		assertThat(live.recovery()).isEqualTo("on");
-		await().untilAsserted(() -> assertThat(output).contains("reclaimed 1 locks, and [shop-1] did not return"));
+		Deployment.await()
+			.untilAsserted(() -> assertThat(output).contains("reclaimed 1 locks, and [shop-1] did not return"));
 	}
 
 	@Test
@@ -210,13 +211,13 @@ class RecoveryIntegrationTests {
 		RedisServer next = this.deployment.server();
 		Application late = this.deployment.application(old, "redis.recovery.grace-period=2s");
 		Application other = this.deployment.application(old, "redis.recovery.grace-period=2s");
-		LockLease lease = late.locks().acquire(patient(1));
+		LockLease lease = late.locks().acquire(Deployment.patient(1));
 		other.moveTo(next.port());
-		await().until(() -> other.recoveries(RecoveryOutcome.TIMEOUT) == 1);
-		LockLease second = other.locks().acquire(patient(1));
+		Deployment.await().until(() -> other.recoveries(RecoveryOutcome.TIMEOUT) == 1);
+		LockLease second = other.locks().acquire(Deployment.patient(1));
 		late.moveTo(next.port());
-		await().until(() -> late.recoveries(RecoveryOutcome.MISSED) == 1);
-		await().untilAsserted(() -> assertThat(output).contains("could not reclaim 1 locks"));
+		Deployment.await().until(() -> late.recoveries(RecoveryOutcome.MISSED) == 1);
+		Deployment.await().untilAsserted(() -> assertThat(output).contains("could not reclaim 1 locks"));
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
 		second.close();
 	}
@@ -227,21 +228,22 @@ class RecoveryIntegrationTests {
 		RedisServer old = this.deployment.server();
 		RedisServer next = this.deployment.server();
 		Application holder = this.deployment.application(old, "redis.client=" + client);
-		LockLease lease = holder.locks().acquire(patient(1).leaseTime(Duration.ofMinutes(5)));
+		LockLease lease = holder.locks().acquire(Deployment.patient(1).leaseTime(Duration.ofMinutes(5)));
 		// New connections, such as the first one for renewals, lead to the new master.
 		holder.proxy.leadTo(next.port());
-		await().until(() -> {
+		Deployment.await().until(() -> {
 			lease.extend(Duration.ofMinutes(6));
 			old.send("CLIENT", "KILL", "ID", oneClientOf(old));
 			return true;
 		});
-		await().until(() -> {
+		Deployment.await().until(() -> {
 			joined(IntStream.range(2, 50)
-				.mapToObj((i) -> holder.locks().acquireAsync(patient(i)).thenCompose(LockLease::closeAsync)));
+				.mapToObj(
+						(i) -> holder.locks().acquireAsync(Deployment.patient(i)).thenCompose(LockLease::closeAsync)));
 			return String.valueOf(old.send("CLIENT", "LIST")).lines().noneMatch((line) -> line.contains("cmd=eval"));
 		});
-		await().until(() -> holder.recovery().equals("on"));
-		assertThat(this.deployment.application(next).locks().tryAcquire(once(1))).isEmpty();
+		Deployment.await().until(() -> holder.recovery().equals("on"));
+		assertThat(this.deployment.application(next).locks().tryAcquire(Deployment.once(1))).isEmpty();
 		lease.close();
 	}
 
@@ -289,7 +291,7 @@ class RecoveryIntegrationTests {
 		void stopSaving() {
 			if (this.loss == Loss.REPLICA) {
 				this.first.send("SET", "replicated", "1");
-				await().until(() -> this.next.send("GET", "replicated") != null);
+				Deployment.await().until(() -> this.next.send("GET", "replicated") != null);
 				this.link.holdReplies();
 			}
 			else if (this.loss == Loss.SNAPSHOT) {
@@ -299,40 +301,28 @@ class RecoveryIntegrationTests {
 		}
 
 		void fail() {
-			await().until(() -> this.first.send("GET", "older than the gate") == null);
+			Deployment.await().until(() -> this.first.send("GET", "older than the gate") == null);
 			if (this.loss == Loss.REPLICA) {
 				this.next.send("REPLICAOF", "NO", "ONE");
 				this.applications.forEach((application) -> application.moveTo(this.next.port()));
 				this.current = this.next;
 			}
 			else {
-				restart(this.first);
+				Deployment.restart(this.first);
 			}
 		}
 
 	}
 
 	@EnableScheduling
-	@EnableAspectJAutoProxy(proxyTargetClass = true)
-	static class Job implements SchedulingConfigurer {
+	static class Job {
 
 		private final AtomicInteger runs = new AtomicInteger();
-
-		private final List<Runnable> scheduled = new CopyOnWriteArrayList<>();
-
-		@Override
-		public void configureTasks(ScheduledTaskRegistrar registrar) {
-			registrar.getFixedRateTaskList().forEach((task) -> this.scheduled.add(task.getRunnable()));
-		}
 
 		@Scheduled(initialDelay = 3_600_000, fixedRate = 20_000)
 		@ScheduledLock
 		public void run() {
 			this.runs.incrementAndGet();
-		}
-
-		public void runNow() {
-			new Thread(this.scheduled.get(0)).start();
 		}
 
 		public int runs() {

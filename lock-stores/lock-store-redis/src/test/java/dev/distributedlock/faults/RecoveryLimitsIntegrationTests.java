@@ -40,10 +40,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-import static dev.distributedlock.faults.Deployment.await;
-import static dev.distributedlock.faults.Deployment.once;
-import static dev.distributedlock.faults.Deployment.patient;
-import static dev.distributedlock.faults.Deployment.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
@@ -75,16 +71,18 @@ class RecoveryLimitsIntegrationTests {
 		proxy.rewrite((request) -> request.replace(text, replacement));
 		Application application = this.deployment.application(proxy, List.of(), LONG_GRACE);
 		assertThat(application.recovery()).isEqualTo(state);
-		await().until(() -> output.getOut().contains("Distributed locks: redis"));
+		Deployment.await().until(() -> output.getOut().contains("Distributed locks: redis"));
 		assertThat(output.getOut().contains("(recovery " + state + ")")).isEqualTo(state.startsWith("off"));
-		LockLease kept = application.locks().acquire(patient("kept"));
-		LockLease released = application.locks().acquire(patient("released").leaseTime(Duration.ofMinutes(5)));
-		await().until(() -> replica.send("KEYS", "*:lock:orders:*") instanceof List<?> keys && keys.size() == 2);
+		LockLease kept = application.locks().acquire(Deployment.patient("kept"));
+		LockLease released = application.locks()
+			.acquire(Deployment.patient("released").leaseTime(Duration.ofMinutes(5)));
+		Deployment.await()
+			.until(() -> replica.send("KEYS", "*:lock:orders:*") instanceof List<?> keys && keys.size() == 2);
 		link.holdReplies();
 		released.close();
 		replica.send("REPLICAOF", "NO", "ONE");
 		application.moveTo(replica.port());
-		application.locks().acquire(patient("released")).close();
+		application.locks().acquire(Deployment.patient("released")).close();
 		kept.close();
 	}
 
@@ -93,9 +91,9 @@ class RecoveryLimitsIntegrationTests {
 		Twemproxy shards = this.deployment.own(new Twemproxy(true));
 		Application application = this.deployment.application(
 				this.deployment.own(new FaultProxy("127.0.0.1", URI.create(shards.url()).getPort())), List.of());
-		IntStream.range(0, 100).forEach((i) -> application.locks().acquire(patient(i)).close());
+		IntStream.range(0, 100).forEach((i) -> application.locks().acquire(Deployment.patient(i)).close());
 		assertThat(application.recovery()).isEqualTo("off: the address leads to several shards");
-		await().until(() -> output.getOut().contains("(recovery off: the address leads to several shards)"));
+		Deployment.await().until(() -> output.getOut().contains("(recovery off: the address leads to several shards)"));
 	}
 
 	@Test
@@ -103,7 +101,7 @@ class RecoveryLimitsIntegrationTests {
 		Twemproxy shards = this.deployment.own(new Twemproxy(true));
 		Application application = this.deployment.application(this.deployment.server());
 		application.moveTo(URI.create(shards.url()).getPort());
-		IntStream.range(0, 100).forEach((i) -> application.locks().acquire(patient(i)).close());
+		IntStream.range(0, 100).forEach((i) -> application.locks().acquire(Deployment.patient(i)).close());
 		assertThat(application.recovery()).isEqualTo("off: the address leads to several shards");
 	}
 
@@ -120,7 +118,7 @@ class RecoveryLimitsIntegrationTests {
 			return request;
 		});
 		Application application = this.deployment.application(proxy, List.of(), "redis.client=lettuce");
-		application.locks().acquire(patient(1)).close();
+		application.locks().acquire(Deployment.patient(1)).close();
 		assertThat(requests).hasValueGreaterThan(3);
 		assertThat(application.recovery()).isEqualTo("on");
 	}
@@ -133,14 +131,14 @@ class RecoveryLimitsIntegrationTests {
 			return this.deployment.application(proxy, List.of(), LONG_GRACE,
 					"redis.url=" + proxy.url().replace("//", "//app:secret@"));
 		}).limit(2).toList();
-		LockLease lease = both.get(0).locks().acquire(patient(1));
-		restart(server);
-		both.get(1).locks().acquire(patient(2)).close();
-		assertThat(both.get(1).locks().tryAcquire(once(1))).isEmpty();
+		LockLease lease = both.get(0).locks().acquire(Deployment.patient(1));
+		Deployment.restart(server);
+		both.get(1).locks().acquire(Deployment.patient(2)).close();
+		assertThat(both.get(1).locks().tryAcquire(Deployment.once(1))).isEmpty();
 		// Without INFO, a flush looks like a restart.
 		server.send("FLUSHALL");
-		both.get(1).locks().acquire(patient(2)).close();
-		assertThat(both.get(1).locks().tryAcquire(once(1))).isEmpty();
+		both.get(1).locks().acquire(Deployment.patient(2)).close();
+		assertThat(both.get(1).locks().tryAcquire(Deployment.once(1))).isEmpty();
 		lease.close();
 	}
 
@@ -149,16 +147,17 @@ class RecoveryLimitsIntegrationTests {
 		RedisServer old = this.deployment.server();
 		RedisServer full = this.deployment.server("--maxmemory", "1");
 		Application application = this.deployment.application(old, LONG_GRACE);
-		List<LockLease> leases = List.of(application.locks().acquire(patient(1)),
-				application.locks().acquire(patient(2).shared()));
+		List<LockLease> leases = List.of(application.locks().acquire(Deployment.patient(1)),
+				application.locks().acquire(Deployment.patient(2).shared()));
 		application.moveTo(full.port());
-		await().until(() -> application.recoveries(RecoveryOutcome.COMPLETE) == 1);
+		Deployment.await().until(() -> application.recoveries(RecoveryOutcome.COMPLETE) == 1);
 		leases.forEach((lease) -> lease.extend(Duration.ofMinutes(1)));
 		leases.forEach(LockLease::close);
-		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> application.locks().acquire(once(3)))
+		assertThatExceptionOfType(LockStoreException.class)
+			.isThrownBy(() -> application.locks().acquire(Deployment.once(3)))
 			.withMessageContaining("memory is full");
 		full.send("CONFIG", "SET", "maxmemory", "0");
-		application.locks().acquire(once(3)).close();
+		application.locks().acquire(Deployment.once(3)).close();
 	}
 
 	@ParameterizedTest
@@ -178,7 +177,7 @@ class RecoveryLimitsIntegrationTests {
 
 	private static void lockUnlessEvicted(Application application, int key) {
 		try {
-			application.locks().acquire(patient(key)).close();
+			application.locks().acquire(Deployment.patient(key)).close();
 		}
 		catch (LockLostException ex) {
 			// Such a server also evicts locks.
@@ -189,13 +188,13 @@ class RecoveryLimitsIntegrationTests {
 	void stallOfFifteenSecondsCausesNoRecovery() {
 		RedisServer server = this.deployment.server();
 		List<Application> live = withADeadInstance(server);
-		LockLease lease = live.get(0).locks().acquire(patient(1).leaseTime(Duration.ofMinutes(2)));
+		LockLease lease = live.get(0).locks().acquire(Deployment.patient(1).leaseTime(Duration.ofMinutes(2)));
 		server.pause();
 		assertThatExceptionOfType(LockStoreException.class)
-			.isThrownBy(() -> live.get(1).locks().acquire(once(2).waitTime(Duration.ofSeconds(15))));
+			.isThrownBy(() -> live.get(1).locks().acquire(Deployment.once(2).waitTime(Duration.ofSeconds(15))));
 		server.resume();
-		live.forEach((application) -> application.locks().acquire(patient(3)).close());
-		assertThat(live.get(1).locks().tryAcquire(once(1))).isEmpty();
+		live.forEach((application) -> application.locks().acquire(Deployment.patient(3)).close());
+		assertThat(live.get(1).locks().tryAcquire(Deployment.once(1))).isEmpty();
 		lease.close();
 	}
 
@@ -204,7 +203,7 @@ class RecoveryLimitsIntegrationTests {
 		RedisServer server = this.deployment.server();
 		List<Application> live = withADeadInstance(server);
 		for (int test = 0; test < 10; test++) {
-			live.get(test % 2).locks().acquire(once(1).holdAtLeast(Duration.ofMinutes(5))).close();
+			live.get(test % 2).locks().acquire(Deployment.once(1).holdAtLeast(Duration.ofMinutes(5))).close();
 			server.send("FLUSHALL");
 		}
 	}
@@ -222,10 +221,10 @@ class RecoveryLimitsIntegrationTests {
 		RedisServer server = this.deployment.server("--appendonly", "yes");
 		this.deployment.application(server, LONG_GRACE).kill();
 		Application second = this.deployment.application(server, LONG_GRACE);
-		second.locks().acquire(once(1)).close();
+		second.locks().acquire(Deployment.once(1)).close();
 		second.kill();
-		await().until(() -> server.send("GET", "lock:{b00}:gate") == null);
-		this.deployment.application(server, LONG_GRACE).locks().acquire(once(1)).close();
+		Deployment.await().until(() -> server.send("GET", "lock:{b00}:gate") == null);
+		this.deployment.application(server, LONG_GRACE).locks().acquire(Deployment.once(1)).close();
 	}
 
 	@Test
@@ -238,21 +237,22 @@ class RecoveryLimitsIntegrationTests {
 		stopped.context.stop();
 		awaitHeartbeats(server);
 		assertThat((List<?>) server.send("ZRANGE", "lock:{b00}:roster", "0", "-1")).hasSize(1);
-		restart(server);
-		live.locks().acquire(patient(1)).close();
+		Deployment.restart(server);
+		live.locks().acquire(Deployment.patient(1)).close();
 		stopped.context.start();
-		LockLease lease = stopped.locks().acquire(patient(1));
+		LockLease lease = stopped.locks().acquire(Deployment.patient(1));
 		awaitHeartbeats(server);
-		restart(server);
-		live.locks().acquire(patient(2)).close();
-		assertThat(live.locks().tryAcquire(once(1))).isEmpty();
+		Deployment.restart(server);
+		live.locks().acquire(Deployment.patient(2)).close();
+		assertThat(live.locks().tryAcquire(Deployment.once(1))).isEmpty();
 		lease.close();
 	}
 
 	/** Waits until each instance has seen the current roster. */
 	private static void awaitHeartbeats(RedisServer server) {
 		long later = (System.currentTimeMillis() + 1_200) * 1_000;
-		await().until(() -> server.send("ZCOUNT", "lock:{b00}:roster", "0", Long.toString(later)).equals(0L));
+		Deployment.await()
+			.until(() -> server.send("ZCOUNT", "lock:{b00}:roster", "0", Long.toString(later)).equals(0L));
 	}
 
 }

@@ -78,6 +78,14 @@ class LockRedissonConfigTests {
 	}
 
 	@Test
+	void clusterIsScannedAtLeastOncePerSecond() {
+		this.application.useClusterServers().addNodeAddress("redis://h:1");
+		assertThat(own().useClusterServers().getScanInterval()).isEqualTo(1000);
+		this.application.useClusterServers().setScanInterval(200);
+		assertThat(own().useClusterServers().getScanInterval()).isEqualTo(200);
+	}
+
+	@Test
 	void applicationThreadsAreNotUsed() {
 		this.application.useSingleServer().setAddress("redis://h:1");
 		this.application.setExecutor(Executors.newSingleThreadExecutor());
