@@ -50,7 +50,8 @@ class RecoveryProtocolTests {
 
 	@ParameterizedTest
 	@Tag("proof")
-	@CsvSource({ "RecoveryFailback, 283000", "RecoveryChain, 13000", "RecoveryCrash, 13000", "RecoveryReaders, 13000" })
+	@CsvSource({ "RecoveryFailback, 925000", "RecoveryChain, 455000", "RecoveryCrash, 160000",
+			"RecoveryReaders, 705000" })
 	void locksSurviveInLargerWorlds(String configuration, long leastStates) throws Exception {
 		check(configuration, leastStates);
 	}
