@@ -76,7 +76,8 @@ class SmallStackIntegrationTests {
 				.setConnectionPoolSize(8)
 				.setTimeout(15_000);
 			RedissonClient client = Redisson.create(config);
-			LockStore store = new RedissonLockStore(client, "small-stack");
+			// Otherwise the commands would wait for the first heartbeat.
+			LockStore store = new RedissonLockStore(client, "small-stack", 0, RecoveryOptions.DISABLED);
 			// No connection is opened until all commands have been submitted.
 			CompletableFuture<Void> resumed = new CompletableFuture<>();
 			for (EventExecutor thread : ((Redisson) client).getServiceManager().getGroup()) {
