@@ -65,6 +65,7 @@ class BehaviorTableTests {
 	private static List<List<String>> rows() throws IOException {
 		return Files.readString(PAGE)
 			.lines()
+			.takeWhile((line) -> !line.equals("## When Redis fails over"))
 			.filter((line) -> line.startsWith("| "))
 			.map((line) -> List.of(line.substring(2, line.length() - 2).split(" \\| ", -1)))
 			.toList();
