@@ -130,7 +130,8 @@ final class Colocation {
 		else if (this.scope == Scope.UNKNOWN) {
 			retrySoon();
 		}
-		if (failure != null && RedisErrors.isRetryable(failure)) {
+		if (failure != null
+				&& (RedisErrors.isRetryable(failure) || RedisErrors.isShutDown(RedisErrors.unwrapped(failure)))) {
 			result.completeExceptionally(failure);
 		}
 		else {
