@@ -86,11 +86,14 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final AtomicBoolean closing = new AtomicBoolean();
 
+	private volatile Duration shutdownTimeLeft;
+
 	DefaultLockRegistry(LockRegistryBuilder builder) {
 		this.settings = builder.settings
 			.orElse(LockOptions.builder().leaseTime(builder.store.traits().defaultLease()).build());
 		this.tracer = builder.tracer;
 		this.shutdownTimeout = builder.shutdownTimeout;
+		this.shutdownTimeLeft = builder.shutdownTimeout;
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
 		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
@@ -235,7 +238,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public void close() {
 		if (this.closing.compareAndSet(false, true)) {
 			try {
-				new Shutdown(this.engine, this.shutdownTimeout).run();
+				new Shutdown(this.engine, this.shutdownTimeout).run(this.shutdownTimeLeft);
 				this.deadlocks.close();
 			}
 			finally {
@@ -244,6 +247,16 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 				this.eventThread.retire();
 			}
 		}
+	}
+
+	/**
+	 * Waits until the current holders have finished, for at most the shutdown timeout.
+	 * The registry keeps working, and {@link #close()} waits only for the rest of that
+	 * time.
+	 */
+	@Internal
+	public void awaitHolders() {
+		this.shutdownTimeLeft = new Shutdown(this.engine, this.shutdownTimeLeft).awaitHolders();
 	}
 
 	Engine engine() {

@@ -67,11 +67,27 @@ final class Shutdown {
 		this.grace = grace;
 	}
 
-	void run() {
+	/**
+	 * Waits for the current holders, while the registry keeps granting locks.
+	 * @return the rest of the grace period
+	 */
+	Duration awaitHolders() {
+		long began = this.engine.now();
+		List<Section> holders = this.engine.sections();
+		waitUntil(() -> holders.stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
+		Duration rest = this.grace.minusNanos(this.engine.now() - began);
+		return rest.isNegative() ? Duration.ZERO : rest;
+	}
+
+	/**
+	 * Closes the engine.
+	 * @param rest how much of the grace period is left
+	 */
+	void run(Duration rest) {
 		try {
 			this.engine.policy.closed = true;
 			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.rejections().closed()));
-			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
+			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(rest));
 			List<Section> used = this.engine.sections().stream().filter(this::isUsed).toList();
 			if (!used.isEmpty()) {
 				warn(used);

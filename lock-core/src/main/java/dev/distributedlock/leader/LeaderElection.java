@@ -34,6 +34,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.internal.CallContext;
 import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,6 +112,9 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	private volatile long closedBy;
 
+	/** The lock is kept for calls in progress until the election is closed. */
+	private volatile boolean lingering;
+
 	/** Neither this election nor its registry was closed since the start. */
 	private volatile boolean candidate;
 
@@ -170,6 +174,7 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	public void start() {
 		this.candidate = true;
+		this.lingering = false;
 		this.thread.after(0, () -> {
 			if (this.stopLooking == null) {
 				this.stopLooking = this.thread.every(PAUSE_NANOS, this::check);
@@ -314,7 +319,8 @@ public final class LeaderElection implements AutoCloseable {
 			this.announced = false;
 		}
 		// Calls in progress may finish now that the listeners have been notified.
-		if (former.isValid() && former.isUsedBeside(this.closing) && this.thread.nanos() - this.closedBy < 0) {
+		if (former.isValid() && former.isUsedBeside(this.closing)
+				&& (this.lingering || this.thread.nanos() - this.closedBy < 0)) {
 			this.thread.after(SOON_NANOS, this::check);
 			return;
 		}
@@ -344,6 +350,27 @@ public final class LeaderElection implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
+		if (this.lingering) {
+			// The calls in progress have had their time.
+			this.lingering = false;
+			Optional.ofNullable(this.lease).ifPresent(LeadershipLease::end);
+			return;
+		}
+		leave();
+	}
+
+	/**
+	 * Ends this instance's leadership as {@link #close()} does, but keeps the lock for
+	 * calls that are still in progress after ten seconds, until they end or this election
+	 * is closed.
+	 */
+	@Internal
+	public void stepDown() {
+		this.lingering = true;
+		leave();
+	}
+
+	private void leave() {
 		// Not left to the election thread: a listener may occupy it for as long as this
 		// instance leads.
 		this.closing = Thread.currentThread();
@@ -369,7 +396,10 @@ public final class LeaderElection implements AutoCloseable {
 			Thread.currentThread().interrupt();
 		}
 		finally {
-			held.end();
+			// The application does not wait for a listener.
+			if (!this.lingering || this.notifying != null) {
+				held.end();
+			}
 		}
 	}
 

@@ -24,9 +24,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Closes the registry while the beans that hold locks still work: after the web server
- * has drained its requests and the executors have finished their tasks, but before
- * singletons are destroyed.
+ * Prepares the end of the registry, which is closed when its bean is destroyed. Holders
+ * that the application does not wait for get time to finish while all beans still work.
+ * Beans that may wait for other holders are destroyed before the registry.
  */
 final class LockRegistryLifecycle implements SmartLifecycle {
 
@@ -60,12 +60,13 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 	@Override
 	public void stop() {
 		if (!this.context.isClosed()) {
-			// The context can be restarted, but a closed registry cannot.
+			// The context can be restarted.
 			return;
 		}
 		this.running = false;
 		if (this.registry != null) {
-			this.registry.close();
+			DestructionOrder.workersFirst(this.context.getBeanFactory());
+			this.registry.awaitHolders();
 		}
 	}
 
@@ -76,7 +77,7 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 
 	@Override
 	public boolean isPauseable() {
-		// A closed registry cannot be restarted, so a paused context keeps its locks.
+		// A paused context keeps its locks.
 		return false;
 	}
 

@@ -47,7 +47,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -247,8 +246,8 @@ class DistributedLockAutoConfigurationTests {
 	/** Otherwise, the beans that holders use would be destroyed before they finish. */
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void decoratedRegistryIsClosedBeforeBeansAreDestroyed(boolean lazy) {
-		List<Throwable> atDestruction = new ArrayList<>();
+	void decoratedRegistryIsClosedWithTheContext(boolean lazy) {
+		List<LockRegistry> registries = new ArrayList<>();
 		this.inMemory.withBean(BeanPostProcessor.class, () -> new BeanPostProcessor() {
 
 			@Override
@@ -260,12 +259,9 @@ class DistributedLockAutoConfigurationTests {
 			if (lazy) {
 				context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
 			}
-		}).run((context) -> {
-			LockRegistry registry = context.getBean(LockRegistry.class);
-			((DefaultSingletonBeanRegistry) context.getBeanFactory()).registerDisposableBean("user",
-					() -> atDestruction.add(catchThrowable(() -> registry.acquire(LockRequest.of("orders")).close())));
-		});
-		assertThat(atDestruction).singleElement().isInstanceOf(LockShutdownException.class);
+		}).run((context) -> registries.add(context.getBean(LockRegistry.class)));
+		assertThat(catchThrowable(() -> registries.get(0).acquire(LockRequest.of("orders"))))
+			.isInstanceOf(LockShutdownException.class);
 	}
 
 	@Configuration(proxyBeanMethods = false)

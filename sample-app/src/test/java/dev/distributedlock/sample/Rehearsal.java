@@ -34,6 +34,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.context.annotation.Bean;
@@ -52,9 +53,11 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/rehearsal")
-final class Rehearsal {
+final class Rehearsal implements DisposableBean {
 
 	static final String NAME = "rehearsal";
+
+	static final String LAST_WORDS = "A lock was granted while beans were destroyed";
 
 	private static final Duration LONGEST = Duration.ofMinutes(1);
 
@@ -108,6 +111,14 @@ final class Rehearsal {
 				return String.valueOf(ex.getMessage());
 			}
 		}
+	}
+
+	@Override
+	public void destroy() {
+		try (LockLease lease = this.locks.acquire(LockRequest.of(NAME, "last").waitTime(Duration.ofSeconds(5)))) {
+			lease.extend(LONGEST.dividedBy(3));
+		}
+		System.out.println(LAST_WORDS);
 	}
 
 	/** A database for the locks alone. */

@@ -227,6 +227,7 @@ abstract class SeveralInstancesContract {
 		System.out.println(getClass().getSimpleName() + ": another instance leads "
 				+ Duration.ofNanos(System.nanoTime() - start).toMillis() + " ms after the leader was told to stop");
 		leader.close();
+		assertThat(leader.log()).content().contains(Rehearsal.LAST_WORDS);
 		int port = leader.uri().getPort();
 		this.shops.set(this.shops.indexOf(leader),
 				ShopProcess.start(Objects.requireNonNull(this.directory), port, this.options).awaitReady());

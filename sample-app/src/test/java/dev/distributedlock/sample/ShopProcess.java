@@ -70,6 +70,10 @@ final class ShopProcess implements AutoCloseable {
 		return this.uri;
 	}
 
+	Path log() {
+		return this.log;
+	}
+
 	boolean isAlive() {
 		return this.process.isAlive();
 	}

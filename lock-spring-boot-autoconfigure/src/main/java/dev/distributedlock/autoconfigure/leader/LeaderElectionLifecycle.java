@@ -58,7 +58,9 @@ final class LeaderElectionLifecycle implements SmartLifecycle {
 	@Override
 	public void stop() {
 		this.running = false;
-		this.joined.forEach(LeaderElection::close);
+		// At shutdown, the application may wait for the leader's work until its beans are
+		// destroyed.
+		this.joined.forEach(this.context.isClosed() ? LeaderElection::stepDown : LeaderElection::close);
 	}
 
 	@Override
