@@ -19,8 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.internal.Futures;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.Timeline;
 
 /**
  * Helpers for bounded waits.
@@ -38,13 +37,13 @@ final class Deadline {
 	 * is restored.
 	 * @return {@code false} if the wait timed out
 	 */
-	static boolean await(CompletableFuture<?> result, long nanos, Ticker ticker) {
-		long end = ticker.nanos() + nanos;
+	static boolean await(CompletableFuture<?> result, long nanos, Timeline time) {
+		long end = time.nanos() + nanos;
 		boolean interrupted = false;
 		try {
 			while (true) {
 				try {
-					return Futures.await(result, end - ticker.nanos());
+					return time.awaitResponse(result, end - time.nanos());
 				}
 				catch (InterruptedException ex) {
 					interrupted = true;

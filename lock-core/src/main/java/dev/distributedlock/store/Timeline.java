@@ -90,4 +90,16 @@ public interface Timeline extends Ticker {
 		return Futures.await(result, nanos);
 	}
 
+	/**
+	 * Waits for a response of the store. That takes real time, unless the store is
+	 * simulated on this timeline as well.
+	 * @param response what to wait for
+	 * @param nanos the maximum time, in nanoseconds
+	 * @return {@code false} if the time passed without a response
+	 * @throws InterruptedException if the thread is or was interrupted
+	 */
+	default boolean awaitResponse(CompletableFuture<?> response, long nanos) throws InterruptedException {
+		return Futures.await(response, nanos);
+	}
+
 }

@@ -19,6 +19,7 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.Iterator;
 
+import dev.distributedlock.interceptor.DeclarationSite;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.SpringProxy;
@@ -35,24 +36,30 @@ public final class ScheduledRun {
 
 	private final Thread scheduler = Thread.currentThread();
 
+	/** Read immediately, because an asynchronous run may outlive its task. */
+	private final Schedule schedule;
+
 	private volatile boolean claimed;
 
-	private ScheduledRun() {
+	private ScheduledRun(Schedule schedule) {
+		this.schedule = schedule;
 	}
 
 	/**
 	 * Returns the run that the current thread is starting.
-	 * @param job the method of the job, whose proxy is being called
+	 * @param site the method of the job, whose proxy is being called
+	 * @param schedules provides its schedule
 	 * @return a new run, or {@code null} if code other than the scheduler calls the job.
 	 * If the method is not scheduled by Spring, every call counts as a run
 	 */
 	// Spring passes nothing from the scheduler to the bean. The alternatives to reading
 	// the
 	// stack would replace the scheduler or the observation registry of the application.
-	public static @Nullable ScheduledRun onCurrentThread(Method job) {
+	static @Nullable ScheduledRun onCurrentThread(DeclarationSite site, JobSchedules schedules) {
+		Method job = site.method();
 		boolean run = !isScheduled(job) || StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
 			.walk((frames) -> isCalledByScheduler(job, frames.iterator()));
-		return run ? new ScheduledRun() : null;
+		return run ? new ScheduledRun(schedules.of(site)) : null;
 	}
 
 	private static boolean isCalledByScheduler(Method job, Iterator<StackFrame> frames) {
@@ -82,6 +89,10 @@ public final class ScheduledRun {
 
 	private static boolean isScheduled(Method method) {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
+	}
+
+	Schedule schedule() {
+		return this.schedule;
 	}
 
 	boolean isOnSchedulerThread() {

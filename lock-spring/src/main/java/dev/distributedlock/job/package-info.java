@@ -17,8 +17,9 @@
  * Scheduled jobs.
  *
  * <pre>
- * JobLocks       runs a job under its two locks: the claim of a run, and the execution lock
- * JobSchedules   derives the times of these locks from the schedule
+ * JobLocks       claims a run, and runs the job under the lock of its name
+ * JobSchedules   finds the schedule of a job
+ * Schedule       derives the claims and wait times of a run from it
  * ScheduledRun   distinguishes a scheduled call from a manual one
  * </pre>
  */

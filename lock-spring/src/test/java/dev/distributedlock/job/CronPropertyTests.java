@@ -20,13 +20,16 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.distributedlock.job.Schedule.Claim;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -60,35 +63,36 @@ class CronPropertyTests {
 
 	@Test
 	void noPunctualRunIsSkippedAndNoLateRunIsRepeated() {
-		assertThat(violations(SEEDS, JobSchedules::isLate)).isEmpty();
+		assertThat(violations(SEEDS, Schedule::claims)).isEmpty();
 	}
 
 	@Test
-	void ruleThatUsesTheIntervalAfterTheNextRunIsDetected() {
-		assertThat(violations(100, (task, now) -> {
-			Instant next = next(task, now.plusMillis(50));
-			Instant afterNext = (next != null) ? next(task, next) : null;
-			if (afterNext == null) {
-				return false;
-			}
-			long margin = Math.min(Duration.between(next, afterNext).toMillis() / 10, 120_000);
-			return !now.isBefore(next.minusMillis(margin));
-		})).anyMatch((violation) -> violation.contains("counts as late"));
+	void claimsWithoutTheScheduledTimeAreDetected() {
+		assertThat(violations(100, withId((schedule) -> "same")))
+			.anyMatch((violation) -> violation.contains("is blocked"));
 	}
 
 	@Test
-	void ruleThatNeverSkipsIsDetected() {
-		assertThat(violations(100, (task, now) -> false)).anyMatch((violation) -> violation.contains("is repeated"));
+	void claimsOfTheActualTimeAreDetected() {
+		assertThat(violations(100, withId((schedule) -> schedule.triggered().toString())))
+			.anyMatch((violation) -> violation.contains("is repeated"));
 	}
 
-	private static List<String> violations(int seeds, BiPredicate<CronTask, Instant> isLate) {
+	private static Function<Schedule, List<Claim>> withId(Function<Schedule, String> id) {
+		return (schedule) -> schedule.claims()
+			.stream()
+			.map((it) -> new Claim(id.apply(schedule), it.kind(), it.end()))
+			.toList();
+	}
+
+	private static List<String> violations(int seeds, Function<Schedule, List<Claim>> claims) {
 		List<String> violations = new ArrayList<>();
 		for (int seed = 0; seed < seeds; seed++) {
 			Random random = new Random(seed * 0x9E3779B97F4A7C15L);
 			ZoneId zone = ZoneId.of(ZONES.get(random.nextInt(ZONES.size())));
 			CronTask task = new CronTask(() -> {
 			}, new CronTrigger(expression(random), zone));
-			String violation = check(task, zone, random, isLate);
+			String violation = check(task, zone, random, claims);
 			if (violation != null) {
 				violations.add("seed " + seed + ", '" + task.getExpression() + "' in " + zone + ": " + violation);
 			}
@@ -97,30 +101,41 @@ class CronPropertyTests {
 	}
 
 	private static @Nullable String check(CronTask task, ZoneId zone, Random random,
-			BiPredicate<CronTask, Instant> isLate) {
+			Function<Schedule, List<Claim>> claims) {
+		Map<String, Instant> taken = new HashMap<>();
 		Instant due = next(task, start(zone, random));
 		for (int run = 0; run < RUNS && due != null; run++) {
 			Instant called = due.plusMillis(random.nextInt(-40, 300));
-			if (isLate.test(task, called)) {
+			Schedule punctual = new Schedule(List.of(task), called);
+			if (punctual.isTooLate(called)) {
 				return "the run of " + due + " counts as late at " + called;
 			}
 			Instant next = next(task, called.isAfter(due) ? called : due);
-			Instant free = JobSchedules.keptUntil(task, called, called);
-			if (next == null || free == null) {
+			if (next == null) {
 				return null;
 			}
-			boolean consistent = !IRREGULAR.contains(zone.getId());
-			if (consistent && free.isAfter(next.minusMillis(40))) {
-				return "the run of " + due + " blocks that of " + next + " until " + free;
-			}
-			// Another instance that calls when the lock is free again, but too early for
-			// the next run.
-			if (consistent && !isLate.test(task, free.plusMillis(1))) {
-				return "the run of " + due + " is repeated at " + free;
+			if (!IRREGULAR.contains(zone.getId())) {
+				if (isTaken(claims.apply(punctual), taken, called)) {
+					return "the run of " + due + " is blocked";
+				}
+				claims.apply(punctual).forEach((claim) -> taken.put(claim.id(), claim.end().apply(called, called)));
+				// Another instance is called at any time before the next run, and may
+				// then wait for the store.
+				long interval = Duration.between(due, next).toMillis();
+				Instant late = due.plusMillis(random.nextLong(interval * 9 / 10));
+				Instant granted = late.plusMillis(random.nextLong(interval));
+				Schedule other = new Schedule(List.of(task), late);
+				if (!other.isTooLate(granted) && !isTaken(claims.apply(other), taken, granted)) {
+					return "the run of " + due + " is repeated at " + granted;
+				}
 			}
 			due = next;
 		}
 		return null;
+	}
+
+	private static boolean isTaken(List<Claim> claims, Map<String, Instant> taken, Instant now) {
+		return claims.stream().anyMatch((claim) -> taken.getOrDefault(claim.id(), Instant.MIN).isAfter(now));
 	}
 
 	private static Instant start(ZoneId zone, Random random) {

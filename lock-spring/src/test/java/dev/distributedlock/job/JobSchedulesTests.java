@@ -18,8 +18,11 @@ package dev.distributedlock.job;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,6 +45,7 @@ import dev.distributedlock.testsupport.RecordingLockRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.scheduling.config.CronTask;
@@ -51,6 +55,7 @@ import org.springframework.scheduling.config.OneTimeTask;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.CronExpression;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.util.ReflectionUtils;
 
@@ -109,23 +114,45 @@ class JobSchedulesTests {
 	@MethodSource("schedules")
 	void lockIsKeptUntilShortlyBeforeTheNextRun(String name, Task task, String started, String until) {
 		Instant start = Instant.parse(started);
-		assertThat(JobSchedules.keptUntil(task, start, start.plusSeconds(2))).isEqualTo(until);
+		assertThat(Schedule.keptUntil(task, start, start.plusSeconds(2))).isEqualTo(until);
 	}
 
 	@Test
-	void callShortlyBeforeTheNextTimeIsLate() {
+	void callBelongsToTheLatestScheduledTime() {
 		CronTask task = cron("*/10 * * * * *");
-		assertThat(JobSchedules.isLate(task, Instant.parse("2026-12-22T03:00:08Z"))).isFalse();
-		assertThat(JobSchedules.isLate(task, Instant.parse("2026-12-22T03:00:09.5Z"))).isTrue();
-		assertThat(JobSchedules.isLate(task, Instant.parse("2026-12-22T03:00:09.990Z"))).as("next run").isFalse();
-		assertThat(JobSchedules.isLate(task, Instant.parse("2026-12-22T03:00:10Z"))).isFalse();
+		assertThat(at(task, THREE.plusMillis(9_500)).due()).isEqualTo(THREE);
+		assertThat(at(task, THREE.plusMillis(9_990)).due()).as("slightly early").isEqualTo(THREE.plusSeconds(10));
+		assertThat(at(task, THREE.plusSeconds(10)).due()).isEqualTo(THREE.plusSeconds(10));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			* * * * * *       | 600
+			*/7 * * * * *     | 90
+			0 */5 * * * *     | 5
+			0 0 3 * * MON-FRI | 13
+			0 0 3 1 * *       | 400
+			""")
+	void numberOfKeysIsBounded(String expression, int limit) {
+		CronTask task = cron(expression);
+		Set<String> keys = new HashSet<>();
+		ZonedDateTime due = THREE.atZone(ZoneId.of("UTC"));
+		for (int run = 0; run < 3_000; run++) {
+			due = CronExpression.parse(expression).next(due);
+			at(task, due.toInstant()).claims().forEach((claim) -> keys.add(claim.id()));
+		}
+		assertThat(keys).hasSizeLessThanOrEqualTo(limit);
+	}
+
+	private static Schedule at(Task task, Instant triggered) {
+		return new Schedule(List.of(task), triggered);
 	}
 
 	@Test
 	void runIsTriedAgainUntilTheStoreAnswers() throws Throwable {
 		Away store = new Away(Duration.ofMinutes(1), 5);
 		assertThat(run(nightly(store), store)).isEqualTo("ran");
-		assertThat(store.attempts).as("for the claim and the execution lock").isEqualTo(7);
+		assertThat(store.attempts).as("five failures, the claim by name and by method, and the lock").isEqualTo(8);
 	}
 
 	@Test
@@ -137,11 +164,11 @@ class JobSchedulesTests {
 	}
 
 	@Test
-	void runIsRetriedForATenthOfAShortPeriod() {
+	void runIsRetriedForHalfOfAShortPeriod() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		JobSchedules jobs = jobs(store, new FixedRateTask(NAMED, Duration.ofMinutes(1), Duration.ZERO));
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
-		assertThat(store.attempts).isEqualTo(6);
+		assertThat(store.attempts).isEqualTo(30);
 	}
 
 	@Test
@@ -177,27 +204,31 @@ class JobSchedulesTests {
 		};
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(silentOnce).build()) {
 			LockTemplate template = new LockTemplate(registry);
-			new JobLocks(nightly(store), SETTINGS)
-				.run(new JobLocks.Call(JOB, CLAIM, (request) -> template.acquire("report", List.of(request)), () -> {
-					assertThat(renewals).hasValueGreaterThanOrEqualTo(2);
-					assertThat(registry.findHolder(CLAIM.key()).orElseThrow().remaining())
-						.isGreaterThan(Duration.ofHours(20));
-					return null;
-				}, null), ScheduledRun.onCurrentThread(JOB.method()));
+			JobLocks jobs = new JobLocks(nightly(store), SETTINGS);
+			jobs.run(new JobLocks.Call(JOB, CLAIM, false, (request) -> template.acquire("report", List.of(request)),
+					() -> {
+						assertThat(renewals).hasValueGreaterThanOrEqualTo(2);
+						assertThat(registry
+							.findHolder(CLAIM.key()
+								.with("@ScheduledLock")
+								.with(at(cron("0 0 3 * * *"), THREE).claims().get(0).id()))
+							.orElseThrow()
+							.remaining()).isGreaterThan(Duration.ofHours(20));
+						return null;
+					}, null), jobs.runOnCurrentThread(JOB));
 		}
 	}
 
 	@Test
 	void runOfALongIntervalMayBeSomeSecondsEarly() {
 		CronTask daily = cron("0 0 3 * * *");
-		assertThat(JobSchedules.isLate(daily, THREE.minusSeconds(4))).isFalse();
-		assertThat(JobSchedules.keptUntil(daily, THREE.minusSeconds(4), THREE)).isEqualTo("2026-12-23T02:58:00Z");
-		assertThat(JobSchedules.isLate(daily, THREE.minusSeconds(6))).isTrue();
+		assertThat(at(daily, THREE.minusSeconds(4)).due()).isEqualTo(THREE);
+		assertThat(at(daily, THREE.minusSeconds(6)).due()).isEqualTo(THREE.minus(Duration.ofDays(1)));
 	}
 
 	private static Object run(JobSchedules jobs, Away store) throws Throwable {
-		return new JobLocks(jobs, SETTINGS).run(new JobLocks.Call(JOB, CLAIM, store, () -> "ran", null),
-				ScheduledRun.onCurrentThread(JOB.method()));
+		JobLocks locks = new JobLocks(jobs, SETTINGS);
+		return locks.run(new JobLocks.Call(JOB, CLAIM, false, store, () -> "ran", null), locks.runOnCurrentThread(JOB));
 	}
 
 	private static JobSchedules nightly(Away store) {

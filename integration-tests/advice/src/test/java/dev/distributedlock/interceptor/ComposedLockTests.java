@@ -62,9 +62,9 @@ class ComposedLockTests {
 	void scheduledLockTriesOnceAndSkips() {
 		LockedBeans.with(this.runner, Jobs.class, Jobs.class, (jobs, locks) -> {
 			jobs.scheduled();
-			assertThat(locks.requests().get(0).key()).as("its own").isEqualTo(LockKey.of("report", "@ScheduledLock"));
-			assertThat(locks.requests().get(0).options())
-				.isEqualTo(LockOptions.builder().waitTime(Duration.ZERO).holdAtLeast(Duration.ofMinutes(10)).build());
+			assertThat(locks.requests().get(0).key()).isEqualTo(LockKey.of("report", "@ScheduledLock", "hold=PT10M"));
+			assertThat(locks.requests().get(0).options().waitTime()).isZero();
+			assertThat(locks.last().key()).isEqualTo(LockKey.of("report"));
 			locks.state(State.BUSY);
 			jobs.scheduled();
 			assertThat(jobs.runs()).isEqualTo(1);

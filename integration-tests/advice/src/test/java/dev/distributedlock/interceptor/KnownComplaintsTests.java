@@ -112,8 +112,7 @@ class KnownComplaintsTests {
 	void lockOnAScheduledMethodHolds() {
 		LockedBeans.with(this.runner, Orders.class, Orders.class, (orders, locks) -> {
 			new ScheduledMethodRunnable(orders, ReflectionUtils.findMethod(Orders.class, "scheduled")).run();
-			assertThat(locks.events()).as("the claim and the execution lock")
-				.containsExactly("LOCK", "LOCK", "UNLOCK", "UNLOCK");
+			assertThat(locks.events()).containsExactly("LOCK", "UNLOCK");
 		});
 	}
 

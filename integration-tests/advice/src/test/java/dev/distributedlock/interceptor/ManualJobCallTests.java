@@ -94,7 +94,7 @@ class ManualJobCallTests {
 	@Test
 	void manualCallIsSkippedAndLoggedWhileTheJobRuns(CapturedOutput output) {
 		this.runner.withBean(Report.class).run((context) -> {
-			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+			try (LockLease running = elsewhere(context)) {
 				context.getBean(Report.class).run();
 			}
 			assertThat(output).contains("WARN", "Skipped a manual call of job Report.run");
@@ -106,7 +106,7 @@ class ManualJobCallTests {
 	void scheduledRunWaitsForAManualCall() {
 		this.runner.withBean(Report.class).run((context) -> {
 			CompletableFuture<Void> run;
-			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+			try (LockLease running = elsewhere(context)) {
 				run = CompletableFuture.runAsync(() -> schedule(context.getBean(Report.class)));
 				Awaitility.await().until(() -> !context.getBean(LockMonitor.class).waiting().isEmpty());
 				assertThat(runs).hasValue(0);
@@ -119,7 +119,7 @@ class ManualJobCallTests {
 	@Test
 	void scheduledRunThatTimesOutIsLogged(CapturedOutput output) {
 		this.runner.withBean(ReportEachSecond.class).run((context) -> {
-			try (LockLease running = elsewhere(context, "@ScheduledLock", "running")) {
+			try (LockLease running = elsewhere(context)) {
 				schedule(context.getBean(ReportEachSecond.class));
 			}
 			assertThat(runs).hasValue(0);
@@ -130,7 +130,7 @@ class ManualJobCallTests {
 	@Test
 	void runThatAnotherInstanceHasClaimedIsSkippedWithoutAWarning(CapturedOutput output) {
 		this.runner.withBean(Report.class).run((context) -> {
-			try (LockLease claim = elsewhere(context, "@ScheduledLock")) {
+			try (LockLease claim = elsewhere(context, "@ScheduledLock", DUE.toEpochSecond() % 600 + "/600")) {
 				schedule(context.getBean(Report.class));
 			}
 			assertThat(runs).hasValue(0);
@@ -188,8 +188,9 @@ class ManualJobCallTests {
 			.withBean(OtherTask.class)
 			.run((context) -> {
 				schedule(context.getBean("report"));
-				assertThat(context.getBean(LockMonitor.class).findHolder(LockKey.of("report", "@ScheduledLock")))
-					.hasValueSatisfying((claim) -> assertThat(claim.remaining()).isGreaterThan(Duration.ofHours(1)));
+				assertThat(context.getBean(LockMonitor.class)
+					.findHolder(LockKey.of("report", "@ScheduledLock", DUE.toEpochSecond() % 600 + "/600")))
+					.hasValueSatisfying((claim) -> assertThat(claim.remaining()).isGreaterThan(Duration.ofMinutes(2)));
 			});
 	}
 
@@ -257,7 +258,7 @@ class ManualJobCallTests {
 	}
 
 	private static int count() {
-		assertThat(LockContext.current().key()).isEqualTo(LockKey.of("report", "@ScheduledLock", "running"));
+		assertThat(LockContext.current().key()).isEqualTo(LockKey.of("report"));
 		return runs.incrementAndGet();
 	}
 

@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -26,7 +27,9 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.internal.LockTransactions;
 import dev.distributedlock.job.JobSchedules;
@@ -61,6 +64,10 @@ class ScheduledLockTests {
 	/** When the jobs are due. */
 	private static final ZonedDateTime THREE = ZonedDateTime.of(2026, 1, 1, 3, 0, 0, 0, ZoneId.systemDefault());
 
+	/** The claim of a job that is due at three, for three intervals of a year. */
+	private static final LockKey CLAIM = LockKey.of("report", "@ScheduledLock",
+			THREE.toEpochSecond() % Duration.ofDays(3 * 365).toSeconds() + "/" + Duration.ofDays(3 * 365).toSeconds());
+
 	private final ApplicationContextRunner runner = LockedBeans.engine()
 		.withUserConfiguration(Scheduling.class)
 		.withBean(Jobs.class);
@@ -72,7 +79,7 @@ class ScheduledLockTests {
 			run(jobs, "report");
 			run(jobs, "report");
 			assertThat(jobs.runs()).isOne();
-			assertThat(context.getBean(LockMonitor.class).findHolder(LockKey.of("report", "@ScheduledLock")))
+			assertThat(context.getBean(LockMonitor.class).findHolder(CLAIM))
 				.hasValueSatisfying((holder) -> assertThat(holder.remaining()).isGreaterThan(Duration.ofMinutes(1)));
 		});
 	}
@@ -89,18 +96,50 @@ class ScheduledLockTests {
 		});
 	}
 
-	/** The previous run has ended, and its lock is free for the next one. */
+	/** The claim of a punctual instance may have ended by then. */
 	@Test
-	void runWhoseLockIsGrantedShortlyBeforeTheNextTimeIsSkipped(CapturedOutput output) {
-		this.runner.withUserConfiguration(SlowStore.class).run((context) -> {
+	void runWhoseClaimIsGrantedAfterTheNextTimeIsSkipped(CapturedOutput output) {
+		this.runner.run((context) -> {
 			Jobs jobs = context.getBean(Jobs.class);
+			context.getBean(Scheduling.class).responseTime = Duration.ofDays(600);
 			run(jobs, "report");
 			assertThat(jobs.runs()).isZero();
 			assertThat(output).contains("Skipped a run of job Jobs.report", "so late");
-			context.getBean(SlowStore.class).now = THREE;
+			context.getBean(Scheduling.class).responseTime = Duration.ZERO;
 			run(jobs, "report");
 			assertThat(jobs.runs()).isOne();
 		});
+	}
+
+	@Test
+	void lockWithTheNameOfAJobExcludesIt() {
+		this.runner.withPropertyValues("distributed-lock.defaults.wait-time=0s").run((context) -> {
+			LockRegistry locks = context.getBean(LockRegistry.class);
+			try (LockLease held = locks.acquireAsync(LockRequest.of("report")).toCompletableFuture().join()) {
+				context.getBean(Jobs.class).report();
+			}
+			assertThat(context.getBean(Jobs.class).runs()).isZero();
+		});
+	}
+
+	@Test
+	void jobsThatShareANameEachRunOnce() {
+		this.runner.withBean(Namesake.class).run((context) -> {
+			for (int instance = 0; instance < 2; instance++) {
+				run(context.getBean(Jobs.class), "report");
+				run(context.getBean(Namesake.class), "archive");
+			}
+			assertThat(context.getBean(Jobs.class).runs()).isOne();
+			assertThat(context.getBean(Namesake.class).locks()).containsExactly(LockKey.of("report"));
+		});
+	}
+
+	@Test
+	void scheduledMethodWithAPlainLockStartsAndOnlyCronIsReported(CapturedOutput output) {
+		this.runner.withBean(Poller.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).containsOnlyOnce("use @ScheduledLock")
+			.contains("Poller.nightly")
+			.doesNotContain("Poller.poll");
 	}
 
 	/** As with Redlock, whose leases end within its restart delay. */
@@ -151,32 +190,58 @@ class ScheduledLockTests {
 	}
 
 	/** Calls a method as the scheduler does. */
-	private static void run(Jobs jobs, String method) throws NoSuchMethodException {
+	private static void run(Object jobs, String method) throws NoSuchMethodException {
 		new ScheduledMethodRunnable(jobs, method).run();
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableScheduling
-	static class Scheduling {
+	static class Scheduling implements LockTransactions {
 
-	}
+		private ZonedDateTime now = THREE;
 
-	/** A store that responds after 30 seconds. */
-	@Configuration(proxyBeanMethods = false)
-	static class SlowStore implements LockTransactions {
-
-		private ZonedDateTime now = THREE.minusSeconds(145);
+		private Duration responseTime = Duration.ZERO;
 
 		@Bean
 		@Primary
-		JobSchedules jobs(ScheduledTaskHolder tasks) {
+		JobSchedules jobs(ScheduledTaskHolder tasks, LockStore store) {
 			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), () -> this.now.toInstant(), Duration.ZERO,
-					() -> Duration.ofDays(1));
+					() -> store.traits().maxLease());
 		}
 
 		@Override
 		public void beforeAcquire(String call, List<LockRequest> requests, Object... arguments) {
-			this.now = this.now.plusSeconds(30);
+			this.now = this.now.plus(this.responseTime);
+		}
+
+	}
+
+	static class Namesake {
+
+		private final List<LockKey> locks = new ArrayList<>();
+
+		@Scheduled(cron = "0 0 3 1 1 *")
+		@ScheduledLock(name = "report")
+		public void archive() {
+			this.locks.add(LockContext.current().key());
+		}
+
+		public List<LockKey> locks() {
+			return this.locks;
+		}
+
+	}
+
+	static class Poller {
+
+		@Scheduled(fixedDelay = 1000, initialDelay = 3_600_000)
+		@DistributedLock(name = "outbox")
+		public void poll() {
+		}
+
+		@Scheduled(cron = "0 0 3 1 1 *")
+		@DistributedLock(name = "nightly")
+		public void nightly() {
 		}
 
 	}
@@ -202,10 +267,9 @@ class ScheduledLockTests {
 		@ScheduledLock(name = "report")
 		public void report() {
 			this.runs.incrementAndGet();
-			LockKey claim = LockKey.of("report", "@ScheduledLock");
-			this.remaining = LockContext.find((lease) -> lease.key().equals(claim))
+			this.remaining = LockContext.find((lease) -> lease.key().equals(CLAIM))
 				.map(LockLease::remaining)
-				.or(() -> this.monitor.findHolder(claim).map(LockHolder::remaining))
+				.or(() -> this.monitor.findHolder(CLAIM).map(LockHolder::remaining))
 				.orElse(Duration.ZERO);
 		}
 

@@ -204,7 +204,7 @@ class ShedLockTests {
 
 		boolean isRunning() {
 			// tag::running[]
-			return this.monitor.findHolder(LockKey.of("report", "@ScheduledLock", "running")).isPresent();
+			return this.monitor.findHolder(LockKey.of("report")).isPresent();
 			// end::running[]
 		}
 

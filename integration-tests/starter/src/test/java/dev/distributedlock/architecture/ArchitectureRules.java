@@ -258,7 +258,7 @@ final class ArchitectureRules {
 	ArchRule nobodySleeps() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.haveNameNotMatching(".*\\.(TransactionLocks|JobLocks)")
+			.haveNameNotMatching(".*\\.(TransactionLocks|JobLocks\\$Run)")
 			.should()
 			.accessTargetWhere(target("sleeps",
 					(target) -> target.getName().equals("sleep") && (target.getOwner().isEquivalentTo(Thread.class)

@@ -93,8 +93,9 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return this.locksInTransaction.runInLine(operation, invocation);
 		}
 		return switch (operation.returns()) {
-			case VALUE -> operation.job() ? JobCalls.run(template(invocation), this.jobs.get(), operation, invocation)
-					: BlockingCall.run(() -> template(invocation), operation, invocation);
+			case VALUE ->
+				operation.job() ? JobCalls.run(template(invocation), jobs(), this.operations, operation, invocation)
+						: BlockingCall.run(() -> template(invocation), operation, invocation);
 			case STAGE -> (REACTOR_IS_PRESENT && Schedulers.isInNonBlockingThread())
 					? PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation)
 					: StageCall.run(this.registry, SingletonSupplier.of(() -> transactionsOf(invocation)), operation,
@@ -103,6 +104,10 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			case FLOW -> CoroutineCall.flow(this.registry, this.reactiveTransactions, operation, invocation);
 			case COROUTINE -> CoroutineCall.suspending(this.registry, this.reactiveTransactions, operation, invocation);
 		};
+	}
+
+	JobLocks jobs() {
+		return this.jobs.get();
 	}
 
 	private LockTransactions transactionsOf(MethodInvocation invocation) {

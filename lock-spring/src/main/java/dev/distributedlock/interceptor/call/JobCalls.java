@@ -17,10 +17,13 @@ package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -32,6 +35,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.Advisor;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
@@ -61,8 +65,10 @@ public final class JobCalls implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof Advised advised && !advised.isFrozen() && hasJobs(advised)) {
-			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor((MethodInterceptor) this::noteCaller) {
+		if (bean instanceof Advised advised && !advised.isFrozen()
+				&& advisorOfJobs(advised) instanceof DistributedLockAdvisor locks) {
+			MethodInterceptor advice = (invocation) -> noteCaller(locks.jobs(), invocation);
+			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor(advice) {
 
 				@Override
 				public boolean matches(Method method, Class<?> targetClass) {
@@ -74,31 +80,45 @@ public final class JobCalls implements BeanPostProcessor {
 		return bean;
 	}
 
-	private boolean hasJobs(Advised proxy) {
+	private @Nullable Advisor advisorOfJobs(Advised proxy) {
 		Class<?> type = proxy.getTargetClass();
-		return type != null && Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance)
-				&& this.operations.of(type).values().stream().anyMatch(LockedMethod::job);
+		return Arrays.stream(proxy.getAdvisors())
+			.filter((advisor) -> advisor instanceof DistributedLockAdvisor && type != null
+					&& this.operations.of(type).values().stream().anyMatch(LockedMethod::job))
+			.findAny()
+			.orElse(null);
 	}
 
-	private @Nullable Object noteCaller(MethodInvocation invocation) throws Throwable {
+	private @Nullable Object noteCaller(JobLocks jobs, MethodInvocation invocation) throws Throwable {
 		((ProxyMethodInvocation) invocation).setUserAttribute(RUN,
-				Optional.ofNullable(ScheduledRun.onCurrentThread(site(this.operations.of(invocation)).method())));
+				Optional.ofNullable(jobs.runOnCurrentThread(site(this.operations.of(invocation)))));
 		return invocation.proceed();
 	}
 
-	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockedMethod operation,
-			MethodInvocation invocation) throws Throwable {
+	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockedMethodSource operations,
+			LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		DeclarationSite job = site(operation);
 		ScheduledRun run = (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof Optional<?> noted)
-				? (ScheduledRun) noted.orElse(null) : ScheduledRun.onCurrentThread(job.method());
+				? (ScheduledRun) noted.orElse(null) : jobs.runOnCurrentThread(job);
+		LockRequest declared = operation.requestsFor(invocation).get(0);
 		try {
-			return jobs.run(new JobLocks.Call(job, operation.requestsFor(invocation).get(0),
+			return jobs.run(new JobLocks.Call(job, declared, sharesName(operations, operation),
 					(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
 					() -> operation.results().check(invocation.proceed()), operation.whenBusy().value()), run);
 		}
 		catch (LockLostException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
+	}
+
+	private static boolean sharesName(LockedMethodSource operations, LockedMethod job) {
+		String name = job.locks().get(0).definition().name();
+		Set<DeclarationSite> jobs = new HashSet<>();
+		operations.forEachClass((type, locked) -> locked.values()
+			.stream()
+			.filter((other) -> other.job() && other.locks().get(0).definition().name().equals(name))
+			.forEach((other) -> jobs.add(site(other))));
+		return jobs.size() > 1;
 	}
 
 	private static DeclarationSite site(LockedMethod operation) {

@@ -46,7 +46,7 @@ final class DeclaredLockParser {
 		this.beans = beans;
 	}
 
-	DeclaredLock parse(DistributedLock lock, boolean job, DeclarationSite declaration) {
+	DeclaredLock parse(DistributedLock lock, DeclarationSite declaration) {
 		String name = this.text.name(lock.name(), declaration);
 		if (lock.mode() == LockMode.SHARED && name == null && lock.key().isEmpty()) {
 			throw declaration.invalid("mode", "SHARED",
@@ -59,8 +59,7 @@ final class DeclaredLockParser {
 				this.text.options(lock, declaration),
 				new LockDefinition.Behavior(maxHolders, lock.fair(), lock.whenBusy().name()));
 		return new DeclaredLock(declaration, definition, name != null, maxHolders, lock.fair(),
-				job ? LockKeys.constant(jobKey(name, declaration)) : keys(name, lock, declaration),
-				lock.inTransaction());
+				keys(name, lock, declaration), lock.inTransaction());
 	}
 
 	private static int maxHolders(DistributedLock lock, DeclarationSite declaration) {
@@ -85,13 +84,6 @@ final class DeclaredLockParser {
 					declaration);
 		}
 		return LockKeys.constant((namespace != null) ? namespace : LockKey.of(identity(declaration.method())));
-	}
-
-	/**
-	 * Jobs have their own keys, so that no other lock with the same name blocks them.
-	 */
-	private static LockKey jobKey(@Nullable String name, DeclarationSite declaration) {
-		return LockKey.of((name != null) ? name : identity(declaration.method()), "@ScheduledLock");
 	}
 
 	/**

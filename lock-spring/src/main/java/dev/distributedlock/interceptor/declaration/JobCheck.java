@@ -30,8 +30,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
 
 /**
- * Determines which methods are scheduled jobs, and rejects locks that would let a job run
- * on several instances.
+ * Determines which methods are scheduled jobs, and rejects invalid ones.
  */
 final class JobCheck {
 
@@ -43,12 +42,6 @@ final class JobCheck {
 		Method method = declaration.method();
 		boolean job = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
 		if (!job) {
-			if (!schedules(method).isEmpty()) {
-				throw declaration.invalid(
-						"is scheduled, so every instance would run it in turn as soon as the " + "lock is released",
-						"Use @ScheduledLock. If it must also exclude other work, put that lock on a method of "
-								+ "another bean and call it from the job.");
-			}
 			return false;
 		}
 		if (annotations.size() > 1) {

@@ -41,8 +41,7 @@ public record LockedMethod(String location, List<DeclaredLock> locks, BusyPolicy
 
 	/** Returns whether this method declares all locks of another one. */
 	public boolean hasLocksOf(LockedMethod other) {
-		return this.job == other.job
-				&& other.locks.stream().allMatch((lock) -> this.locks.stream().anyMatch((own) -> own.covers(lock)));
+		return other.locks.stream().allMatch((lock) -> this.locks.stream().anyMatch((own) -> own.covers(lock)));
 	}
 
 	/**

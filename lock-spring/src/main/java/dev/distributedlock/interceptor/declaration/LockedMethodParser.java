@@ -53,8 +53,7 @@ final class LockedMethodParser {
 		boolean job = JobCheck.isJob(declaration, annotations, style);
 		List<String> written = LockAnnotations.written(method, type);
 		List<DeclaredLock> locks = IntStream.range(0, annotations.size())
-			.mapToObj(
-					(i) -> this.locks.parse(annotations.get(i), job, new DeclarationSite(method, type, written.get(i))))
+			.mapToObj((i) -> this.locks.parse(annotations.get(i), new DeclarationSite(method, type, written.get(i))))
 			.toList();
 		boolean skips = annotations.stream().anyMatch((lock) -> lock.whenBusy() == WhenBusy.SKIP);
 		return new LockedMethod(declaration.location(), locks,

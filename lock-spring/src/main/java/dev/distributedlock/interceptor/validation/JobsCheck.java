@@ -15,30 +15,29 @@
  */
 package dev.distributedlock.interceptor.validation;
 
+import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
-import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ClassUtils;
 
 /**
- * Rejects jobs with the same name, and the same job on several beans: each would skip the
- * runs of the others. Reports jobs that are never scheduled.
+ * Rejects the same job on several beans: each would skip the runs of the others. Reports
+ * jobs that are never scheduled, and cron methods whose lock is not that of a job.
  */
 record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) implements StartupCheck {
 
@@ -46,28 +45,48 @@ record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) imple
 
 	@Override
 	public void check(DeclarationErrors mistakes) {
-		Map<String, Set<String>> methods = new TreeMap<>();
-		Map<String, DeclarationSite> sites = new HashMap<>();
-		this.operations
-			.forEachClass((type, locked) -> locked.values().stream().filter(LockedMethod::job).forEach((operation) -> {
-				DeclaredLock job = operation.locks().get(0);
-				sites.put(job.definition().name(), job.declaration());
-				methods.computeIfAbsent(job.definition().name(), (name) -> new TreeSet<>())
-					.addAll(beansOf(type).map((bean) -> bean + "." + job.declaration().method().getName() + "()")
-						.toList());
-			}));
+		Set<String> jobs = new TreeSet<>();
+		Set<String> repeated = new TreeSet<>();
+		this.operations.forEachClass((type, locked) -> locked.forEach((method, operation) -> {
+			DeclaredLock lock = operation.locks().get(0);
+			if (operation.job()) {
+				jobs.add(lock.definition().name());
+				rejectSeveralBeans(type, lock, mistakes);
+			}
+			else if (hasCron(method)
+					&& operation.locks().stream().allMatch((it) -> it.definition().options().holdAtLeast() == null)) {
+				repeated.add(operation.location());
+			}
+		}));
+		if (!repeated.isEmpty()) {
+			logger.warn(
+					"These methods have a cron schedule and a lock: {}. Their runs do not overlap, but each "
+							+ "instance may run them in turn. To run them once per scheduled time, use @ScheduledLock.",
+					repeated);
+		}
 		// Some applications schedule jobs on some of their instances only. The name of
 		// this bean differs between Spring Framework 6 and 7.
-		if (!methods.isEmpty() && this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true,
+		if (!jobs.isEmpty() && this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true,
 				false).length == 0) {
 			logger.info("These jobs never run on this instance, because no configuration has @EnableScheduling: {}",
-					methods.keySet());
+					jobs);
 		}
-		methods.values().removeIf((sharing) -> sharing.size() < 2);
-		methods.forEach((name, sharing) -> mistakes.add(Objects.requireNonNull(sites.get(name))
-			.invalid("the job '" + name + "'", "is the same for " + sharing + ", which would skip each other's runs",
-					"Give each method a unique name. If several beans share the method, call it on all of them "
-							+ "from a single job.")));
+	}
+
+	private void rejectSeveralBeans(Class<?> type, DeclaredLock job, DeclarationErrors mistakes) {
+		List<String> sharing = beansOf(type).sorted().toList();
+		if (sharing.size() > 1) {
+			mistakes.add(job.declaration()
+				.invalid("the job '" + job.definition().name() + "'",
+						"is the same for the beans " + sharing + ", which would skip each other's runs",
+						"Call the method on all of them from a single job."));
+		}
+	}
+
+	private static boolean hasCron(Method method) {
+		return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class)
+			.stream()
+			.anyMatch((schedule) -> !schedule.cron().isEmpty() && !schedule.cron().equals(Scheduled.CRON_DISABLED));
 	}
 
 	/** Returns the names of the beans of exactly this class. */

@@ -1,0 +1,294 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import dev.distributedlock.LockKey;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.FixedDelayTask;
+import org.springframework.scheduling.config.FixedRateTask;
+import org.springframework.scheduling.config.IntervalTask;
+import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.SimpleTriggerContext;
+
+/**
+ * The timing of one scheduled run: what it claims, and how long it may wait.
+ *
+ * @param tasks what Spring has scheduled for the job; empty with another scheduler
+ * @param triggered when the scheduler called the job
+ */
+record Schedule(List<Task> tasks, Instant triggered) {
+
+	/*-
+	 * A cron run claims its scheduled time. The key contains that time modulo a period, so a
+	 * job has a fixed set of keys, even in a store that never deletes expired records. A claim
+	 * ends long before its key is needed again.
+	 *
+	 * All schedules use a period of ten minutes, so a time that is in two of them runs once.
+	 * A long interval also needs a longer claim, because an instance may be late by almost
+	 * the whole interval. The period of that claim is three intervals.
+	 *
+	 * With a fixed rate or delay, instances have no times in common. A run claims the next
+	 * interval, under a key that contains the schedule.
+	 */
+
+	private static final Duration COMMON_PERIOD = Duration.ofMinutes(10);
+
+	/** Limits how many claims a frequent job has at a time. */
+	private static final int COMMON_CLAIMS = 30;
+
+	/** The minimum time for which a scheduled time stays claimed. */
+	private static final Duration MIN_CLAIM = Duration.ofSeconds(30);
+
+	/** The time within which all instances of a deployment start. */
+	private static final Duration DEPLOYMENT = Duration.ofMinutes(10);
+
+	/** The maximum time that a run waits for the store or for an earlier run. */
+	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
+	/** A stall of the store that even a frequent job waits for. */
+	private static final Duration STALL = Duration.ofSeconds(30);
+
+	/** The maximum margin before a cron time, for clocks that differ. */
+	private static final Duration CLOCKS = Duration.ofMinutes(2);
+
+	/** Longer than the eight years that can lie between two leap days. */
+	private static final long MAX_GAP_SECONDS = 1L << 29;
+
+	/** Schedulers may start a run slightly before its time. */
+	private static final Duration EARLY = Duration.ofMillis(50);
+
+	/**
+	 * Schedulers wait on the monotonic clock, so a run is early if the wall clock was
+	 * corrected during the wait. This much is tolerated for long intervals.
+	 */
+	private static final Duration CORRECTION = Duration.ofSeconds(5);
+
+	/** Returns what a run must claim, in the order of acquisition. */
+	List<Claim> claims() {
+		if (this.tasks.isEmpty()) {
+			return List.of();
+		}
+		if (!areAll(CronTask.class)) {
+			String id = this.tasks.stream().map(Schedule::describe).sorted().collect(Collectors.joining(","));
+			return List.of(new Claim(id, Kind.INTERVAL, this::keptUntil));
+		}
+		Instant due = due();
+		Duration interval = interval(due);
+		Duration common = COMMON_PERIOD.dividedBy(2);
+		Claim shared = claim(due, COMMON_PERIOD, shorter(interval.multipliedBy(COMMON_CLAIMS), common));
+		return (claimTime(interval).compareTo(common) <= 0) ? List.of(shared)
+				: List.of(claim(due, interval.multipliedBy(3), claimTime(interval)), shared);
+	}
+
+	private static Claim claim(Instant due, Duration period, Duration time) {
+		return new Claim(Math.floorMod(due.getEpochSecond(), period.toSeconds()) + "/" + period.toSeconds(), Kind.TIME,
+				(started, now) -> due.plus(time));
+	}
+
+	private static Duration claimTime(Duration interval) {
+		return longer(interval.multipliedBy(2), MIN_CLAIM);
+	}
+
+	private static String describe(Task task) {
+		if (task instanceof IntervalTask interval) {
+			return ((task instanceof FixedRateTask) ? "rate=" : "delay=") + interval.getIntervalDuration();
+		}
+		return (task instanceof CronTask cron) ? LockKey.digest(cron.getExpression()).substring(0, 8) : "once";
+	}
+
+	/**
+	 * Returns whether the claim of an instance that was punctual may have ended, so that
+	 * a free claim proves nothing.
+	 */
+	boolean isTooLate(Instant now) {
+		if (!areAll(CronTask.class)) {
+			return false;
+		}
+		Instant due = due();
+		return now.isAfter(due.plus(claimTime(interval(due)).multipliedBy(3).dividedBy(4)));
+	}
+
+	/** Returns the time in the cron schedule that this run belongs to. */
+	Instant due() {
+		return crons().map((cron) -> latest(cron, notEarly(cron, this.triggered)))
+			.filter(Objects::nonNull)
+			.max(Comparator.naturalOrder())
+			.orElse(this.triggered.truncatedTo(ChronoUnit.SECONDS));
+	}
+
+	private Duration interval(Instant due) {
+		return crons().map((cron) -> next(cron, due))
+			.filter(Objects::nonNull)
+			.min(Comparator.naturalOrder())
+			.map((next) -> Duration.between(due, next))
+			.orElse(Duration.ofDays(1));
+	}
+
+	private Stream<CronTask> crons() {
+		return this.tasks.stream().map(CronTask.class::cast);
+	}
+
+	/** Returns the last scheduled time that is not after a given one. */
+	// A cron expression cannot be queried for it. The search begins nearby, because
+	// Spring
+	// may miss runs across a daylight saving time change.
+	private static @Nullable Instant latest(CronTask task, Instant time) {
+		Instant latest = null;
+		for (long seconds = 1; latest == null && seconds <= MAX_GAP_SECONDS; seconds *= 2) {
+			Instant next = next(task, time.minusSeconds(seconds));
+			while (next != null && !next.isAfter(time)) {
+				latest = next;
+				next = next(task, next);
+			}
+		}
+		return latest;
+	}
+
+	/** Returns the time at which a run is due if it is slightly early, or else now. */
+	private static Instant notEarly(CronTask task, Instant now) {
+		Instant next = next(task, now);
+		return (next != null
+				&& (!next.isAfter(now.plus(EARLY)) || isAtEndOfInterval(task, now, next, CORRECTION, 1000))) ? next
+						: now;
+	}
+
+	/**
+	 * Returns whether the time until the next run is within both a fixed limit and a
+	 * given fraction of the interval that ends with that run.
+	 */
+	// The intervals of a cron expression vary, and it cannot be queried for the previous
+	// run. So this looks for a run within the minimum length that the interval must have.
+	// It also looks nearby, because Spring may miss runs across a daylight saving time
+	// change.
+	private static boolean isAtEndOfInterval(CronTask task, Instant now, Instant next, Duration limit, int parts) {
+		Duration left = Duration.between(now, next);
+		return left.compareTo(limit) <= 0 && IntStream.of(2, parts)
+			.allMatch((times) -> next.equals(next(task, next.minus(left.multipliedBy(times)))));
+	}
+
+	boolean hasFixedDelay() {
+		return this.tasks.stream().anyMatch(FixedDelayTask.class::isInstance);
+	}
+
+	boolean hasFixedRate() {
+		return areAll(FixedRateTask.class);
+	}
+
+	private boolean areAll(Class<?> type) {
+		return !this.tasks.isEmpty() && this.tasks.stream().allMatch(type::isInstance);
+	}
+
+	/** Returns the time from now until shortly before the next run. */
+	Duration timeToNext(Instant now) {
+		return Duration.between(now, keptUntil(now, now));
+	}
+
+	/** Returns how long a run waits for an earlier run of the same job. */
+	static Duration maxWait(Duration timeToNext) {
+		return shorter(timeToNext.dividedBy(10), MAX_WAIT);
+	}
+
+	/** Returns how long a run waits for a store that is unavailable. */
+	static Duration maxOutage(Duration timeToNext) {
+		return longer(maxWait(timeToNext), shorter(timeToNext.dividedBy(2), STALL));
+	}
+
+	private Instant keptUntil(Instant started, Instant now) {
+		return this.tasks.stream()
+			.map((task) -> keptUntil(task, started, now))
+			.filter(Objects::nonNull)
+			.min(Comparator.naturalOrder())
+			.orElse(now);
+	}
+
+	/**
+	 * Returns the time at which the claim of an interval ends, or {@code null} if there
+	 * is no next run. The claim ends a tenth of the interval before the next run, but at
+	 * most two minutes before it, or one second if each instance has its own run times.
+	 */
+	static @Nullable Instant keptUntil(Task task, Instant started, Instant ended) {
+		if (task instanceof FixedRateTask rate) {
+			return shortlyBefore(started.plus(rate.getIntervalDuration()), rate.getIntervalDuration(),
+					Duration.ofSeconds(1));
+		}
+		if (task instanceof FixedDelayTask delay) {
+			return shortlyBefore(ended.plus(delay.getIntervalDuration()), delay.getIntervalDuration(),
+					Duration.ofSeconds(1));
+		}
+		if (task instanceof CronTask cron) {
+			Instant from = notEarly(cron, started);
+			Instant next = next(cron, from);
+			return (next != null) ? shortlyBefore(next, Duration.between(from, next), CLOCKS) : null;
+		}
+		return started.plus(DEPLOYMENT);
+	}
+
+	private static @Nullable Instant next(CronTask task, Instant from) {
+		Instant next = task.getTrigger().nextExecution(new SimpleTriggerContext(from, from, from));
+		// It may be in the past where clocks change by 30 minutes, or not on the hour.
+		return (next != null && next.isAfter(from)) ? next : null;
+	}
+
+	private static Instant shortlyBefore(Instant next, Duration interval, Duration max) {
+		return next.minus(shorter(interval.dividedBy(10), max));
+	}
+
+	private static Duration shorter(Duration one, Duration other) {
+		return (one.compareTo(other) < 0) ? one : other;
+	}
+
+	private static Duration longer(Duration one, Duration other) {
+		return (one.compareTo(other) > 0) ? one : other;
+	}
+
+	/**
+	 * A lock that stays taken after a run, so that no other instance repeats it.
+	 *
+	 * @param id the part of the key that says what is claimed
+	 * @param kind what is claimed
+	 * @param end computes when the claim ends, from the start of the run and the current
+	 * time
+	 */
+	record Claim(String id, Kind kind, BinaryOperator<Instant> end) {
+	}
+
+	enum Kind {
+
+		/** One time of a cron schedule. */
+		TIME,
+
+		/** The time until the next run with a fixed rate or delay. */
+		INTERVAL,
+
+		/** The declared minimum time between two runs. */
+		MINIMUM
+
+	}
+
+}

@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that jobs never overlap, that no scheduled time runs twice, and that a missing
+ * run has a warning unless its instance has crashed. Set {@code test.job.seeds} for more
+ * simulations.
+ */
+class JobSimulationTests {
+
+	private static final int SEEDS = Integer.getInteger("test.job.seeds", 40);
+
+	private final Logger library = (Logger) LoggerFactory.getLogger("dev.distributedlock");
+
+	private final Logger jobs = (Logger) LoggerFactory.getLogger(JobLocks.class);
+
+	private final AppenderBase<ILoggingEvent> warnings = new AppenderBase<>() {
+		@Override
+		protected void append(ILoggingEvent event) {
+			// An announced retry does not say that the run is missing.
+			if (event.getLevel() == Level.WARN && event.getMessage().startsWith("Skipped")) {
+				JobSimulation.warned();
+			}
+		}
+	};
+
+	@BeforeEach
+	void captureWarnings() {
+		this.library.setAdditive(false);
+		this.warnings.start();
+		this.jobs.setLevel(Level.WARN);
+		this.jobs.addAppender(this.warnings);
+	}
+
+	@AfterEach
+	void restoreLogging() {
+		this.jobs.detachAppender(this.warnings);
+		this.jobs.setLevel(null);
+		this.library.setAdditive(true);
+	}
+
+	@ParameterizedTest(name = "faults: {0}")
+	@ValueSource(booleans = { false, true })
+	void eachScheduledRunHappensOnceOrIsReported(boolean faults) {
+		List<String> violations = new ArrayList<>();
+		long runs = 0;
+		for (int seed = 0; seed < SEEDS; seed++) {
+			JobSimulation simulation = new JobSimulation(seed, faults);
+			for (String violation : simulation.run()) {
+				violations.add("seed " + seed + ": " + violation);
+			}
+			runs += simulation.runs();
+			assertThat(simulation.keys()).as("keys of seed %d", seed).isLessThan(300);
+		}
+		assertThat(violations).isEmpty();
+		assertThat(runs).isGreaterThan(SEEDS * 15L);
+	}
+
+	@Test
+	void runThatIsSkippedWithoutAWarningIsDetected() {
+		this.jobs.setLevel(Level.OFF);
+		assertThat(IntStream.range(0, 40)
+			.mapToObj((seed) -> new JobSimulation(seed, true).run())
+			.filter((found) -> !found.isEmpty())
+			.findFirst()).hasValueSatisfying(
+					(found) -> assertThat(found).allMatch((it) -> it.startsWith("missing without a warning")));
+	}
+
+}
