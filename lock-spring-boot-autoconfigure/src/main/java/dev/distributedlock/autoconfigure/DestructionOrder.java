@@ -31,6 +31,7 @@ import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.LockStore;
 
 import org.springframework.aop.framework.Advised;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 
@@ -90,8 +91,10 @@ final class DestructionOrder {
 	}
 
 	private static boolean isWorker(Object bean, List<String> packages) {
-		if (bean instanceof Executor || (bean instanceof Advised proxy
-				&& Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance))) {
+		Class<?> product = (bean instanceof FactoryBean<?> factory) ? factory.getObjectType() : null;
+		if (bean instanceof Executor || (product != null && Executor.class.isAssignableFrom(product))
+				|| (bean instanceof Advised proxy
+						&& Arrays.stream(proxy.getAdvisors()).anyMatch(DistributedLockAdvisor.class::isInstance))) {
 			return true;
 		}
 		return TypeHierarchy.of(bean.getClass())

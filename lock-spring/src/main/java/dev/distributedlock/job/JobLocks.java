@@ -31,12 +31,14 @@ import java.util.function.Supplier;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.internal.LeaseGroup;
@@ -394,6 +396,10 @@ public final class JobLocks {
 			for (;;) {
 				try {
 					return this.call.locks().apply(execution(this.call.declared(), wait));
+				}
+				catch (LockShutdownException | LockInterruptedException ex) {
+					skip("this instance was stopped while the run waited for its lock");
+					throw ex;
 				}
 				catch (LockStoreException ex) {
 					// The time in the queue was no outage.

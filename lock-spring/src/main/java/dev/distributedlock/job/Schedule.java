@@ -94,16 +94,19 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		if (this.tasks.isEmpty()) {
 			return List.of();
 		}
-		if (!areAll(CronTask.class)) {
-			String id = this.tasks.stream().map(Schedule::describe).sorted().collect(Collectors.joining(","));
-			return List.of(new Claim(id, Kind.INTERVAL, this::keptUntil));
-		}
 		Instant due = due();
 		Duration interval = interval(due);
 		Duration common = COMMON_PERIOD.dividedBy(2);
 		Claim shared = claim(due, COMMON_PERIOD, shorter(interval.multipliedBy(COMMON_CLAIMS), common));
-		return (claimTime(interval).compareTo(common) <= 0) ? List.of(shared)
-				: List.of(claim(due, interval.multipliedBy(3), claimTime(interval)), shared);
+		if (areAll(CronTask.class)) {
+			return (claimTime(interval).compareTo(common) <= 0) ? List.of(shared)
+					: List.of(claim(due, interval.multipliedBy(3), claimTime(interval)), shared);
+		}
+		String id = this.tasks.stream().map(Schedule::describe).sorted().collect(Collectors.joining(","));
+		Claim next = new Claim(id, Kind.INTERVAL, this::keptUntil);
+		// Spring does not say which of several schedules has triggered a run.
+		boolean cron = crons().findAny().isPresent() && this.triggered.isBefore(due.plus(CORRECTION));
+		return cron ? List.of(next, shared) : List.of(next);
 	}
 
 	private static Claim claim(Instant due, Duration period, Duration time) {
@@ -151,7 +154,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	}
 
 	private Stream<CronTask> crons() {
-		return this.tasks.stream().map(CronTask.class::cast);
+		return this.tasks.stream().filter(CronTask.class::isInstance).map(CronTask.class::cast);
 	}
 
 	/** Returns the last scheduled time that is not after a given one. */

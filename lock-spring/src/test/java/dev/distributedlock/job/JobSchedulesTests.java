@@ -144,6 +144,15 @@ class JobSchedulesTests {
 		assertThat(keys).hasSizeLessThanOrEqualTo(limit);
 	}
 
+	@Test
+	void cronTimeOfAMethodWithSeveralSchedulesIsClaimedForAllReleases() {
+		Task hourly = new FixedRateTask(NOTHING, Duration.ofHours(1), Duration.ZERO);
+		String time = at(cron("*/2 * * * * *"), THREE).claims().get(0).id();
+		assertThat(new Schedule(List.of(cron("0 * * * * *"), hourly), THREE).claims())
+			.anyMatch((it) -> it.id().equals(time));
+		assertThat(new Schedule(List.of(cron("0 * * * * *"), hourly), THREE.plusSeconds(30)).claims()).hasSize(1);
+	}
+
 	private static Schedule at(Task task, Instant triggered) {
 		return new Schedule(List.of(task), triggered);
 	}

@@ -24,9 +24,7 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
-import dev.distributedlock.annotation.WhenBusy;
 import dev.distributedlock.migration.Deployment.Call;
 import dev.distributedlock.migration.ShedLockJobs.Reports;
 import dev.distributedlock.migration.ShedLockJobs.Scheduling;
@@ -36,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationArguments;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -45,7 +42,6 @@ import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Uses of ShedLock that need more than {@code @ScheduledLock} with the same name.
@@ -62,8 +58,8 @@ class JobDifferencesTests {
 	@BeforeAll
 	void start() {
 		this.deployment = new Deployment();
-		this.jobs = this.deployment.start(Jobs.class, Processes.class).getBean(Jobs.class);
-		this.other = this.deployment.start(Jobs.class, Processes.class);
+		this.jobs = this.deployment.start(Jobs.class).getBean(Jobs.class);
+		this.other = this.deployment.start(Jobs.class);
 	}
 
 	@AfterAll
@@ -84,21 +80,14 @@ class JobDifferencesTests {
 	}
 
 	@Test
-	void lockWithTheNameOfAJobDoesNotExcludeIt() {
-		assertThat(during(this.jobs::purge, () -> isGranted("purge"))).containsExactly(true);
+	void lockWithTheNameOfAJobExcludesIt() {
+		assertThat(during(this.jobs::purge, () -> isGranted("purge"))).containsExactly(false);
 	}
 
 	@Test
-	void jobsWithTheSameNameFailAtStartup() {
-		assertThatException().isThrownBy(() -> this.deployment.start(SharedName.class))
-			.withStackTraceContaining("unique name");
-	}
-
-	@Test
-	void lockOnAnotherBeanExcludesOtherJobsAndCode() {
+	void jobsWithTheSameNameExcludeEachOther() {
 		Jobs otherJobs = this.other.getBean(Jobs.class);
 		assertThat(during(this.jobs::advance, otherJobs::expire)).containsExactly(false);
-		assertThat(during(this.jobs::advance, () -> isGranted("processes"))).containsExactly(false);
 		assertThat(otherJobs.expire()).isTrue();
 	}
 
@@ -158,9 +147,6 @@ class JobDifferencesTests {
 
 	static class Jobs {
 
-		@Autowired
-		private Processes processes;
-
 		@Scheduled(fixedDelay = 60_000)
 		@ScheduledLock(name = "purge")
 		public void purge() {
@@ -168,43 +154,15 @@ class JobDifferencesTests {
 		}
 
 		@Scheduled(fixedDelay = 60_000)
-		@ScheduledLock(name = "advance")
-		public void advance() {
-			this.processes.advance();
-		}
-
-		@Scheduled(fixedDelay = 60_000)
-		@ScheduledLock(name = "expire")
-		public boolean expire() {
-			return this.processes.expire();
-		}
-
-	}
-
-	static class Processes {
-
-		@DistributedLock(name = "processes", waitTime = "0", whenBusy = WhenBusy.SKIP)
+		@ScheduledLock(name = "processes")
 		public void advance() {
 			Reports.WORK.get().run();
 		}
 
-		@DistributedLock(name = "processes", waitTime = "0", whenBusy = WhenBusy.SKIP)
+		@Scheduled(fixedDelay = 60_000)
+		@ScheduledLock(name = "processes")
 		public boolean expire() {
 			return true;
-		}
-
-	}
-
-	static class SharedName {
-
-		@Scheduled(fixedDelay = 60_000)
-		@ScheduledLock(name = "processes")
-		public void advance() {
-		}
-
-		@Scheduled(fixedDelay = 60_000)
-		@ScheduledLock(name = "processes")
-		public void expire() {
 		}
 
 	}

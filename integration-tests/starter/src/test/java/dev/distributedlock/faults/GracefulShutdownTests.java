@@ -25,6 +25,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 import dev.distributedlock.LockContext;
@@ -35,9 +36,11 @@ import dev.distributedlock.LockOperations;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.LockStore;
 import org.awaitility.Awaitility;
@@ -67,6 +70,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolExecutorFactoryBean;
+import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -99,7 +105,7 @@ class GracefulShutdownTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { ThreadPerTask.class, OwnExecutor.class })
+	@ValueSource(classes = { ThreadPerTask.class, OwnExecutor.class, FactoryOfExecutor.class })
 	void executorOfTheApplication(Class<?> configuration) {
 		assertThatWorkEnds(configuration, (context) -> context.getBean("own", Executor.class));
 	}
@@ -145,6 +151,21 @@ class GracefulShutdownTests {
 			Awaitility.await().atMost(PATIENCE).until(() -> started.getCount() == 0);
 		}
 		assertThat(result).isCompletedWithValue(true);
+	}
+
+	@Test
+	void runThatStartsDuringTheShutdownIsStillClaimed() {
+		AtomicInteger runs;
+		try (ConfigurableApplicationContext context = start(Report.class)) {
+			Runnable task = context.getBean(ScheduledTaskHolder.class)
+				.getScheduledTasks()
+				.iterator()
+				.next()
+				.getTask()
+				.getRunnable();
+			runs = context.getBean(Report.class).triggerNowAndAtTheEnd(task);
+		}
+		assertThat(runs).hasValue(1);
 	}
 
 	@Test
@@ -210,7 +231,8 @@ class GracefulShutdownTests {
 	@Import(Stock.class)
 	@ImportAutoConfiguration({ AopAutoConfiguration.class, TaskExecutionAutoConfiguration.class,
 			TaskSchedulingAutoConfiguration.class, InMemoryLockStoreAutoConfiguration.class,
-			DistributedLockAutoConfiguration.class, DistributedLockAopAutoConfiguration.class })
+			LockTransactionAutoConfiguration.class, DistributedLockAutoConfiguration.class,
+			DistributedLockAopAutoConfiguration.class })
 	static class Shop {
 
 	}
@@ -238,6 +260,45 @@ class GracefulShutdownTests {
 			SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
 			executor.setTaskTerminationTimeout(PATIENCE.toMillis());
 			return executor;
+		}
+
+	}
+
+	static class FactoryOfExecutor {
+
+		@Bean
+		ThreadPoolExecutorFactoryBean own() {
+			ThreadPoolExecutorFactoryBean factory = new ThreadPoolExecutorFactoryBean();
+			factory.setWaitForTasksToCompleteOnShutdown(true);
+			factory.setAwaitTerminationMillis(PATIENCE.toMillis());
+			return factory;
+		}
+
+	}
+
+	/** Is triggered once more after Spring has forgotten its tasks. */
+	@EnableScheduling
+	static class Report implements DisposableBean {
+
+		private final AtomicInteger runs = new AtomicInteger();
+
+		private Runnable trigger;
+
+		@Scheduled(cron = "0 0 3 1 1 *")
+		@ScheduledLock
+		public void write() {
+			this.runs.incrementAndGet();
+		}
+
+		public AtomicInteger triggerNowAndAtTheEnd(Runnable task) {
+			this.trigger = task;
+			task.run();
+			return this.runs;
+		}
+
+		@Override
+		public void destroy() {
+			this.trigger.run();
 		}
 
 	}

@@ -37,6 +37,7 @@ import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
 import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
@@ -58,7 +59,9 @@ public final class LockTransactionAutoConfiguration {
 		return new LossCheck();
 	}
 
+	// The first locked call may come during shutdown, when no bean can be created.
 	@Bean("dev.distributedlock.transactions")
+	@Lazy(false)
 	@ConditionalOnMissingBean(LockTransactions.class)
 	SpringLockTransactions distributedLockTransactions(LossCheck losses) {
 		return new SpringLockTransactions(losses);
