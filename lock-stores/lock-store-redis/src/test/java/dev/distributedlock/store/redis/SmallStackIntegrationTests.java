@@ -78,19 +78,25 @@ class SmallStackIntegrationTests {
 			RedissonClient client = Redisson.create(config);
 			// Otherwise the commands would wait for the first heartbeat.
 			LockStore store = new RedissonLockStore(client, "small-stack", 0, RecoveryOptions.DISABLED);
+			// Commands are held back until the first contact has been made.
+			store.shorten(LockKey.of("first"), "owner", Duration.ofMinutes(1)).toCompletableFuture().join();
+			MasterSlaveEntry master = (MasterSlaveEntry) DemotedMaster.masterOf(client, RedissonNameMapper.DIRECT, "");
+			master.getEntry()
+				.getConnectionsHolder()
+				.getAllConnections()
+				.forEach((connection) -> connection.closeAsync().awaitUninterruptibly());
 			// No connection is opened until all commands have been submitted.
 			CompletableFuture<Void> resumed = new CompletableFuture<>();
 			for (EventExecutor thread : ((Redisson) client).getServiceManager().getGroup()) {
 				Future<?> ignored = thread.submit(resumed::join);
 			}
-			// Single renewals are not batched, and write nothing if the lock is not held.
+			// These commands are not batched, and write nothing if the lock is not held.
 			CompletableFuture<?>[] results = new CompletableFuture<?>[500];
 			for (int i = 0; i < results.length; i++) {
-				results[i] = store.renew(LockKey.of("orders", i), "owner", 1, Duration.ofMinutes(1))
+				results[i] = store.shorten(LockKey.of("orders", i), "owner", Duration.ofMinutes(1))
 					.toCompletableFuture();
 			}
 			// Whether a long queue overflows the stack depends on timing.
-			MasterSlaveEntry master = (MasterSlaveEntry) DemotedMaster.masterOf(client, RedissonNameMapper.DIRECT, "");
 			assertThat(master.getEntry().getConnectionsHolder().getFreeConnectionsCounter().queueSize())
 				.as("commands that wait for a connection")
 				.isBetween(1, 16);
