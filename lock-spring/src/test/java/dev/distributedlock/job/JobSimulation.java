@@ -286,7 +286,7 @@ final class JobSimulation {
 				}
 			}
 			catch (DistributedLockException ex) {
-				// The caller is told.
+				// The caller gets the exception.
 			}
 		}
 

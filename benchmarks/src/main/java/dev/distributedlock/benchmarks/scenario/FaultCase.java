@@ -80,7 +80,7 @@ enum FaultCase implements Behavior {
 			if (!answer.noticed()) {
 				return "**holder does not notice**";
 			}
-			return listens ? "holder is told " + Stage.after(answer.after()) : "holder must ask";
+			return listens ? "holder is notified " + Stage.after(answer.after()) : "holder must ask";
 		}
 
 	},
