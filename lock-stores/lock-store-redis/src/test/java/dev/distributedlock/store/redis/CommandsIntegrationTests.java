@@ -188,9 +188,12 @@ class CommandsIntegrationTests {
 			.toList();
 		await(IntStream.range(0, 10_000).mapToObj(this::acquire).toList());
 		renewAll(commands);
-		this.server.send("CONFIG", "RESETSTAT");
-		assertThat(renewAll(commands)).hasSize(10_000).allMatch((renewed) -> renewed);
-		assertThat((String) this.server.send("INFO", "commandstats")).contains("cmdstat_evalsha:calls=10,");
+		// Repeated if a heartbeat, which is also a script, falls into the measurement.
+		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+			this.server.send("CONFIG", "RESETSTAT");
+			assertThat(renewAll(commands)).hasSize(10_000).allMatch((renewed) -> renewed);
+			assertThat((String) this.server.send("INFO", "commandstats")).contains("cmdstat_evalsha:calls=10,");
+		});
 	}
 
 	@Test

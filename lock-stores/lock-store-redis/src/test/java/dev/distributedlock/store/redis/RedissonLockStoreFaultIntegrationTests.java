@@ -167,13 +167,15 @@ class RedissonLockStoreFaultIntegrationTests {
 	void aPairCostsTwoCommandsAndNoScriptText() throws Exception {
 		acquire("a");
 		get(this.store.release(KEY, "a"));
-		this.server.send("CONFIG", "RESETSTAT");
-		acquire("b");
-		get(this.store.release(KEY, "b"));
-		String stats = (String) this.server.send("INFO", "commandstats");
-		assertThat(stats).contains("cmdstat_evalsha:calls=2,")
-			.doesNotContain("cmdstat_eval:")
-			.doesNotContain("cmdstat_publish");
+		// Repeated if a heartbeat, which is also a script, falls into the measurement.
+		Awaitility.await().untilAsserted(() -> {
+			this.server.send("CONFIG", "RESETSTAT");
+			acquire("b");
+			get(this.store.release(KEY, "b"));
+			assertThat((String) this.server.send("INFO", "commandstats")).contains("cmdstat_evalsha:calls=2,")
+				.doesNotContain("cmdstat_eval:")
+				.doesNotContain("cmdstat_publish");
+		});
 	}
 
 	@Test
