@@ -64,9 +64,14 @@ record BlockingClient(MongoClient client) implements ApplicationClient {
 	@Override
 	public LockClient<MongoClient> forLocks() {
 		// Only the client knows its settings, if the application has built it itself.
-		return (this.client instanceof MongoClientImpl original) ? MongoClientForLocks.like(original.getSettings())
-				: new LockClient<>(this.client, MongoClientForLocks.TARGET, () -> {
-				});
+		// A session knows the driver's own client, even if the bean is a proxy. Locks
+		// must not share the client behind a scoped proxy, because a refresh closes it.
+		try (ClientSession session = this.client.startSession()) {
+			return (session.getOriginator() instanceof MongoClientImpl original)
+					? MongoClientForLocks.like(original.getSettings())
+					: new LockClient<>(this.client, MongoClientForLocks.TARGET, () -> {
+					});
+		}
 	}
 
 	@Override

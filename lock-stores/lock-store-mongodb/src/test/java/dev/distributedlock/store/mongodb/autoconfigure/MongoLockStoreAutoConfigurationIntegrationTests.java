@@ -41,6 +41,8 @@ import org.bson.Document;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
@@ -92,6 +94,21 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 				.run((context) -> context.getBean(LockRegistry.class).acquire(LockRequest.of("order", 1)).close());
 			assertThat(own.getDatabase("own").getCollection("locks").countDocuments()).isOne();
 		}
+	}
+
+	@Test
+	void locksSurviveTheReplacementOfTheClientBehindAProxy() {
+		HotSwappableTargetSource scope = new HotSwappableTargetSource(MongoClients.create(MongoServer.SHARED.url()));
+		this.contexts.withBean(MongoClient.class, () -> ProxyFactory.getProxy(MongoClient.class, scope))
+			.withPropertyValues("spring.mongodb.database=refreshed")
+			.run((context) -> {
+				try (LockLease lease = context.getBean(LockRegistry.class).acquire(LockRequest.of("refreshed"))) {
+					// A refresh of a @RefreshScope bean closes the previous instance.
+					((MongoClient) scope.swap(MongoClients.create(MongoServer.SHARED.url()))).close();
+					lease.extend(Duration.ofMinutes(5));
+					assertThat(lease.remaining()).isGreaterThan(Duration.ofMinutes(4));
+				}
+			});
 	}
 
 	@Test
