@@ -302,6 +302,14 @@ public abstract class DatabaseServer extends TestServer {
 			return "no program, which .ci/servers mysql fetches with micromamba, or an address such as jdbc:mysql://host/test?user=u&password=p";
 		}
 
+		/**
+		 * The benchmark with 32 instances needs more than the default 151 connections.
+		 */
+		@Override
+		List<String> prepare(Path program, Path data, int port) throws IOException {
+			return concat(super.prepare(program, data, port), List.of("--max-connections=600"));
+		}
+
 		@Override
 		List<String> installation(Path program) {
 			return List.of(program.toString(), "--no-defaults", "--initialize-insecure");
