@@ -26,7 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Threads of one JVM that repeatedly compete for the same key.
+ * Threads of one JVM that repeatedly compete for the same key, or lock a key each.
  */
 public final class Contention implements AutoCloseable {
 
@@ -89,8 +89,33 @@ public final class Contention implements AutoCloseable {
 		for (int thread = 1; thread <= this.threads; thread++) {
 			long who = this.jvm * PER_JVM + thread;
 			Rival.Lock lock = instances.get((thread - 1) % instances.size());
-			work.add(() -> new Worker(who).run(lock, key, start, end));
+			work.add(() -> new Worker(who, this.section).run(lock, key, start, end));
 		}
+		return run(rival, work);
+	}
+
+	/**
+	 * Runs in the same way, but each thread has its own key and its own section.
+	 * @param rival the rival, for messages
+	 * @param instances how each instance locks
+	 * @param prefix the prefix of the keys
+	 * @param start when to start, on the monotonic clock
+	 * @param end when to stop
+	 * @return the observations of the threads
+	 * @throws InterruptedException if interrupted
+	 */
+	public Tally runOnDistinctKeys(Rival rival, List<Rival.Lock> instances, String prefix, long start, long end)
+			throws InterruptedException {
+		List<Callable<Tally>> work = new ArrayList<>();
+		for (int thread = 1; thread <= this.threads; thread++) {
+			long who = this.jvm * PER_JVM + thread;
+			Rival.Lock lock = instances.get((thread - 1) % instances.size());
+			work.add(() -> new Worker(who, Section.inMemory()).run(lock, prefix + "-" + who, start, end));
+		}
+		return run(rival, work);
+	}
+
+	private Tally run(Rival rival, List<Callable<Tally>> work) throws InterruptedException {
 		List<Tally> tallies = new ArrayList<>();
 		for (Future<Tally> worker : this.executor.invokeAll(work)) {
 			try {
@@ -118,6 +143,8 @@ public final class Contention implements AutoCloseable {
 
 		private final long who;
 
+		private final Section section;
+
 		private final Samples waits = new Samples();
 
 		private final Samples handOvers = new Samples();
@@ -134,8 +161,9 @@ public final class Contention implements AutoCloseable {
 
 		private long overlaps;
 
-		Worker(long who) {
+		Worker(long who, Section section) {
 			this.who = who;
+			this.section = section;
 		}
 
 		Tally run(Rival.Lock lock, String key, long start, long end) throws InterruptedException {
@@ -160,13 +188,12 @@ public final class Contention implements AutoCloseable {
 		}
 
 		private long stay(long asked) {
-			Section section = Contention.this.section;
-			boolean alone = section.enter(this.who);
+			boolean alone = this.section.enter(this.who);
 			long entered = System.nanoTime();
 			this.entered = entered;
 			this.waits.add(entered - asked);
-			long leftBy = section.leftBy();
-			long leftAt = section.leftAt();
+			long leftBy = this.section.leftBy();
+			long leftAt = this.section.leftAt();
 			// A hand-over is from another thread, to one that was already waiting.
 			if (leftBy != 0 && leftBy != this.who && leftAt - asked > 0) {
 				boolean sameJvm = leftBy / PER_JVM == this.who / PER_JVM;
@@ -176,7 +203,7 @@ public final class Contention implements AutoCloseable {
 				sleepUntil(entered + Contention.this.sectionNanos);
 			}
 			long left = System.nanoTime();
-			if (!section.leave(this.who, left) || !alone) {
+			if (!this.section.leave(this.who, left) || !alone) {
 				this.overlaps++;
 			}
 			return left;

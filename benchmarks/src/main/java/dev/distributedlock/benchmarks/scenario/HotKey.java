@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Instances that compete for one key, with this library and with the peers of a store.
  * Each instance has its own client and a single thread, so every hand-over goes through
- * the store.
+ * the store. For comparison, the same instances can also lock a key each.
  */
 final class HotKey {
 
@@ -114,29 +114,35 @@ final class HotKey {
 
 	/**
 	 * Lets the rivals take turns.
+	 * @param scenario {@link Row#HOT_KEY} or {@link Row#DISTINCT_KEYS}
 	 * @param rounds how many turns each has
 	 * @param slice the length of a turn
 	 * @return the result of each rival, this library first
 	 * @throws InterruptedException if interrupted
 	 * @throws IllegalStateException if two instances held the lock at the same time
 	 */
-	List<Row> measure(int rounds, Duration slice) throws InterruptedException {
+	List<Row> measure(String scenario, int rounds, Duration slice) throws InterruptedException {
 		Rival ours = rivals().get(0);
 		int instances = application(ours).instances().size();
 		try (Contention contention = new Contention(instances, 1, Section.inMemory(), WORK)) {
-			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(rival, contention, slice));
+			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(scenario, rival, contention, slice));
 			return rivals().stream()
-				.map((rival) -> row(figures, rival, ours, instances).with(Column.TURN_MS, (double) slice.toMillis()))
+				.map((rival) -> row(scenario, figures, rival, ours, instances).with(Column.TURN_MS,
+						(double) slice.toMillis()))
 				.toList();
 		}
 	}
 
-	private Map<String, Double> turn(Rival rival, Contention contention, Duration slice) throws InterruptedException {
+	private Map<String, Double> turn(String scenario, Rival rival, Contention contention, Duration slice)
+			throws InterruptedException {
 		Application application = application(rival);
 		this.failures.reset();
 		Traffic before = application.traffic();
 		long start = System.nanoTime() + HEAD_START.toNanos();
-		Tally tally = contention.run(rival, application.instances(), application.key(), start, start + slice.toNanos());
+		long end = start + slice.toNanos();
+		Tally tally = scenario.equals(Row.HOT_KEY)
+				? contention.run(rival, application.instances(), application.key(), start, end)
+				: contention.runOnDistinctKeys(rival, application.instances(), application.key(), start, end);
 		Traffic traffic = application.traffic().since(before);
 		if (tally.overlaps() > 0) {
 			throw new IllegalStateException("'" + rival + "' had two holders " + tally.overlaps() + " times");
@@ -154,11 +160,11 @@ final class HotKey {
 		return figures;
 	}
 
-	private static Row row(Figures figures, Rival rival, Rival ours, int instances) {
+	private static Row row(String scenario, Figures figures, Rival rival, Rival ours, int instances) {
 		double[] served = new double[instances];
 		Arrays.setAll(served, (instance) -> figures.sum(SERVED + instance, rival));
 		DoubleSummaryStatistics sections = Arrays.stream(served).summaryStatistics();
-		return Row.of(Row.HOT_KEY, rival.name(), figures.ratios(RATE, ours, rival))
+		return Row.of(scenario, rival.name(), figures.ratios(RATE, ours, rival))
 			.with(Column.INSTANCES, instances)
 			.with(Column.SECTIONS_PER_S, Statistics.median(figures.of(RATE, rival)))
 			.with(Column.BYTES_PER_SECTION, Statistics.median(figures.of(BYTES, rival)))

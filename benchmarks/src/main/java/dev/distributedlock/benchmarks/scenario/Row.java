@@ -37,6 +37,9 @@ record Row(Map<Column, String> cells) {
 	/** Instances compete for one key. The ratio is our rate to that of the rival. */
 	static final String HOT_KEY = "hot key";
 
+	/** Each instance locks its own key. The ratio is the same as for a hot key. */
+	static final String DISTINCT_KEYS = "distinct keys";
+
 	/**
 	 * One thread locks uncontended keys. The ratio is the rival's time to that of RLock.
 	 */

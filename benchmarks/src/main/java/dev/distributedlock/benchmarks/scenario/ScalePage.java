@@ -39,7 +39,10 @@ final class ScalePage {
 
 	static final Path PAGE = Path.of("docs/performance.md");
 
-	static final List<String> STORES = List.of("redis", "postgresql", "zookeeper", "etcd", "mongodb");
+	/** The store that is also measured with distinct keys, and has its own table. */
+	static final String MYSQL = "mysql";
+
+	static final List<String> STORES = List.of("redis", "postgresql", MYSQL, "zookeeper", "etcd", "mongodb");
 
 	static final String PINGS = "PINGs-Lettuce";
 
@@ -80,7 +83,10 @@ final class ScalePage {
 		files.put(Path.of("docs/images/hot-key.svg"), ScaleCharts.hotKey(hotKey));
 		files.put(Path.of("docs/images/uncontended.svg"), ScaleCharts.uncontended(scenario(Row.UNCONTENDED)));
 		String page = String.join("\n", Files.readAllLines(root.resolve(PAGE))) + "\n";
-		files.put(PAGE, fill(fill(page, "table", table(hotKey)), "conditions", conditions(hotKey)));
+		List<Row> both = Stream.concat(hotKey.stream(), scenario(Row.DISTINCT_KEYS).stream()).toList();
+		page = fill(page, "table", table(hotKey));
+		page = fill(page, "MySQL table", mySqlTable(both));
+		files.put(PAGE, fill(page, "conditions", conditions(both)));
 		return files;
 	}
 
@@ -114,8 +120,7 @@ final class ScalePage {
 				String store = ScaleCharts.title(row, Column.STORE) + ", " + row.text(Column.INSTANCES) + " instances, "
 						+ ScaleCharts.roundTrip(row);
 				table.append(String.join(" | ", "| " + (row.isOurs() ? store : ""),
-						row.isOurs() ? "this library" : ScaleCharts.title(row, Column.RIVAL),
-						ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0),
+						row.isOurs() ? "this library" : ScaleCharts.title(row, Column.RIVAL), rate(row),
 						ScaleCharts.format(row.number(Column.BYTES_PER_SECTION) / 1000, 1),
 						row.text(Column.FAILED_CALLS), ScaleCharts.format(row.number(Column.LEAST_SERVED), 2),
 						ScaleCharts.format(row.number(Column.MAX_WAIT_MS), 0),
@@ -123,6 +128,38 @@ final class ScalePage {
 			}
 		}
 		return table.toString();
+	}
+
+	/** Returns a line for each scenario and number of instances behind the proxy. */
+	private static String mySqlTable(List<Row> rows) {
+		StringBuilder table = new StringBuilder(
+				"""
+						| scenario | instances | this library | `GET_LOCK` | `JdbcLockRegistry` | ShedLock | ratio to ShedLock | failed calls | least served instance |
+						| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+						""");
+		for (Row row : rows) {
+			if (row.isOurs() && row.text(Column.STORE).equals(MYSQL) && row.number(Column.RTT_US) > 0) {
+				Row shedLock = peer(rows, row, "ShedLock");
+				table.append(String.join(" | ", "| " + row.text(Column.SCENARIO) + ", " + ScaleCharts.roundTrip(row),
+						row.text(Column.INSTANCES), rate(row), rate(peer(rows, row, "GET_LOCK")),
+						rate(peer(rows, row, "JdbcLockRegistry")), rate(shedLock),
+						ScaleCharts.format(shedLock.number(Column.RATIO), 2), row.text(Column.FAILED_CALLS),
+						ScaleCharts.format(row.number(Column.LEAST_SERVED), 2) + " |\n"));
+			}
+		}
+		return table.toString();
+	}
+
+	private static Row peer(List<Row> rows, Row ours, String name) {
+		return rows.stream()
+			.filter((row) -> row.text(Column.RIVAL).equals(name)
+					&& row.matches(ours, Column.SCENARIO, Column.STORE, Column.RTT_US, Column.INSTANCES))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private static String rate(Row row) {
+		return ScaleCharts.format(row.number(Column.SECTIONS_PER_S), 0);
 	}
 
 	private String conditions(List<Row> rows) {
@@ -147,7 +184,13 @@ final class ScalePage {
 	}
 
 	private static String values(List<Row> rows, Column column) {
-		return rows.stream().map((row) -> row.text(column)).distinct().sorted().collect(Collectors.joining(" or "));
+		// Shorter values first, which sorts whole numbers numerically.
+		Comparator<String> order = Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
+		return rows.stream()
+			.map((row) -> row.text(column))
+			.distinct()
+			.sorted(order)
+			.collect(Collectors.joining(" or "));
 	}
 
 }

@@ -100,14 +100,19 @@ public final class ScaleProcess {
 		for (int count : this.instances) {
 			hotKey.growTo(count);
 			if (count == this.instances.get(0)) {
-				hotKey.measure(1, this.slice.multipliedBy(this.warmUp));
+				hotKey.measure(Row.HOT_KEY, 1, this.slice.multipliedBy(this.warmUp));
 			}
 			else {
 				// The new instances open the connections that they need for waiting.
-				hotKey.measure(1, this.slice.dividedBy(4));
+				hotKey.measure(Row.HOT_KEY, 1, this.slice.dividedBy(4));
 			}
 			boolean inTable = count == this.instances.get(this.instances.size() - 1) && !this.roundTrip.isZero();
-			hotKey.measure(this.rounds, inTable ? this.longSlice : this.slice).forEach(this::send);
+			hotKey.measure(Row.HOT_KEY, this.rounds, inTable ? this.longSlice : this.slice).forEach(this::send);
+			if (this.name.equals(ScalePage.MYSQL)) {
+				// The first turn inserts the rows. No call waits, so short turns suffice.
+				hotKey.measure(Row.DISTINCT_KEYS, 1, this.slice.dividedBy(4));
+				hotKey.measure(Row.DISTINCT_KEYS, this.rounds, this.slice.dividedBy(2)).forEach(this::send);
+			}
 		}
 	}
 

@@ -17,6 +17,7 @@ package dev.distributedlock.benchmarks.store;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 
 import org.springframework.integration.jdbc.lock.DefaultLockRepository;
 import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 
 /**
@@ -42,6 +44,13 @@ final class DatabaseUnderTest extends ServerUnderTest {
 
 	/** Only available on PostgreSQL. */
 	private static final String ADVISORY = "advisory lock";
+
+	/** Only available on MySQL and MariaDB. */
+	private static final String GET_LOCK = "GET_LOCK";
+
+	private static final String REGISTRY = "JdbcLockRegistry";
+
+	private static final String SHEDLOCK = "ShedLock";
 
 	private static final int POOL = 16;
 
@@ -88,44 +97,61 @@ final class DatabaseUnderTest extends ServerUnderTest {
 
 	@Override
 	public List<String> peers() {
-		return List.of(ADVISORY);
+		return this.server.equals(DatabaseServer.POSTGRESQL) ? List.of(ADVISORY)
+				: List.of(GET_LOCK, REGISTRY, SHEDLOCK);
 	}
 
 	@Override
 	public List<String> rivals() {
-		return List.of(OURS, "JdbcLockRegistry", "ShedLock");
+		return List.of(OURS, REGISTRY, SHEDLOCK);
 	}
 
 	@Override
 	protected Lock open(String rival, String url) {
 		HikariDataSource source = closing(pool(url));
 		return switch (rival) {
-			case ADVISORY -> advisory(source);
-			case "ShedLock" -> LettuceLocks.shedLock(new JdbcTemplateLockProvider(source));
+			case ADVISORY -> sessionLock(source, (connection, key) -> advisory(connection, "pg_advisory_lock", key),
+					(connection, key) -> advisory(connection, "pg_advisory_unlock", key));
+			case GET_LOCK -> sessionLock(source, (connection, key) -> named(connection, "get_lock(?, -1)", key),
+					(connection, key) -> named(connection, "release_lock(?)", key));
+			case SHEDLOCK -> shedLock(source);
 			default -> springIntegration(source);
 		};
 	}
 
 	/**
-	 * Returns the advisory lock of a session. It has neither lease nor token, and each
+	 * Returns a lock that belongs to a session. It has neither lease nor token, and each
 	 * holder and waiter occupies a connection.
 	 */
-	private static Lock advisory(HikariDataSource source) {
+	private static Lock sessionLock(HikariDataSource source, LockFunction acquire, LockFunction release) {
 		return (key) -> {
 			Connection connection = call(source::getConnection);
-			call(() -> select(connection, "pg_advisory_lock", key));
+			call(() -> acquire.call(connection, key));
 			return () -> call(() -> {
 				try (connection) {
-					return select(connection, "pg_advisory_unlock", key);
+					return release.call(connection, key);
 				}
 			});
 		};
 	}
 
-	private static boolean select(Connection connection, String function, String key) throws SQLException {
+	private static boolean advisory(Connection connection, String function, String key) throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement("select " + function + "(?)")) {
 			statement.setLong(1, key.hashCode());
 			return statement.execute();
+		}
+	}
+
+	/** The functions of MySQL report a failure in their result. */
+	private static boolean named(Connection connection, String function, String key) throws SQLException {
+		try (PreparedStatement statement = connection.prepareStatement("select " + function)) {
+			statement.setString(1, key);
+			try (ResultSet result = statement.executeQuery()) {
+				if (!result.next() || result.getInt(1) != 1) {
+					throw new SQLException(function + " did not return 1 for '" + key + "'");
+				}
+				return true;
+			}
 		}
 	}
 
@@ -136,6 +162,14 @@ final class DatabaseUnderTest extends ServerUnderTest {
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/** Returns ShedLock with database time, as its documentation recommends. */
+	private static Lock shedLock(HikariDataSource source) {
+		return LettuceLocks.shedLock(new JdbcTemplateLockProvider(JdbcTemplateLockProvider.Configuration.builder()
+			.withJdbcTemplate(new JdbcTemplate(source))
+			.usingDbTime()
+			.build()));
 	}
 
 	private Lock springIntegration(HikariDataSource source) {
@@ -156,6 +190,13 @@ final class DatabaseUnderTest extends ServerUnderTest {
 		JdbcLockStore store = new JdbcLockStore(closing(pool(url)));
 		store.createTable();
 		return store;
+	}
+
+	/** An SQL function that acquires or releases the lock of a session. */
+	private interface LockFunction {
+
+		boolean call(Connection connection, String key) throws SQLException;
+
 	}
 
 }

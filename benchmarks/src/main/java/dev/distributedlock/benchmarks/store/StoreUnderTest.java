@@ -57,6 +57,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 		return switch (name) {
 			case "redis" -> new RedissonUnderTest();
 			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)");
+			case "mysql" -> new DatabaseUnderTest(DatabaseServer.MYSQL, "datetime(6)");
 			case "mariadb" -> new DatabaseUnderTest(DatabaseServer.MARIADB, "datetime(6)");
 			case "mongodb" -> new MongoUnderTest();
 			case "etcd" -> new EtcdUnderTest();

@@ -27,6 +27,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
@@ -44,8 +45,19 @@ class HotKeyTests {
 			Awaitility.await()
 				.atMost(1, TimeUnit.MINUTES)
 				.untilAsserted(() -> assertThatIllegalStateException()
-					.isThrownBy(() -> hotKey.measure(1, Duration.ofMillis(100)))
+					.isThrownBy(() -> hotKey.measure(Row.HOT_KEY, 1, Duration.ofMillis(100)))
 					.withMessageContaining("'ours' had two holders"));
+		}
+	}
+
+	@Test
+	void instancesWithDistinctKeysMayHoldTheirLocksAtTheSameTime() throws Exception {
+		try (ServerUnderTest store = new SeparateStores()) {
+			HotKey hotKey = new HotKey(store, Duration.ZERO);
+			hotKey.growTo(2);
+			assertThat(hotKey.measure(Row.DISTINCT_KEYS, 1, Duration.ofMillis(100)))
+				.extracting((row) -> row.text(Row.Column.SCENARIO))
+				.containsExactly(Row.DISTINCT_KEYS);
 		}
 	}
 

@@ -66,6 +66,15 @@ class ScaleBenchmarkIntegrationTests {
 
 	@Test
 	@Tag("proof")
+	void mySqlIsAlsoMeasuredWithDistinctKeys() throws Exception {
+		DatabaseServer.MYSQL.assumeInstalled();
+		assertThat(run("mysql", "1ms")).contains("hot key,mysql,1000,3,GET_LOCK,",
+				"distinct keys,mysql,1000,3,JdbcLockRegistry,");
+		assertThat(this.root.resolve(ScalePage.PAGE)).content().contains("| distinct keys, 1 ms | 3 |");
+	}
+
+	@Test
+	@Tag("proof")
 	void etcdIsMeasured() throws Exception {
 		EtcdServer.SHARED.assumeInstalled();
 		assertThat(run("etcd", "1ms")).contains(",3,jetcd Lock,");
