@@ -84,6 +84,20 @@ public abstract class DatabaseServer extends TestServer {
 		return (given != null) ? given : this.user;
 	}
 
+	/**
+	 * Starts a further server of this kind, which ends with the JVM. Skips the test if
+	 * the server is not installed.
+	 * @return the new server
+	 */
+	public final DatabaseServer another() {
+		assumeInstalled();
+		Assumptions.assumeTrue(setting("url") == null, "The test starts its own servers");
+		DatabaseServer other = (this instanceof PostgreSql) ? new PostgreSql()
+				: (this instanceof MySql) ? new MySql() : new MariaDb();
+		other.assumePresent();
+		return other;
+	}
+
 	/** Creates the data directory, and returns the command that runs the server on it. */
 	abstract List<String> prepare(Path program, Path data, int port) throws IOException;
 

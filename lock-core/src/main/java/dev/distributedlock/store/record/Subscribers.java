@@ -89,6 +89,10 @@ public final class Subscribers {
 		return this.waiting.remove(owner) != null;
 	}
 
+	boolean isWaiting(String owner) {
+		return this.waiting.containsKey(owner);
+	}
+
 	boolean isAnybodyWaiting() {
 		return !this.waiting.isEmpty() && !this.listeners.isEmpty();
 	}

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
@@ -55,13 +56,16 @@ class GrantPollTests {
 	private CompletableFuture<Map<LockKey, Observed>> answer = CompletableFuture
 		.completedFuture(Map.of(KEY, new Observed(this.lock, 0)));
 
-	private final GrantPoll poll = new GrantPoll(this.subscribers, this.time, INTERVAL, 2, () -> !this.messages,
+	private final GrantPoll poll = new GrantPoll(this.subscribers, this.time, INTERVAL, () -> !this.messages,
 			(keys) -> {
+				this.queries++;
 				assertThat(keys).containsExactly(KEY);
 				return this.answer;
 			});
 
 	private boolean messages;
+
+	private int queries;
 
 	@BeforeEach
 	void await() {
@@ -92,15 +96,77 @@ class GrantPollTests {
 	}
 
 	@Test
-	void pollingBacksOffUntilAnOwnerRetries() {
+	void pollingBacksOffBehindALongHolderAlthoughTheOwnerRetries() {
+		queue("leader", "owner");
+		heldFor(Duration.ofSeconds(10));
+		this.poll.restart();
+		this.time.next();
 		this.poll.start();
+		assertThat(this.time.tasks).hasSize(1);
+		assertThat(lastDelay()).isBetween(Duration.ofMillis(370), Duration.ofMillis(500));
+	}
+
+	@Test
+	void nextWaiterOfABusyLockPollsSoon() {
+		queue("holder", "owner", "later");
+		this.poll.restart();
 		this.time.next();
+		assertThat(lastDelay()).isLessThanOrEqualTo(INTERVAL.dividedBy(6));
+		heldFor(Duration.ofSeconds(2));
 		this.time.next();
+		assertThat(lastDelay()).isBetween(INTERVAL.dividedBy(2), INTERVAL);
+	}
+
+	@Test
+	void waiterFarBehindPollsLessOften() {
+		queue("holder");
+		IntStream.range(0, 11).forEach((i) -> queue("earlier-" + i));
+		queue("owner");
+		this.poll.restart();
 		this.time.next();
-		assertThat(this.time.delays.get(3)).isBetween(INTERVAL.multipliedBy(6), INTERVAL.multipliedBy(8));
-		this.poll.start();
+		assertThat(lastDelay()).isBetween(Duration.ofMillis(149), Duration.ofMillis(200));
+	}
+
+	@Test
+	void newWaiterEndsALongPause() {
+		queue("leader", "owner");
+		heldFor(Duration.ofSeconds(10));
+		this.poll.restart();
 		this.time.next();
-		assertThat(this.time.delays.get(4)).isBetween(INTERVAL, INTERVAL.multipliedBy(2));
+		this.poll.restart();
+		assertThat(lastDelay()).isLessThanOrEqualTo(INTERVAL.dividedBy(6));
+		this.time.next();
+		assertThat(this.queries).as("the earlier poll is canceled").isOne();
+		this.time.next();
+		assertThat(this.queries).isEqualTo(2);
+		assertThat(this.time.tasks).hasSize(1);
+	}
+
+	@Test
+	void waiterThatArrivesDuringAQueryIsPolledForSoon() {
+		queue("leader", "owner");
+		this.answer = new CompletableFuture<>();
+		this.poll.restart();
+		this.time.next();
+		this.poll.restart();
+		this.answer.complete(Map.of(KEY, new Observed(this.lock, 10_000_000)));
+		assertThat(this.time.tasks).hasSize(1);
+		assertThat(lastDelay()).isLessThanOrEqualTo(INTERVAL.dividedBy(6));
+	}
+
+	private void queue(String... owners) {
+		for (String owner : owners) {
+			this.lock.acquire(new AcquireCommand(KEY, owner, "instance", Duration.ofSeconds(30), true), "",
+					new RecordTime(0, 7));
+		}
+	}
+
+	private void heldFor(Duration time) {
+		this.answer = CompletableFuture.completedFuture(Map.of(KEY, new Observed(this.lock, time.toNanos() / 1000)));
+	}
+
+	private Duration lastDelay() {
+		return this.time.delays.get(this.time.delays.size() - 1);
 	}
 
 	@Test

@@ -88,6 +88,11 @@ enum JdbcDialect {
 		}
 
 		@Override
+		String server() {
+			return "select extract(epoch from pg_postmaster_start_time())";
+		}
+
+		@Override
 		boolean locksRows() {
 			return false;
 		}
@@ -108,6 +113,11 @@ enum JdbcDialect {
 			return "concat(@@global.read_only) not in ('0','OFF')";
 		}
 
+		@Override
+		String server() {
+			return "select concat_ws(':',@@hostname,@@port,@@server_id)";
+		}
+
 	},
 
 	/** MariaDB 10.5 and later. */
@@ -121,6 +131,11 @@ enum JdbcDialect {
 		@Override
 		String replica() {
 			return MYSQL.replica();
+		}
+
+		@Override
+		String server() {
+			return MYSQL.server();
 		}
 
 	},
@@ -368,6 +383,11 @@ enum JdbcDialect {
 	/** Returns an expression that is 1 on a read-only replica, and otherwise 0. */
 	String replica() {
 		return "0";
+	}
+
+	/** Returns a query whose result differs between servers, or an empty string. */
+	String server() {
+		return "";
 	}
 
 	/**

@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain JdbcLockStoreOptions#connections() connections} to spare. Threads that wait
  * for a lock may occupy an application's whole pool, and the release that they are
  * waiting for needs a connection, too.
+ * <p>
+ * Each connection is replaced after 20 seconds, so the store follows the data source to
+ * another server or user. While that happens, it has up to two connections more.
  */
 public final class JdbcLockStore implements LockStore {
 
@@ -107,17 +110,15 @@ public final class JdbcLockStore implements LockStore {
 	 * @throws LockStoreException if the database product cannot be determined
 	 */
 	public JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options) {
-		Duration responseTimeout = options.commandTimeout().plus(GRACE);
+		SessionSource sessions = new SessionSource(dataSource, options.commandTimeout().plus(GRACE), this.timer);
 		this.options = options;
-		this.workers = new Workers(dataSource, options.workers(), responseTimeout, options.table(), this.timer);
+		this.workers = new Workers(sessions, options.workers(), options.table(), this.timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
 		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
-		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), 1, this::receivesNoMessages,
+		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), this::receivesNoMessages,
 				this::observe);
-		this.channel = (this.dialect.canNotify() && options.notifications())
-				? new PostgresChannel(() -> Session.open(dataSource, responseTimeout), this.workers::isStarving,
-						this.timer, this.subscribers, this.poll::start)
-				: null;
+		this.channel = (this.dialect.canNotify() && options.notifications()) ? new PostgresChannel(sessions,
+				this.workers::isStarving, this.timer, this.subscribers, this.poll::start) : null;
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
 		this.attempts = new Attempts(this.lockRows, this.workers);
@@ -165,7 +166,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		boolean again = enlist(command);
-		return this.attempts.acquire(command, again).thenApply((exchange) -> settle(command, exchange).next());
+		return this.attempts.acquire(command, again).thenApply((exchange) -> settle(command, exchange, again).next());
 	}
 
 	@Override
@@ -173,8 +174,8 @@ public final class JdbcLockStore implements LockStore {
 		// A message may have granted it the lock.
 		this.subscribers.waitsNoLonger(previous);
 		enlist(next);
-		return this.workers.call(Urgency.RELEASE,
-				(connection) -> settle(next, this.lockRows.exchange(connection, previous, token, next)));
+		return this.workers.call(Urgency.RELEASE, (connection) -> settle(next,
+				this.lockRows.exchange(connection, previous, token, next), /* again= */ false));
 	}
 
 	/**
@@ -185,12 +186,15 @@ public final class JdbcLockStore implements LockStore {
 		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
 	}
 
-	private Exchange settle(AcquireCommand command, Exchange exchange) {
+	private Exchange settle(AcquireCommand command, Exchange exchange, boolean again) {
 		if (exchange.next() instanceof AcquireResult.Acquired) {
 			this.subscribers.waitsNoLonger(command.owner());
 		}
-		else if (command.waiting()) {
+		else if (again) {
 			this.poll.start();
+		}
+		else if (command.waiting()) {
+			this.poll.restart();
 		}
 		return exchange;
 	}

@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * store is created
  * @param workers the maximum number of commands that run at the same time, each on its
  * own connection; all but two of them may be attempts to acquire a lock
- * @param pollInterval how often the store polls for grants, if the database does not
- * support notifications
+ * @param pollInterval the usual interval between polls for grants, if the database does
+ * not support notifications; the next waiter in a queue polls up to six times as often,
+ * and polling backs off to 500 ms behind a holder that stays for seconds
  * @param commandTimeout the statement timeout
  * @param purgeAfter the time after which the row of an unused lock is deleted, zero for
  * never; the database clock must not be set back by that much

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,6 +72,8 @@ final class LockRows {
 
 	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
+	private static final int MAX_CONTENDED = 10_000;
+
 	private final LockTable table;
 
 	/**
@@ -81,6 +84,8 @@ final class LockRows {
 	private final @Nullable PostgresQueue queue;
 
 	private final AtomicLong messages = new AtomicLong();
+
+	private final Set<String> contended = ConcurrentHashMap.newKeySet();
 
 	LockRows(LockTable table, String address) {
 		this.table = table;
@@ -116,7 +121,7 @@ final class LockRows {
 		if (outcome.written() && reading != null) {
 			boolean granted = reading.row().owner() != null;
 			this.messages.addAndGet(granted ? 1 : 0);
-			this.queue.remember(id, granted);
+			remember(id, granted);
 		}
 		return outcome;
 	}
@@ -125,8 +130,22 @@ final class LockRows {
 		return (conflicts) -> (conflicts == 0) ? first : this.table.read(connection, id);
 	}
 
+	/**
+	 * Returns whether the statements for uncontended locks would probably fail. A wrong
+	 * result costs one more statement.
+	 */
 	private boolean isContended(String id) {
-		return this.queue != null && this.queue.isContended(id);
+		return this.contended.contains(id);
+	}
+
+	/** Remembers whether several owners wanted a lock when it was last seen. */
+	private void remember(String id, boolean contended) {
+		if (!contended) {
+			this.contended.remove(id);
+		}
+		else if (this.contended.add(id) && this.contended.size() > MAX_CONTENDED) {
+			this.contended.clear();
+		}
 	}
 
 	/**
@@ -286,9 +305,7 @@ final class LockRows {
 			return false;
 		}
 		this.messages.addAndGet(others.size());
-		if (this.queue != null) {
-			this.queue.remember(id, lock.waiting() > 0 || !granted.isEmpty());
-		}
+		remember(id, lock.waiting() > 0 || !granted.isEmpty());
 		return true;
 	}
 

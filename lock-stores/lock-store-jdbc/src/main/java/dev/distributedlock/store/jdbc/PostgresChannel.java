@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +29,7 @@ import java.util.function.BooleanSupplier;
 import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.jdbc.SessionSource.Opened;
 import dev.distributedlock.store.record.Subscribers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
@@ -37,8 +39,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The channel of this instance in PostgreSQL: a thread that listens on a dedicated
- * connection, and reconnects when the connection breaks. Does not listen behind a
- * connection pooler, whose other clients would receive the messages.
+ * connection, and replaces the connection when it breaks or expires. Does not listen
+ * behind a connection pooler, whose other clients would receive the messages.
  */
 final class PostgresChannel implements AutoCloseable {
 
@@ -60,7 +62,7 @@ final class PostgresChannel implements AutoCloseable {
 
 	private final String name = "dl_" + UUID.randomUUID().toString().replace("-", "");
 
-	private final Opener connections;
+	private final SessionSource sessions;
 
 	private final BooleanSupplier starving;
 
@@ -95,9 +97,9 @@ final class PostgresChannel implements AutoCloseable {
 	 * @param subscribers receive the messages
 	 * @param interrupted runs when messages no longer arrive
 	 */
-	PostgresChannel(Opener connections, BooleanSupplier starving, Ticker ticker, Subscribers subscribers,
+	PostgresChannel(SessionSource sessions, BooleanSupplier starving, Ticker ticker, Subscribers subscribers,
 			Runnable interrupted) {
-		this.connections = connections;
+		this.sessions = sessions;
 		this.starving = starving;
 		this.ticker = ticker;
 		this.subscribers = subscribers;
@@ -149,16 +151,16 @@ final class PostgresChannel implements AutoCloseable {
 	}
 
 	private void connect() throws SQLException {
-		Session own = this.connections.open();
-		this.session = own;
-		boolean usable = false;
 		try {
-			listen(own);
-			usable = true;
+			Opened next = listen();
+			if (next != null) {
+				this.pause = MIN_PAUSE_NANOS;
+			}
+			while (next != null) {
+				next = use(next);
+			}
 		}
 		finally {
-			this.session = null;
-			own.close(usable);
 			if (this.alive) {
 				this.alive = false;
 				this.interrupted.run();
@@ -166,43 +168,82 @@ final class PostgresChannel implements AutoCloseable {
 		}
 	}
 
-	private void listen(Session own) throws SQLException {
+	/** Opens a connection that listens, or returns {@code null} behind a pooler. */
+	private @Nullable Opened listen() throws SQLException {
+		Opened opened = this.sessions.open();
+		Session own = opened.session();
 		if (own.isPooled()) {
 			logger.warn("A pooler such as PgBouncer is between this instance and PostgreSQL, so notifications do not "
 					+ "arrive: the store polls for grants instead. Set 'distributed-lock.jdbc.notifications' to 'false', "
 					+ "so that none are sent");
 			this.closed = true;
-			return;
+			own.close(/* usable= */ true);
+			return null;
 		}
+		boolean listening = false;
 		try (Statement statement = own.connection().createStatement()) {
 			statement.execute("listen " + this.name);
 			statement.execute("listen " + REVOCATIONS);
-			this.pause = MIN_PAUSE_NANOS;
-			this.alive = true;
-			this.subscribers.publish(StoreListener::resumed);
-			receive(own, own.connection().unwrap(PGConnection.class));
-			// The connection may go back to a pool, where nobody would read the messages.
-			statement.execute("unlisten *");
+			listening = true;
+			return opened;
+		}
+		finally {
+			if (!listening) {
+				own.close(/* usable= */ false);
+			}
 		}
 	}
 
-	private void receive(Session own, PGConnection messages) throws SQLException {
+	/** Receives on a connection, closes it, and returns its successor if it has one. */
+	private @Nullable Opened use(Opened opened) throws SQLException {
+		Session own = opened.session();
+		this.session = own;
+		boolean usable = false;
+		try (Successor successor = new Successor(); Statement statement = own.connection().createStatement()) {
+			PGConnection messages = own.connection().unwrap(PGConnection.class);
+			if (!this.alive) {
+				this.alive = true;
+				this.subscribers.publish(StoreListener::resumed);
+			}
+			receive(opened, messages, successor);
+			// The connection may go back to a pool, where nobody would read the messages.
+			statement.execute("unlisten *");
+			publish(messages.getNotifications());
+			usable = true;
+			return successor.take();
+		}
+		finally {
+			this.session = null;
+			own.close(usable);
+		}
+	}
+
+	private void receive(Opened opened, PGConnection messages, Successor successor) throws SQLException {
 		long heard = this.ticker.nanos();
-		while (!this.closed && !this.suspended && !this.starving.getAsBoolean()) {
-			PGNotification[] some = messages.getNotifications(POLL_MILLIS);
-			if (some != null && some.length > 0) {
+		while (!this.closed && !this.suspended && !this.starving.getAsBoolean() && !successor.isListening()) {
+			if (this.sessions.isExpired(opened)) {
+				successor.start();
+			}
+			if (publish(messages.getNotifications(POLL_MILLIS))) {
 				heard = this.ticker.nanos();
-				for (PGNotification message : some) {
-					this.subscribers.publish(GrantMessage.read(message.getParameter()));
-				}
 			}
 			else if (this.ticker.nanos() - heard > CHECK_NANOS) {
-				if (!own.isAlive()) {
+				if (!opened.session().isAlive()) {
 					throw new SQLException("The connection is broken");
 				}
 				heard = this.ticker.nanos();
 			}
 		}
+	}
+
+	private boolean publish(PGNotification @Nullable [] messages) {
+		if (messages == null) {
+			return false;
+		}
+		for (PGNotification message : messages) {
+			this.subscribers.publish(GrantMessage.read(message.getParameter()));
+		}
+		return messages.length > 0;
 	}
 
 	/** Stops listening and waits briefly until the connection is closed, or resumes. */
@@ -240,11 +281,58 @@ final class PostgresChannel implements AutoCloseable {
 		}
 	}
 
-	/** Opens connections. */
-	@FunctionalInterface
-	interface Opener {
+	/**
+	 * The connection that replaces an expired one. It is opened on another thread,
+	 * because that may take long, and listens before its predecessor stops. A message may
+	 * then arrive twice, as it does after a poll.
+	 */
+	private final class Successor implements AutoCloseable {
 
-		Session open() throws SQLException;
+		private CompletableFuture<@Nullable Opened> opened = CompletableFuture.completedFuture(null);
+
+		private long notBefore = PostgresChannel.this.ticker.nanos();
+
+		private void start() {
+			long now = PostgresChannel.this.ticker.nanos();
+			if (this.opened.isDone() && !isListening() && now - this.notBefore >= 0) {
+				this.notBefore = now + SessionSource.RETRY_NANOS;
+				CompletableFuture<@Nullable Opened> next = new CompletableFuture<>();
+				new DaemonThreads("distributed-lock-jdbc-listener").newThread(() -> open(next)).start();
+				this.opened = next;
+			}
+		}
+
+		private void open(CompletableFuture<@Nullable Opened> next) {
+			try {
+				next.complete(listen());
+			}
+			// Kotlin code can throw undeclared checked exceptions.
+			catch (Throwable ex) {
+				next.complete(null);
+				logger.debug("The connection of the message channel could not be replaced", ex);
+			}
+		}
+
+		private boolean isListening() {
+			return this.opened.getNow(null) != null;
+		}
+
+		private @Nullable Opened take() {
+			Opened next = this.opened.getNow(null);
+			if (next != null) {
+				this.opened = CompletableFuture.completedFuture(null);
+			}
+			return next;
+		}
+
+		@Override
+		public void close() {
+			Object ignored = this.opened.thenAccept((unused) -> {
+				if (unused != null) {
+					unused.session().close(/* usable= */ false);
+				}
+			});
+		}
 
 	}
 

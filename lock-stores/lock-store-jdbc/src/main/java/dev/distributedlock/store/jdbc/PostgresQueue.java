@@ -23,8 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
@@ -113,8 +111,6 @@ final class PostgresQueue {
 	private static final List<String> FIELDS = List.of("kind", "owner", "instance", "address", "lease", "tokens",
 			"maxHolders", "seen");
 
-	private static final int MAX_CONTENDED = 10_000;
-
 	private final LockTable table;
 
 	private final String address;
@@ -127,8 +123,6 @@ final class PostgresQueue {
 	private final String edit;
 
 	private final String passOn;
-
-	private final Set<String> contended = ConcurrentHashMap.newKeySet();
 
 	PostgresQueue(LockTable table, String address) {
 		this.table = table;
@@ -151,24 +145,6 @@ final class PostgresQueue {
 			.replace("{columns}", LockStatements.COLUMNS)
 			.replace("{now}", JdbcDialect.POSTGRESQL.now())
 			.replace("{table}", table);
-	}
-
-	/**
-	 * Returns whether the statements for uncontended locks would probably fail. A wrong
-	 * result costs one more statement.
-	 */
-	boolean isContended(String id) {
-		return this.contended.contains(id);
-	}
-
-	/** Remembers whether several owners wanted a lock when it was last seen. */
-	void remember(String id, boolean contended) {
-		if (!contended) {
-			this.contended.remove(id);
-		}
-		else if (this.contended.add(id) && this.contended.size() > MAX_CONTENDED) {
-			this.contended.clear();
-		}
 	}
 
 	/**

@@ -16,7 +16,9 @@
 package dev.distributedlock.store.jdbc;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 
 import javax.sql.DataSource;
@@ -119,6 +121,23 @@ final class Session {
 	/** Returns whether others may use the session after each statement. */
 	boolean isPooled() {
 		return this.pooled;
+	}
+
+	/** Returns what identifies the server, or an empty string if that is unknown. */
+	String server() {
+		try (Statement statement = this.connection.createStatement()) {
+			String query = JdbcDialect.of(this.connection).server();
+			if (query.isEmpty()) {
+				return "";
+			}
+			try (ResultSet row = statement.executeQuery(query)) {
+				return row.next() ? String.valueOf(row.getString(1)) : "";
+			}
+		}
+		catch (SQLException | RuntimeException ex) {
+			// Compatible databases and proxies may not support the query.
+			return "";
+		}
 	}
 
 	boolean isAlive() {

@@ -110,6 +110,14 @@ enum SqlProblem {
 	}
 
 	/**
+	 * Returns whether a statement had no effect, and may succeed on a connection to the
+	 * current server as the current user.
+	 */
+	boolean isCuredByReconnecting() {
+		return this == READ_ONLY || this == NO_PERMISSION || this == NO_TABLE;
+	}
+
+	/**
 	 * Returns the problem behind a failure.
 	 * @param failure the failure, possibly wrapped
 	 * @return the problem
@@ -168,6 +176,13 @@ enum SqlProblem {
 	 */
 	static boolean isConflict(SQLException failure) {
 		return String.valueOf(failure.getSQLState()).startsWith("40") || failure.getErrorCode() == MARIADB_CHANGED;
+	}
+
+	/** Returns whether a connection was closed, by the server or on the way to it. */
+	static boolean isDisconnect(Throwable failure) {
+		String state = (failure instanceof SQLException sql) ? String.valueOf(sql.getSQLState()) : "";
+		return state.startsWith("08") || state.startsWith("57P") || failure instanceof SQLRecoverableException
+				|| failure instanceof SQLNonTransientConnectionException;
 	}
 
 	/**

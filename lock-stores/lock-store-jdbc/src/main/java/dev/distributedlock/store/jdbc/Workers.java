@@ -32,14 +32,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-import javax.sql.DataSource;
-
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.DaemonThreads;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.Ticker;
+import dev.distributedlock.store.jdbc.SessionSource.Opened;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The store's threads and connections: each worker keeps its own connection for as long
@@ -55,25 +56,32 @@ final class Workers implements AutoCloseable {
 	 * One worker at a time opens its connection. If that fails while others have one, they do
 	 * the work alone for a while. If no other has one, all waiting calls fail with the reason.
 	 *
-	 * The last worker stays, and checks its connection every minute: the first call after
-	 * a long idle period does not have to wait for a new one.
+	 * The last worker stays: the first call after a long idle period does not have to wait
+	 * for a new connection.
+	 *
+	 * A worker whose connection has expired starts a successor, and works until that one has
+	 * connected. An idle worker simply ends, unless it is the last one.
 	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(Workers.class);
 
 	private static final int MAX_CALLS = 10_000;
 
-	private static final long IDLE_NANOS = Duration.ofMinutes(1).toNanos();
+	/** How long a worker must have been idle to count as surplus. */
+	private static final long SURPLUS_NANOS = Duration.ofMillis(250).toNanos();
 
 	private static final long CHECK_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
 
 	private static final long REJECTION_NANOS = Duration.ofSeconds(1).toNanos();
 
+	/** A connection that takes longer to fail has timed out, and was not just closed. */
+	private static final long CLOSED_WITHIN_NANOS = Duration.ofSeconds(2).toNanos();
+
 	private static final long CLOSE_NANOS = Duration.ofMillis(500).toNanos();
 
-	private final DataSource dataSource;
+	private final SessionSource sessions;
 
 	private final int max;
-
-	private final Duration responseTimeout;
 
 	private final String table;
 
@@ -99,6 +107,10 @@ final class Workers implements AutoCloseable {
 	@GuardedBy("this")
 	private long rejectedUntil;
 
+	/** Whether the failure to replace a connection has been logged. */
+	@GuardedBy("this")
+	private boolean warned;
+
 	private volatile boolean closed;
 
 	private volatile boolean suspended;
@@ -118,13 +130,11 @@ final class Workers implements AutoCloseable {
 	/**
 	 * Creates the workers, none of which has started yet.
 	 * @param max the maximum number of workers
-	 * @param responseTimeout the timeout for each database response
 	 * @param table the lock table, for messages
 	 */
-	Workers(DataSource dataSource, int max, Duration responseTimeout, String table, Ticker ticker) {
-		this.dataSource = dataSource;
+	Workers(SessionSource sessions, int max, String table, Ticker ticker) {
+		this.sessions = sessions;
 		this.max = max;
-		this.responseTimeout = responseTimeout;
 		this.table = table;
 		this.ticker = ticker;
 		this.rejectedUntil = ticker.nanos();
@@ -133,14 +143,14 @@ final class Workers implements AutoCloseable {
 	}
 
 	/**
-	 * Runs work on the connection of a worker, and retries it if another transaction was
-	 * faster.
+	 * Runs work on the connection of a worker. Retries it if another transaction was
+	 * faster, and once on a new connection if that may cure its failure.
 	 * @return a stage that completes with the result, or with a
 	 * {@link LockStoreException}
 	 */
 	<T> CompletionStage<T> call(Urgency urgency, Work<T> work) {
 		Call<T> call = new Call<>(urgency, this.numbers.getAndIncrement(), work, CommandDeadline.current(),
-				new CompletableFuture<>());
+				new CompletableFuture<>(), /* retried= */ false);
 		add(call);
 		return call.response;
 	}
@@ -196,35 +206,42 @@ final class Workers implements AutoCloseable {
 	}
 
 	private void run() {
-		Session session;
+		Opened opened;
 		try {
-			session = Session.open(this.dataSource, this.responseTimeout);
+			opened = this.sessions.open();
 		}
 		// Kotlin code can throw undeclared checked exceptions.
 		catch (Throwable ex) {
 			rejected(ex);
 			return;
 		}
-		Worker worker = new Worker(session);
+		Worker worker = new Worker(opened);
 		boolean usable = false;
 		try {
 			begin(worker);
 			usable = worker.work();
 		}
 		finally {
-			session.close(usable);
+			opened.session().close(usable);
 			end(worker);
 		}
 	}
 
 	private void rejected(Throwable failure) {
 		List<Call<?>> lost;
+		boolean warn;
 		synchronized (this) {
 			this.opening = null;
 			this.rejectedUntil = this.ticker.nanos() + REJECTION_NANOS;
 			lost = this.workers.isEmpty() ? removeCalls() : List.of();
+			warn = !this.warned && !this.closed && this.workers.stream().anyMatch(Worker::needsSuccessor);
+			this.warned |= warn;
 		}
 		lost.forEach((call) -> call.response.completeExceptionally(SqlProblem.exception(failure, this.table)));
+		if (warn) {
+			logger.warn("The lock store cannot replace its connections, and keeps using those that are open. {}",
+					SqlProblem.exception(failure, this.table).getMessage());
+		}
 	}
 
 	@GuardedBy("this")
@@ -236,20 +253,38 @@ final class Workers implements AutoCloseable {
 
 	private synchronized void begin(Worker worker) {
 		this.opening = null;
+		this.warned = false;
+		this.workers.stream().filter(Worker::needsSuccessor).findAny().ifPresent(this::retire);
 		this.workers.add(worker);
 		rest(worker);
 	}
 
+	/** Lets a worker end after its current call. */
+	private synchronized void retire(Worker worker) {
+		worker.retired = true;
+		this.idle.remove(worker);
+		LockSupport.unpark(worker.thread);
+	}
+
 	private synchronized void rest(Worker worker) {
 		worker.call = null;
-		this.idle.push(worker);
-		distribute();
+		if (!worker.retired) {
+			this.idle.push(worker);
+			distribute();
+		}
+	}
+
+	private synchronized void startSuccessor(Worker worker) {
+		long sinceRejection = this.ticker.nanos() - (this.rejectedUntil - REJECTION_NANOS);
+		if (!worker.retired && (!this.warned || sinceRejection >= SessionSource.RETRY_NANOS)) {
+			start();
+		}
 	}
 
 	/** Stops an idle worker, unless it is the last one or has just received a call. */
 	private synchronized boolean dismiss(Worker worker) {
-		return (this.closed || this.suspended || this.workers.size() > 1) && this.idle.remove(worker)
-				&& this.workers.remove(worker);
+		boolean last = this.workers.stream().allMatch((other) -> other.equals(worker) || other.retired);
+		return (this.closed || this.suspended || !last) && this.idle.remove(worker) && this.workers.remove(worker);
 	}
 
 	private void end(Worker worker) {
@@ -261,9 +296,10 @@ final class Workers implements AutoCloseable {
 			if (this.workers.isEmpty() && !(this.suspended && this.calls.isEmpty())) {
 				start();
 			}
+			distribute();
 		}
 		if (call != null && !call.response.isDone()) {
-			// The call has not started.
+			// The call has not started, or is retried.
 			add(call);
 		}
 	}
@@ -311,6 +347,15 @@ final class Workers implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Returns whether a call is repeated because its connection was closed. A release is
+	 * left to the engine: if it has taken effect, its repetition would report a lost
+	 * lock.
+	 */
+	private static boolean isRepeatable(Call<?> call, Throwable failure, long nanos) {
+		return call.urgency != Urgency.RELEASE && nanos < CLOSED_WITHIN_NANOS && SqlProblem.isDisconnect(failure);
+	}
+
 	/** How urgent a call is. Less urgent calls leave workers free for the others. */
 	enum Urgency {
 
@@ -333,7 +378,12 @@ final class Workers implements AutoCloseable {
 	}
 
 	private record Call<T>(Urgency urgency, long number, Work<T> work, CommandDeadline deadline,
-			CompletableFuture<T> response) {
+			CompletableFuture<T> response, boolean retried) {
+
+		private Call<T> retry() {
+			return new Call<>(this.urgency, this.number, this.work, this.deadline, this.response,
+					/* retried= */ true);
+		}
 
 		private void fail(String reason) {
 			this.response.completeExceptionally(LockStoreException.retryable(reason));
@@ -345,14 +395,20 @@ final class Workers implements AutoCloseable {
 
 		private final Thread thread = Thread.currentThread();
 
-		private final Session session;
+		private final Opened opened;
 
 		private volatile @Nullable Call<?> call;
 
+		private volatile boolean retired;
+
 		private long usedAt = Workers.this.ticker.nanos();
 
-		Worker(Session session) {
-			this.session = session;
+		Worker(Opened opened) {
+			this.opened = opened;
+		}
+
+		private boolean needsSuccessor() {
+			return !this.retired && Workers.this.sessions.isExpired(this.opened);
 		}
 
 		private void take(Call<?> call) {
@@ -363,30 +419,40 @@ final class Workers implements AutoCloseable {
 		/** Works until it is dismissed, or returns {@code false} if a call has failed. */
 		private boolean work() {
 			while (true) {
-				long rested = Workers.this.ticker.nanos() - this.usedAt;
+				Workers.this.sessions.checkSettings();
+				// Read before the call: a retired worker receives no further one.
+				boolean done = this.retired;
 				Call<?> next = this.call;
-				long longest = Workers.this.suspended ? CLOSE_NANOS / 2 : IDLE_NANOS;
-				if (next == null && rested < longest && !Workers.this.closed) {
-					LockSupport.parkNanos(this, longest - rested);
-				}
-				else if (next == null && dismiss(this)) {
+				long rested = Workers.this.ticker.nanos() - this.usedAt;
+				boolean expired = needsSuccessor();
+				long longest = (expired || Workers.this.suspended) ? SURPLUS_NANOS : Long.MAX_VALUE;
+				if (next == null && (done || ((rested >= longest || Workers.this.closed) && dismiss(this)))) {
 					return true;
 				}
-				else if (!isUsable(rested) || (next != null && !run(next))) {
-					return false;
+				// An idle worker starts one only after it could have been dismissed.
+				if (expired && (next != null || rested >= longest)) {
+					startSuccessor(this);
+				}
+				if (next == null) {
+					long left = (rested < longest) ? longest - rested : Long.MAX_VALUE;
+					LockSupport.parkNanos(this, Math.min(left, SessionSource.CHECK_NANOS));
+				}
+				else if (isUsable(rested) && run(next)) {
+					this.usedAt = Workers.this.ticker.nanos();
 				}
 				else {
-					this.usedAt = Workers.this.ticker.nanos();
+					return false;
 				}
 			}
 		}
 
 		private boolean isUsable(long rested) {
 			long start = Workers.this.ticker.nanos();
-			if (this.usedAt - Workers.this.brokenAt < 0) {
+			if (this.usedAt - Workers.this.brokenAt < 0 || Workers.this.sessions.isObsolete(this.opened)) {
 				return false;
 			}
-			if ((rested < CHECK_AFTER_NANOS && this.usedAt - Workers.this.failedAt >= 0) || this.session.isAlive()) {
+			if ((rested < CHECK_AFTER_NANOS && this.usedAt - Workers.this.failedAt >= 0)
+					|| this.opened.session().isAlive()) {
 				return true;
 			}
 			Workers.this.brokenAt = start;
@@ -394,17 +460,27 @@ final class Workers implements AutoCloseable {
 		}
 
 		private <T> boolean run(Call<T> next) {
+			long start = Workers.this.ticker.nanos();
 			try {
 				var ignored = next.deadline.hasPassed()
 						? next.response.completeExceptionally(CommandDeadline.exceeded())
-						: next.response.complete(this.session.run(next.work));
+						: next.response.complete(this.opened.session().run(next.work));
 				rest(this);
 				return true;
 			}
 			// Even after an Error, the caller must not be left waiting.
 			catch (Throwable ex) {
 				Workers.this.failedAt = Workers.this.ticker.nanos();
-				next.response.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
+				boolean stale = SqlProblem.of(ex).isCuredByReconnecting();
+				if (!next.retried && (stale || isRepeatable(next, ex, Workers.this.failedAt - start))) {
+					if (stale) {
+						Workers.this.sessions.discard(this.opened);
+					}
+					this.call = next.retry();
+				}
+				else {
+					next.response.completeExceptionally(SqlProblem.exception(ex, Workers.this.table));
+				}
 				return false;
 			}
 		}

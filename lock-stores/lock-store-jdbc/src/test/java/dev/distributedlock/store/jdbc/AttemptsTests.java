@@ -60,7 +60,7 @@ class AttemptsTests {
 			}
 
 		};
-		try (Workers workers = new Workers(slow, 1, TIMEOUT, table, this.now::get)) {
+		try (Workers workers = new Workers(new SessionSource(slow, TIMEOUT, this.now::get), 1, table, this.now::get)) {
 			Attempts attempts = new Attempts(
 					new LockRows(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
 			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));

@@ -48,7 +48,8 @@ class HousekeepingTests {
 			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
 					+ " select lpad(x,64,'0'),'orders:'||x,1,1," + usedAt + ",0," + usedAt
 					+ " from system_range(1,10000)");
-			try (Workers workers = new Workers(database, 1, TIMEOUT, "locks", this.time)) {
+			try (Workers workers = new Workers(new SessionSource(database, TIMEOUT, this.time), 1, "locks",
+					this.time)) {
 				LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
 				new Housekeeping(this.time, workers, table, Duration.ofDays(1)).start();
 				this.time.advance(Duration.ofHours(3), workers);

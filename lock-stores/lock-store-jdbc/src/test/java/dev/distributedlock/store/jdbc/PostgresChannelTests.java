@@ -19,12 +19,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockKey;
@@ -34,6 +38,9 @@ import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.record.Subscribers;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,7 +57,9 @@ class PostgresChannelTests {
 
 	private final AtomicBoolean starving = new AtomicBoolean();
 
-	private PostgresChannel channel(PostgresChannel.Opener connections) {
+	private final AtomicLong skipped = new AtomicLong();
+
+	private PostgresChannel channel(DataSource connections) {
 		Subscribers subscribers = new Subscribers(Ticker.system());
 		subscribers.add(counting(this.resumed), Ticker.system());
 		subscribers.add(new StoreListener() {
@@ -61,12 +70,20 @@ class PostgresChannelTests {
 			}
 
 		}, Ticker.system());
-		return new PostgresChannel(() -> {
-			this.opened.incrementAndGet();
-			return connections.open();
-		}, this.starving::get, Ticker.system(), subscribers, () -> {
-			throw new OutOfMemoryError("planned by test");
-		});
+		DataSource counted = new DelegatingDataSource(connections) {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				PostgresChannelTests.this.opened.incrementAndGet();
+				return super.getConnection();
+			}
+
+		};
+		Ticker ticker = () -> Ticker.system().nanos() + this.skipped.get();
+		return new PostgresChannel(new SessionSource(counted, TIMEOUT, ticker), this.starving::get, ticker, subscribers,
+				() -> {
+					throw new OutOfMemoryError("planned by test");
+				});
 	}
 
 	private static StoreListener counting(AtomicInteger calls) {
@@ -86,8 +103,7 @@ class PostgresChannelTests {
 
 	@Test
 	void connectionIsLeftToLocksThatHaveNoneAndTakenAgainDespiteALackOfMemory() {
-		try (HikariDataSource pool = Database.POSTGRESQL.pool(1);
-				PostgresChannel channel = channel(() -> Session.open(pool, TIMEOUT))) {
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(1); PostgresChannel channel = channel(pool)) {
 			channel.open();
 			awaitMoreThan(0, this.resumed);
 			this.starving.set(true);
@@ -99,12 +115,31 @@ class PostgresChannelTests {
 		}
 	}
 
+	@Test
+	void connectionIsReplacedWithoutLosingAMessage() {
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(4); PostgresChannel channel = channel(pool)) {
+			channel.open();
+			awaitMoreThan(0, this.resumed);
+			List<LockKey> sent = new ArrayList<>();
+			Awaitility.await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(1)).until(() -> {
+				LockKey key = LockKey.of("orders", sent.size());
+				sent.add(key);
+				Database.execute(pool, "notify " + channel.name() + ", '" + GrantMessage.revoked(key, "me") + "'");
+				this.skipped.addAndGet(SessionSource.LIFETIME.toNanos() / 10);
+				return this.opened.get() > 5;
+			});
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(60))
+				.untilAsserted(() -> assertThat(this.revoked).containsAll(sent));
+			assertThat(this.resumed).as("no interruption").hasValue(1);
+		}
+	}
+
 	/** Any role of the database can send it. */
 	@Test
 	void payloadThatIsNotAMessageIsIgnored() throws SQLException {
 		LockKey key = LockKey.of("orders", 42);
-		try (HikariDataSource pool = Database.POSTGRESQL.pool(2);
-				PostgresChannel channel = channel(() -> Session.open(pool, TIMEOUT))) {
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(2); PostgresChannel channel = channel(pool)) {
 			channel.open();
 			awaitMoreThan(0, this.resumed);
 			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
@@ -122,9 +157,7 @@ class PostgresChannelTests {
 	/** As in an application server whose driver has another class loader. */
 	@Test
 	void dataSourceWithoutASuitableConnectionIsRetriedWithBackoff() {
-		try (PostgresChannel channel = channel(() -> {
-			throw new SQLException("Not a connection of PostgreSQL");
-		})) {
+		try (PostgresChannel channel = channel(new DriverManagerDataSource("jdbc:h2:mem:channel"))) {
 			long start = Ticker.system().nanos();
 			channel.open();
 			awaitMoreThan(3, this.opened);

@@ -22,9 +22,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,6 +42,9 @@ import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -54,6 +60,8 @@ class WorkersTests {
 
 	private final AtomicInteger open = new AtomicInteger();
 
+	private final List<Integer> opened = new CopyOnWriteArrayList<>();
+
 	private final AtomicInteger checks = new AtomicInteger();
 
 	private final CountDownLatch awake = new CountDownLatch(1);
@@ -64,7 +72,8 @@ class WorkersTests {
 
 	private volatile boolean away;
 
-	private final Workers workers = new Workers(dataSource(), MOST, Duration.ofSeconds(10), "locks", this.now::get);
+	private final Workers workers = new Workers(new SessionSource(dataSource(), Duration.ofSeconds(10), this.now::get),
+			MOST, "locks", this.now::get);
 
 	@AfterEach
 	void close() {
@@ -100,7 +109,9 @@ class WorkersTests {
 				}
 				if (result instanceof Connection connection) {
 					this.open.incrementAndGet();
-					return proxy(Connection.class, connection, this::count);
+					Connection counted = proxy(Connection.class, connection, this::count);
+					this.opened.add(System.identityHashCode(counted));
+					return counted;
 				}
 				return result;
 			}));
@@ -221,6 +232,68 @@ class WorkersTests {
 		answer.toCompletableFuture().join();
 		assertThat(attempts).hasValue(4);
 		assertThat(this.open).hasValue(1);
+	}
+
+	private Connection connection() {
+		return this.workers.call(Urgency.LOOKUP, (connection) -> connection).toCompletableFuture().join();
+	}
+
+	@Test
+	void idleConnectionIsReplacedAfterItsLifetime() throws Exception {
+		Connection first = connection();
+		Awaitility.await("it is closed").atMost(Duration.ofSeconds(60)).until(() -> {
+			this.now.addAndGet(SessionSource.LIFETIME.toNanos() / 2);
+			return first.isClosed();
+		});
+		assertThat(connection().isClosed()).isFalse();
+	}
+
+	@Test
+	@Timeout(60)
+	void connectionsThatAreNeverIdleAreReplacedWithoutAFailedCall() {
+		this.asleepAfter = 2 * MOST;
+		this.allowed = 2 * MOST;
+		Set<Integer> used = ConcurrentHashMap.newKeySet();
+		while (used.size() < 5 * MOST) {
+			this.now.addAndGet(SessionSource.LIFETIME.toNanos() / 4);
+			IntStream.range(0, 100).mapToObj((i) -> this.workers.call(Urgency.RENEWAL, (connection) -> {
+				used.add(System.identityHashCode(connection));
+				return connection.isClosed();
+			}).toCompletableFuture()).toList().forEach((closed) -> assertThat(closed.join()).isFalse());
+		}
+		Awaitility.await("no connection is left over").until(() -> this.open.get() <= MOST);
+	}
+
+	@Test
+	void expiredConnectionIsUsedUntilItsSuccessorIsOpen() {
+		this.allowed = 1;
+		Connection first = connection();
+		for (int i = 0; i < 10; i++) {
+			this.now.addAndGet(SessionSource.LIFETIME.toNanos());
+			assertThat(connection()).isSameAs(first);
+		}
+		this.allowed = 2;
+		Awaitility.await("the successor").atMost(Duration.ofSeconds(60)).until(() -> {
+			this.now.addAndGet(SessionSource.RETRY_NANOS);
+			return first.isClosed();
+		});
+	}
+
+	/** The states of a read-only server, a missing permission and a missing table. */
+	@ParameterizedTest
+	@ValueSource(strings = { "25006", "42501", "42P01" })
+	void failureThatANewConnectionMayCureIsRetriedOnceOnANewOne(String state) throws Exception {
+		occupy(3).countDown();
+		List<Integer> numbers = new CopyOnWriteArrayList<>();
+		int before = this.opened.size();
+		CompletionStage<Boolean> failed = this.workers.call(Urgency.ATTEMPT, (connection) -> {
+			numbers.add(this.opened.indexOf(System.identityHashCode(connection)));
+			throw new SQLException("planned by test", state);
+		});
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(failed.toCompletableFuture()::join)
+			.withMessageContaining("planned by test");
+		assertThat(numbers).hasSize(2);
+		assertThat(numbers.get(1)).as("the connection of the retry").isGreaterThanOrEqualTo(before);
 	}
 
 	@Test

@@ -50,8 +50,9 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  * oracle. Detected from the database if not set.
  * @param workers maximum number of commands that run at the same time, each on its own
  * connection
- * @param pollInterval interval between polls for new grants, in databases that cannot
- * send notifications between instances
+ * @param pollInterval usual interval between polls for new grants, in databases that
+ * cannot send notifications between instances; shorter for the next waiter in a queue,
+ * and up to 500 ms behind a holder that stays for seconds
  * @param notifications whether instances notify each other of grants through the
  * database, if it supports notifications (PostgreSQL)
  * @param purgeAfter time after which the row of an unused lock is deleted, zero for never

@@ -21,11 +21,13 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
@@ -34,6 +36,7 @@ import com.zaxxer.hikari.HikariConfigMXBean;
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
+import dev.distributedlock.store.jdbc.ChangingSettings;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties.Connections;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +72,9 @@ final class LockDataSource {
 	 * not be rolled back with the caller's transaction. Other proxies may select a schema,
 	 * so they stay if the user asks for the application's connections. LocationCheck detects
 	 * a setting that was lost here.
+	 *
+	 * The pool behind the application's data source may be replaced, for example in a refresh
+	 * scope, so it is looked up again whenever the store compares the settings.
 	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(LockDataSource.class);
@@ -108,7 +114,8 @@ final class LockDataSource {
 		DataSource target = target(application);
 		Opener opener = opener(target);
 		if (opener != null && connections == Connections.OWN) {
-			return new LockDataSource(new Own(opener), opener.url(), Integer.MAX_VALUE, application);
+			return new LockDataSource(new Own(opener, () -> currentOpener(target(application))), opener.url(),
+					Integer.MAX_VALUE, application);
 		}
 		DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(target);
 		Integer size = (pool != null) ? pool.getMax() : null;
@@ -123,7 +130,8 @@ final class LockDataSource {
 
 	/** Returns the connections to a database that is configured for locks. */
 	static LockDataSource at(String url, @Nullable String username, @Nullable String password) {
-		return new LockDataSource(new Own(new Address(url, username, password)), url, Integer.MAX_VALUE,
+		Address address = new Address(url, username, password);
+		return new LockDataSource(new Own(address, () -> Optional.of(address)), url, Integer.MAX_VALUE,
 				/* application= */ null);
 	}
 
@@ -137,17 +145,20 @@ final class LockDataSource {
 
 	private static @Nullable Opener opener(DataSource target) {
 		try {
-			return ApplicationDataSource.<Optional<Opener>>withoutTenant(target, () -> {
-				Opener hikari = HIKARI ? Hikari.of(target) : null;
-				return (hikari != null) ? Optional.of(hikari)
-						: Optional.<Opener>of(new Derived(target)).filter((derived) -> derived.url() != null);
-			}).orElse(null);
+			return ApplicationDataSource.withoutTenant(target, () -> currentOpener(target)).orElse(null);
 		}
+
 		catch (ExecutionException ex) {
 			// Without its settings, the store borrows connections.
 			logger.debug("The lock store has no connections of its own", ex);
 			return null;
 		}
+	}
+
+	private static Optional<Opener> currentOpener(DataSource target) {
+		Opener hikari = HIKARI ? Hikari.of(target) : null;
+		return (hikari != null) ? Optional.of(hikari)
+				: Optional.<Opener>of(new Derived(target)).filter((derived) -> derived.url() != null);
 	}
 
 	DataSource source() {
@@ -189,27 +200,51 @@ final class LockDataSource {
 
 		@Nullable String url();
 
+		/** Returns a value that changes with the address or the credentials. */
+		Object settings();
+
 		Connection open(Properties limits) throws SQLException;
 
 	}
 
-	/** Applies a timeout to opening a connection. */
-	private static final class Own extends AbstractDataSource {
+	/** Opens connections with the current settings, and with a timeout. */
+	private static final class Own extends AbstractDataSource implements ChangingSettings {
 
 		/** Otherwise, a host that is down could block the store for minutes. */
 		private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
-		private final Opener opener;
+		private final Supplier<Optional<Opener>> lookup;
+
+		private volatile Opener opener;
+
+		private volatile Object settings = "";
 
 		private volatile boolean awake;
 
-		Own(Opener opener) {
+		Own(Opener opener, Supplier<Optional<Opener>> lookup) {
 			this.opener = opener;
+			this.lookup = lookup;
+		}
+
+		@Override
+		public Object settings() {
+			try {
+				Opener current = this.lookup.get().orElse(this.opener);
+				this.settings = current.settings();
+				this.opener = current;
+			}
+			catch (RuntimeException ex) {
+				// A refresh with invalid properties must not stop the renewal of locks.
+				logger.debug("The lock store keeps its last connection settings", ex);
+			}
+			return this.settings;
 		}
 
 		@Override
 		public Connection getConnection() throws SQLException {
-			Connection connection = this.opener.open(limits(this.awake ? RESPONSE_TIMEOUT : FIRST_RESPONSE_TIMEOUT));
+			Opener current = this.opener;
+			Connection connection = current
+				.open(limits(current, this.awake ? RESPONSE_TIMEOUT : FIRST_RESPONSE_TIMEOUT));
 			this.awake = true;
 			return connection;
 		}
@@ -220,8 +255,8 @@ final class LockDataSource {
 		}
 
 		/** The JDBC login timeout would apply to all drivers in the JVM. */
-		private Properties limits(Duration response) {
-			String url = Objects.requireNonNullElse(this.opener.url(), "");
+		private static Properties limits(Opener opener, Duration response) {
+			String url = Objects.requireNonNullElse(opener.url(), "");
 			String seconds = Long.toString(response.toSeconds());
 			String millis = Long.toString(response.toMillis());
 			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
@@ -245,6 +280,11 @@ final class LockDataSource {
 	}
 
 	private record Address(String url, @Nullable String username, @Nullable String password) implements Opener {
+
+		@Override
+		public Object settings() {
+			return this;
+		}
 
 		@Override
 		public Connection open(Properties limits) throws SQLException {
@@ -276,6 +316,12 @@ final class LockDataSource {
 		@Override
 		public @Nullable String url() {
 			return derive().getUrl();
+		}
+
+		@Override
+		public Object settings() {
+			SimpleDriverDataSource source = derive();
+			return Arrays.asList(source.getUrl(), source.getUsername(), source.getPassword());
 		}
 
 		@Override
@@ -315,6 +361,12 @@ final class LockDataSource {
 		@Override
 		public @Nullable String url() {
 			return this.pool.getJdbcUrl();
+		}
+
+		/** A credentials provider is left out, as it may create a token for each call. */
+		@Override
+		public Object settings() {
+			return Arrays.asList(this.pool, url(), this.pool.getUsername(), this.pool.getPassword());
 		}
 
 		@Override

@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.jdbc;
+
+import dev.distributedlock.internal.Internal;
+
+/**
+ * A data source whose address or credentials can change while the application runs.
+ * {@link JdbcLockStore} replaces its connections when they do.
+ */
+@Internal
+@FunctionalInterface
+public interface ChangingSettings {
+
+	/**
+	 * Returns the settings with which a connection would be opened now. Called about once
+	 * a second, on any thread of the store.
+	 * @return a value that is only compared with earlier ones, and never logged
+	 */
+	Object settings();
+
+}

@@ -1,0 +1,151 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.jdbc;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+import javax.sql.DataSource;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.distributedlock.store.Ticker;
+
+/**
+ * Opens the store's connections, and decides when they are replaced, so that locks follow
+ * the application to another server or user. Thread-safe.
+ */
+final class SessionSource {
+
+	/*-
+	 * A connection expires after a fixed lifetime, or when the settings of the data source
+	 * change. It is used until its successor is open, so a database that rejects logins fails
+	 * no call.
+	 *
+	 * A connection is obsolete, and not used again, once another one has reached a different
+	 * server or has been rejected by the same one. Otherwise this instance would hold locks on
+	 * two servers, or each of its connections would have to fail once.
+	 */
+
+	/** Less than the shortest lifetime in Hikari, which is 30 s less a quarter. */
+	static final Duration LIFETIME = Duration.ofSeconds(20);
+
+	/** How often the settings are compared. */
+	static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
+	/** The pause after a failed attempt to replace a connection. */
+	static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
+
+	private final DataSource dataSource;
+
+	private final Duration responseTimeout;
+
+	private final Ticker ticker;
+
+	private final AtomicLong checkedAt;
+
+	private volatile Object settings = "";
+
+	private volatile int generation;
+
+	@GuardedBy("this")
+	private String server = "";
+
+	@GuardedBy("this")
+	private long movedAt;
+
+	/**
+	 * Creates the source.
+	 * @param responseTimeout the timeout for each database response
+	 */
+	SessionSource(DataSource dataSource, Duration responseTimeout, Ticker ticker) {
+		this.dataSource = dataSource;
+		this.responseTimeout = responseTimeout;
+		this.ticker = ticker;
+		this.checkedAt = new AtomicLong(ticker.nanos());
+		this.movedAt = ticker.nanos() - LIFETIME.toNanos();
+	}
+
+	Opened open() throws SQLException {
+		Object used = readSettings();
+		long now = this.ticker.nanos();
+		Session session = Session.open(this.dataSource, this.responseTimeout);
+		boolean ready = false;
+		try {
+			Opened opened = new Opened(session, now, used, reached(session.server()));
+			ready = true;
+			return opened;
+		}
+		finally {
+			if (!ready) {
+				session.close(/* usable= */ false);
+			}
+		}
+	}
+
+	private Object readSettings() {
+		Object current = (this.dataSource instanceof ChangingSettings changing) ? changing.settings() : "";
+		this.settings = current;
+		return current;
+	}
+
+	/** Records the server of a new connection, and returns its generation. */
+	private synchronized int reached(String server) {
+		long now = this.ticker.nanos();
+		if (this.server.isEmpty()) {
+			this.server = server;
+		}
+		// At most once in a lifetime: behind the load balancer of a distributed database,
+		// each new connection would end all others.
+		else if (!server.isEmpty() && !server.equals(this.server) && now - this.movedAt >= LIFETIME.toNanos()) {
+			this.server = server;
+			this.movedAt = now;
+			this.generation = this.generation + 1;
+		}
+		return this.generation;
+	}
+
+	/** Makes a connection obsolete, with all others that are open. */
+	synchronized void discard(Opened opened) {
+		this.generation = Math.max(this.generation, opened.generation() + 1);
+	}
+
+	/** Compares the settings if that is due. May call the application's beans. */
+	void checkSettings() {
+		long last = this.checkedAt.get();
+		long now = this.ticker.nanos();
+		if (now - last >= CHECK_NANOS && this.checkedAt.compareAndSet(last, now)) {
+			readSettings();
+		}
+	}
+
+	/** Returns whether a connection should be replaced. */
+	boolean isExpired(Opened opened) {
+		return isObsolete(opened) || this.ticker.nanos() - opened.at() >= LIFETIME.toNanos()
+				|| !opened.settings().equals(this.settings);
+	}
+
+	/** Returns whether a connection must not be used for locks any more. */
+	boolean isObsolete(Opened opened) {
+		return opened.generation() != this.generation;
+	}
+
+	/** A connection, and when and how it was opened. */
+	record Opened(Session session, long at, Object settings, int generation) {
+
+	}
+
+}
