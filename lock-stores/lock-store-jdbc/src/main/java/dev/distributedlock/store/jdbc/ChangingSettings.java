@@ -22,7 +22,6 @@ import dev.distributedlock.internal.Internal;
  * {@link JdbcLockStore} replaces its connections when they do.
  */
 @Internal
-@FunctionalInterface
 public interface ChangingSettings {
 
 	/**
@@ -31,5 +30,11 @@ public interface ChangingSettings {
 	 * @return a value that is only compared with earlier ones, and never logged
 	 */
 	Object settings();
+
+	/**
+	 * Returns the address that the last call of {@link #settings} has found.
+	 * @return the address, without credentials
+	 */
+	String address();
 
 }

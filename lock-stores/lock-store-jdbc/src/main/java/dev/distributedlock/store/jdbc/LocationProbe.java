@@ -20,6 +20,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.UUID;
 
 import javax.sql.DataSource;
@@ -40,54 +42,81 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 
 	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
 
+	/** How many connections are tried, because a data source may alternate at random. */
+	private static final int CONNECTIONS = 12;
+
 	/**
 	 * Runs a probe, and deletes its row.
 	 * @param locks the store's data source
 	 * @param application the application's data source
+	 * @param mayAlternate whether its connections may lead to different databases
 	 * @param table the lock table
 	 * @return the result
 	 * @throws SQLException if a statement was rejected, or the database failed
 	 */
-	public static LocationProbe run(DataSource locks, DataSource application, String table) throws SQLException {
-		Session reader = Session.open(application, RESPONSE_TIMEOUT);
+	public static LocationProbe run(DataSource locks, DataSource application, boolean mayAlternate, String table)
+			throws SQLException {
+		String id = "'probe-" + UUID.randomUUID() + "'";
+		// One connection at a time: a small pool may not have a second one to spare.
+		Location written = use(locks, (writer) -> {
+			// With this token, a row that is left behind is purged eventually, but not
+			// right away.
+			update(writer,
+					"insert into " + table
+							+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(" + id
+							+ ",'probe',0,0," + JdbcDialect.of(writer).now() + ",0,0)");
+			return Location.of(writer);
+		});
 		try {
-			if (locks.equals(application)) {
-				// A small pool may not have a second connection to spare.
-				return run(reader.connection(), reader.connection(), table);
-			}
-			Session writer = Session.open(locks, RESPONSE_TIMEOUT);
-			try {
-				return run(writer.connection(), reader.connection(), table);
-			}
-			finally {
-				writer.close(/* usable= */ true);
-			}
+			return find(written, application, mayAlternate ? CONNECTIONS : 1, table, id);
 		}
 		finally {
-			reader.close(/* usable= */ true);
+			int deleted = 0;
+			for (int i = 0; i < CONNECTIONS && deleted == 0; i++) {
+				deleted = use(locks, (writer) -> update(writer, "delete from " + table + " where id=" + id));
+			}
 		}
 	}
 
-	private static LocationProbe run(Connection writer, Connection reader, String table) throws SQLException {
-		Location locks = Location.of(writer);
-		Location application = Location.of(reader);
-		JdbcDialect dialect = JdbcDialect.of(writer);
-		String id = "'probe-" + UUID.randomUUID() + "'";
-		try (Statement statement = writer.createStatement()) {
-			// With this token, a row that is left behind is purged eventually, but not
-			// right away.
-			statement.executeUpdate("insert into " + table
-					+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(" + id
-					+ ",'probe',0,0," + dialect.now() + ",0,0)");
-			try {
-				Outcome outcome = read(reader, table, id);
-				// Equal addresses may hide a replica that is not marked as read-only.
-				boolean mayLag = outcome == Outcome.DIFFERENT && locks.equals(application) && dialect != JdbcDialect.H2;
-				return new LocationProbe(locks, application, mayLag ? Outcome.OTHER_SERVER : outcome);
+	private static LocationProbe find(Location written, DataSource application, int connections, String table,
+			String id) throws SQLException {
+		Map<Location, Outcome> seen = new LinkedHashMap<>();
+
+		for (int i = 0; i < connections; i++) {
+			use(application, (reader) -> {
+				Location location = Location.of(reader);
+				if (!seen.containsKey(location)) {
+					Outcome outcome = read(reader, table, id);
+					// Equal addresses may hide a replica that is not marked as read-only.
+					boolean mayLag = outcome == Outcome.DIFFERENT && written.equals(location)
+							&& JdbcDialect.of(reader) != JdbcDialect.H2;
+					seen.put(location, mayLag ? Outcome.OTHER_SERVER : outcome);
+				}
+				return location;
+			});
+		}
+		for (Map.Entry<Location, Outcome> found : seen.entrySet()) {
+			if (found.getValue() == Outcome.DIFFERENT && seen.containsValue(Outcome.SAME)) {
+				return new LocationProbe(written, found.getKey(), Outcome.ALTERNATING);
 			}
-			finally {
-				statement.executeUpdate("delete from " + table + " where id=" + id);
-			}
+		}
+		Map.Entry<Location, Outcome> first = seen.entrySet().iterator().next();
+		return new LocationProbe(written, first.getKey(), first.getValue());
+	}
+
+	private static <T> T use(DataSource source, Workers.Work<T> work) throws SQLException {
+		Session session = Session.open(source, RESPONSE_TIMEOUT);
+		try {
+			return work.run(session.connection());
+		}
+		finally {
+			session.close(/* usable= */ true);
+		}
+	}
+
+	private static int update(Connection connection, String sql) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			return statement.executeUpdate(sql);
 		}
 	}
 
@@ -129,6 +158,9 @@ public record LocationProbe(Location locks, Location application, Outcome outcom
 
 		/** Another table, or none. */
 		DIFFERENT,
+
+		/** The row on some connections, and another table or none on others. */
+		ALTERNATING,
 
 		/** A replica that does not have the row yet. */
 		REPLICA,

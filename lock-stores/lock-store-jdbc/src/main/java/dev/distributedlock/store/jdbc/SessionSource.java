@@ -37,7 +37,9 @@ final class SessionSource {
 	 *
 	 * A connection is obsolete, and not used again, once another one has reached a different
 	 * server or has been rejected by the same one. Otherwise this instance would hold locks on
-	 * two servers, or each of its connections would have to fail once.
+	 * two servers, or each of its connections would have to fail once. The same applies if the
+	 * data source has a new address that cannot be reached: failed calls are better than locks
+	 * on a server that the application has left.
 	 */
 
 	/** Less than the shortest lifetime in Hikari, which is 30 s less a quarter. */
@@ -65,6 +67,9 @@ final class SessionSource {
 	private String server = "";
 
 	@GuardedBy("this")
+	private String address = "";
+
+	@GuardedBy("this")
 	private long movedAt;
 
 	/**
@@ -81,19 +86,29 @@ final class SessionSource {
 
 	Opened open() throws SQLException {
 		Object used = readSettings();
+		String address = (this.dataSource instanceof ChangingSettings changing) ? changing.address() : "";
 		long now = this.ticker.nanos();
-		Session session = Session.open(this.dataSource, this.responseTimeout);
-		boolean ready = false;
+		int before = this.generation;
+		Session session = null;
+		Opened opened = null;
 		try {
-			Opened opened = new Opened(session, now, used, reached(session.server()));
-			ready = true;
+			session = Session.open(this.dataSource, this.responseTimeout);
+			opened = new Opened(session, now, used, reached(session.server(), before));
 			return opened;
 		}
 		finally {
-			if (!ready) {
+			tried(address, opened != null);
+			if (opened == null && session != null) {
 				session.close(/* usable= */ false);
 			}
 		}
+	}
+
+	private synchronized void tried(String address, boolean connected) {
+		if (!connected && !address.equals(this.address)) {
+			this.generation = this.generation + 1;
+		}
+		this.address = address;
 	}
 
 	private Object readSettings() {
@@ -102,18 +117,26 @@ final class SessionSource {
 		return current;
 	}
 
-	/** Records the server of a new connection, and returns its generation. */
-	private synchronized int reached(String server) {
+	/**
+	 * Records the server of a new connection, and returns its generation.
+	 * @param before the generation when the connection was requested
+	 */
+	private synchronized int reached(String server, int before) {
 		long now = this.ticker.nanos();
-		if (this.server.isEmpty()) {
-			this.server = server;
+		if (this.server.isEmpty() || server.isEmpty() || server.equals(this.server)) {
+			this.server = this.server.isEmpty() ? server : this.server;
+			return this.generation;
+		}
+		if (before != this.generation) {
+			// A slow connection to the old server was overtaken by one to the new server.
+			return before;
 		}
 		// At most once in a lifetime: behind the load balancer of a distributed database,
 		// each new connection would end all others.
-		else if (!server.isEmpty() && !server.equals(this.server) && now - this.movedAt >= LIFETIME.toNanos()) {
+		if (now - this.movedAt >= LIFETIME.toNanos()) {
 			this.server = server;
 			this.movedAt = now;
-			this.generation = this.generation + 1;
+			this.generation = before + 1;
 		}
 		return this.generation;
 	}

@@ -34,6 +34,10 @@ final class JdbcDiagnosis {
 
 	private static final String WAY_OUT = StoreStartupException.wayOut("the database", "jdbc");
 
+	private static final String ONE_PRIMARY = "Set 'distributed-lock.jdbc.url', '.username' and '.password' to one "
+			+ "primary database, or set 'distributed-lock.jdbc.data-source' to the name of a DataSource bean that "
+			+ "connects to one directly.";
+
 	private static final String TRANSACTION_TABLE = "Create or correct the table '" + TransactionLocks.DEFAULT_TABLE
 			+ "' as docs/transactions.md shows. If it is missing, you can also set "
 			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it at startup. "
@@ -78,6 +82,16 @@ final class JdbcDiagnosis {
 						+ "To choose the location yourself, set 'distributed-lock.jdbc.schema' for a schema "
 						+ "of the same database, or 'distributed-lock.jdbc.url' for another database.",
 				null);
+	}
+
+	static StoreStartupException alternating(String one, String other) {
+		return new StoreStartupException("Locks would not exclude each other: the application's data source alternates "
+				+ "between " + one + " and " + other + ".", ONE_PRIMARY, null);
+	}
+
+	static StoreStartupException sharded() {
+		return new StoreStartupException("The application's data source is ShardingSphere-JDBC, which rejects some "
+				+ "statements of the lock store, and may send its queries to a replica.", ONE_PRIMARY, null);
 	}
 
 	static StoreStartupException severalDataSources(NoUniqueBeanDefinitionException failure) {

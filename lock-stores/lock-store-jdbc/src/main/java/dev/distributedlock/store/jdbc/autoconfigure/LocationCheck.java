@@ -29,6 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.util.StringUtils;
 
 /**
@@ -62,10 +63,12 @@ record LocationCheck(LockDataSource connections, String table, boolean failFast,
 		if (application == null) {
 			return;
 		}
+		// Without a pool, each connection is expensive, and leads to the same place.
+		boolean mayAlternate = !(application instanceof AbstractDriverBasedDataSource);
 		LocationProbe probe;
 		try {
 			probe = ApplicationDataSource.withoutTenant(application,
-					() -> LocationProbe.run(this.connections.source(), application, this.table));
+					() -> LocationProbe.run(this.connections.source(), application, mayAlternate, this.table));
 		}
 		catch (ExecutionException ex) {
 			skip(String.valueOf(ex.getCause()));
@@ -82,6 +85,9 @@ record LocationCheck(LockDataSource connections, String table, boolean failFast,
 					+ "source at the same address. Unless that is a lagging replica, the address leads to several "
 					+ "servers, and locks do not exclude each other. Next step: set 'distributed-lock.jdbc.url' to the "
 					+ "address of the primary", describe(probe.locks()));
+		}
+		else if (probe.outcome() == Outcome.ALTERNATING) {
+			report(JdbcDiagnosis.alternating(describe(probe.locks()), describe(probe.application())));
 		}
 		else {
 			report(JdbcDiagnosis.elsewhere(this.table, describe(probe.locks()), describe(probe.application())));

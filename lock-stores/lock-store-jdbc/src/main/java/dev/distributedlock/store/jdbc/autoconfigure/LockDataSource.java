@@ -113,6 +113,9 @@ final class LockDataSource {
 	static LockDataSource of(DataSource application, Connections connections, DataSourcePoolMetadataProvider pools) {
 		DataSource target = target(application);
 		Opener opener = opener(target);
+		if (opener != null && String.valueOf(opener.url()).startsWith("jdbc:shardingsphere:")) {
+			throw JdbcDiagnosis.sharded();
+		}
 		if (opener != null && connections == Connections.OWN) {
 			return new LockDataSource(new Own(opener, () -> currentOpener(target(application))), opener.url(),
 					Integer.MAX_VALUE, application);
@@ -241,6 +244,11 @@ final class LockDataSource {
 		}
 
 		@Override
+		public String address() {
+			return withoutSecrets(String.valueOf(this.opener.url()));
+		}
+
+		@Override
 		public Connection getConnection() throws SQLException {
 			Opener current = this.opener;
 			Connection connection = current
@@ -366,7 +374,8 @@ final class LockDataSource {
 		/** A credentials provider is left out, as it may create a token for each call. */
 		@Override
 		public Object settings() {
-			return Arrays.asList(this.pool, url(), this.pool.getUsername(), this.pool.getPassword());
+			return Arrays.asList(url(), this.pool.getDataSource(), this.pool.getSchema(), this.pool.getCatalog(),
+					this.pool.getUsername(), this.pool.getPassword());
 		}
 
 		@Override

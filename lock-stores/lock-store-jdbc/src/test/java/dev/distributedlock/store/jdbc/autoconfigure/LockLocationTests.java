@@ -21,6 +21,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.sql.DataSource;
 
@@ -30,6 +31,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.StartupFailure;
 import org.jspecify.annotations.Nullable;
@@ -173,6 +175,39 @@ class LockLocationTests {
 			.contains("distributed-lock.jdbc.data-source"));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "own", "application" })
+	void dataSourceThatAlternatesBetweenDatabasesIsRejected(String connections) {
+		DriverManagerDataSource one = h2WithTable();
+		ApplicationContextRunner alternating = with(alternating(one, h2WithTable()))
+			.withPropertyValues("distributed-lock.jdbc.connections=" + connections);
+		alternating.run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+			.contains("distributed-lock.jdbc.url")
+			.doesNotContain("distributed-lock.jdbc.connections"));
+		alternating.withPropertyValues("distributed-lock.jdbc.url=" + one.getUrl(), "distributed-lock.jdbc.username=sa")
+			.run((context) -> assertLocksAreIn(context, one, "distributed_lock"));
+	}
+
+	@Test
+	void dataSourceThatAlternatesBetweenAddressesOfOneDatabaseIsAccepted() {
+		DriverManagerDataSource one = source(DatabaseServer.POSTGRESQL);
+		DriverManagerDataSource other = source(DatabaseServer.POSTGRESQL);
+		other.setUrl(DatabaseServer.POSTGRESQL.url().replace("127.0.0.1", "localhost"));
+		String schema = newSchema(one);
+		with(alternating(one, other)).withPropertyValues("distributed-lock.jdbc.schema=" + schema)
+			.run((context) -> assertLocksAreIn(context, one, schema + ".distributed_lock"));
+	}
+
+	@Test
+	void driverOfShardingSphereIsRejectedBeforeItIsUsed() {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl("jdbc:shardingsphere:classpath:sharding.yaml");
+			with(pool).run((context) -> assertThat(StartupFailure.analysis(context).getAction())
+				.contains("distributed-lock.jdbc.url")
+				.doesNotContain("distributed-lock.jdbc.connections"));
+		}
+	}
+
 	@Test
 	void tenantOfTheStartingThreadDoesNotChooseTheDatabase() {
 		DriverManagerDataSource shared = h2();
@@ -211,6 +246,28 @@ class LockLocationTests {
 		};
 		router.setTargetDataSources(tenants);
 		return router;
+	}
+
+	private static DataSource alternating(DataSource one, DataSource other) {
+		AtomicInteger calls = new AtomicInteger();
+		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return calls.getAndIncrement() % 2;
+			}
+
+		};
+		router.setTargetDataSources(Map.of(0, one, 1, other));
+		return router;
+	}
+
+	private static DriverManagerDataSource h2WithTable() {
+		DriverManagerDataSource database = h2();
+		try (JdbcLockStore store = new JdbcLockStore(database)) {
+			store.createTable();
+		}
+		return database;
 	}
 
 	private static DataSource afterConnecting(DataSource target, String sql) {

@@ -34,6 +34,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStoreOptions;
@@ -54,6 +55,7 @@ import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that locks follow the application's data source to another server, user or pool.
@@ -153,6 +155,20 @@ class MovingDatabaseIntegrationTests {
 		Awaitility.await("less than the lifetime of a connection")
 			.atMost(Duration.ofSeconds(15))
 			.until(() -> sessions(this.first, former).isEmpty());
+		assertExcludes(locks, second);
+	}
+
+	@Test
+	void locksFailInsteadOfStayingBehindIfTheNewAddressRejectsTheStore() {
+		DatabaseServer second = secondServer();
+		DelegatingDataSource bean = new DelegatingDataSource(pool(this.first.url(), user(this.first)));
+		LockRegistry locks = start(bean);
+		bean.setTargetDataSource(pool(second.url(), "unknown"));
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(15))
+			.untilAsserted(() -> assertThatExceptionOfType(LockStoreException.class)
+				.isThrownBy(() -> locks.acquire(ONCE).close()));
+		bean.setTargetDataSource(pool(second.url(), user(second)));
 		assertExcludes(locks, second);
 	}
 
