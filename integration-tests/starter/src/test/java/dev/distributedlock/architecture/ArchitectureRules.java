@@ -196,7 +196,7 @@ final class ArchitectureRules {
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".engine", "(DefaultLockRegistry|LockRegistryBuilder)"))
 			.and(publicTypes(this.root + ".store.*..",
-					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|FrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
+					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|FrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
 	}
 
 	private String[] families() {
