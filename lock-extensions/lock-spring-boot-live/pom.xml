@@ -5,6 +5,7 @@
 		<groupId>dev.distributedlock</groupId>
 		<artifactId>lock-spring-boot</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>lock-spring-boot-live</artifactId>
 	<name>Distributed Lock for Spring Boot: live page</name>

@@ -5,6 +5,7 @@
 		<groupId>dev.distributedlock</groupId>
 		<artifactId>lock-spring-boot</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>lock-spring-boot3-autoconfigure</artifactId>
 	<name>Distributed Lock for Spring Boot 3: auto-configuration</name>
@@ -13,7 +14,7 @@
 	<properties>
 		<module.name>dev.distributedlock.boot3</module.name>
 		<spring-boot.version>${spring-boot3.version}</spring-boot.version>
-		<!-- Its tests are in integration-tests. -->
+		<!-- Its tests are in the top-level tests folder. -->
 		<maven.test.skip>true</maven.test.skip>
 	</properties>
 

@@ -5,7 +5,7 @@
 		<groupId>dev.distributedlock</groupId>
 		<artifactId>lock-spring-boot</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
-		<relativePath>../../pom.xml</relativePath>
+		<relativePath>../../../pom.xml</relativePath>
 	</parent>
 	<!-- Maven selects the version with the shortest path. As a direct dependency of the starter, our Redisson could replace the one that
 		Redisson's own starter brings. -->
