@@ -14,6 +14,7 @@
 	<!-- Several modules, because auto-configuration depends on the class path. -->
 	<modules>
 		<module>advice</module>
+		<module>simulation</module>
 		<module>starter</module>
 	</modules>
 

@@ -17,6 +17,10 @@
 
 	<dependencies>
 		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-support</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>com.fasterxml.jackson.jr</groupId>
 			<artifactId>jackson-jr-objects</artifactId>
 		</dependency>

@@ -51,6 +51,19 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-simulation-tests</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-starter-tests</artifactId>
 			<version>${project.version}</version>
 			<type>pom</type>

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-import dev.distributedlock.internal.DecoratedCalls;
-import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.call.DecoratedCalls;
+import dev.distributedlock.internal.call.LockSequence;
 
 /**
  * Grants distributed locks.

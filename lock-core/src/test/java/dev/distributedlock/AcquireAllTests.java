@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

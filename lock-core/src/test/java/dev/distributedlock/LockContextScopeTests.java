@@ -19,8 +19,8 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.CallContext;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;

@@ -26,8 +26,8 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Rejected;
-import dev.distributedlock.internal.CommandGroup;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,8 +26,8 @@ import java.util.function.Predicate;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.LockBatches;
-import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.call.LockBatches;
+import dev.distributedlock.internal.call.LockSequence;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,9 +22,9 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.internal.DaemonThreads;
-import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**

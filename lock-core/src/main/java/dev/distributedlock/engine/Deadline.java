@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 
 /**
  * Helpers for bounded waits.

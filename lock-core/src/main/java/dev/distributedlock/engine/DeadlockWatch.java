@@ -31,7 +31,7 @@ import dev.distributedlock.Deadlock;
 import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.HeldLeases;
+import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -39,13 +39,13 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.internal.Internal;
-import dev.distributedlock.internal.LockSequence;
-import dev.distributedlock.internal.LockTracer;
-import dev.distributedlock.store.EventQueue;
+import dev.distributedlock.internal.call.LockSequence;
+import dev.distributedlock.internal.concurrent.EventQueue;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
+import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
-import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -31,7 +31,8 @@ import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.StoreState.Command;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.Futures;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore;
@@ -39,7 +40,6 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import dev.distributedlock.engine.Renewer.Renewal;
 import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreFeature;
-import dev.distributedlock.store.Timeline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -32,9 +32,9 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.engine.StoreState.Command;
-import dev.distributedlock.internal.CallContext;
-import dev.distributedlock.internal.LeaseHooks;
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostEvent;
-import dev.distributedlock.store.EventQueue;
+import dev.distributedlock.internal.concurrent.EventQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

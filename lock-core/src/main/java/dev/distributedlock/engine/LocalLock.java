@@ -34,7 +34,7 @@ import dev.distributedlock.engine.Bid.Attempt;
 import dev.distributedlock.engine.Decision.Granted;
 import dev.distributedlock.engine.Decision.Rejected;
 import dev.distributedlock.engine.StoreState.Command;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;

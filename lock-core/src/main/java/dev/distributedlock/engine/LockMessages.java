@@ -25,7 +25,7 @@ import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.internal.call.LockLosses;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -28,12 +28,12 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
-import dev.distributedlock.internal.LockTracer;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.HeldPool;
+import dev.distributedlock.internal.hook.LockTracer;
+import dev.distributedlock.internal.hook.RequestThreads;
 import dev.distributedlock.store.LockStore;
-import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link DefaultLockRegistry}. */

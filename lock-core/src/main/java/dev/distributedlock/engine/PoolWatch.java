@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.hook.HeldPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

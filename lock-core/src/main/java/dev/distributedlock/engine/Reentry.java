@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,7 +28,7 @@ import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.engine.Decision.Rejected;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 

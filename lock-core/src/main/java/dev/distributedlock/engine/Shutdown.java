@@ -29,7 +29,7 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.PendingReleases.Release;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -24,9 +24,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
-import dev.distributedlock.store.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

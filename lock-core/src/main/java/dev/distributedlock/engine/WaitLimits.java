@@ -17,8 +17,8 @@ package dev.distributedlock.engine;
 
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.internal.HeldPool;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.HeldPool;
+import dev.distributedlock.internal.hook.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -33,8 +33,8 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.internal.DaemonThreads;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

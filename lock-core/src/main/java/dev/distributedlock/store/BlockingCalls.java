@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 
 /**
  * Runs the calls of a blocking driver on a few dedicated threads, for a

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,6 +28,7 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

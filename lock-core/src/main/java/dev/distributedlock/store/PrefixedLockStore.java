@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 

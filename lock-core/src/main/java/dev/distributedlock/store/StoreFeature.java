@@ -33,9 +33,8 @@ public enum StoreFeature {
 	 * that could share the lock with its holders waits behind one that cannot, so that
 	 * exclusive requests are not starved. A lock that is granted to the first owner in
 	 * the queue is also granted to those behind it that can share it. Exclusive owners in
-	 * a {@linkplain dev.distributedlock.store.record.WaitingRoom waiting room} can be
-	 * overtaken by owners that share the lock, until they are moved from there to the
-	 * queue.
+	 * a waiting room can be overtaken by owners that share the lock, until they are moved
+	 * from there to the queue.
 	 */
 	SHARED,
 

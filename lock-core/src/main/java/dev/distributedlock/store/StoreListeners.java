@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;

@@ -35,7 +35,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.call.LockSequence;
 
 /**
  * Adapts one lock of a {@link LockRegistry} to {@link Lock}, for code that requires that

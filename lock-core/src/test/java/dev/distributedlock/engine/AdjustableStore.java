@@ -23,6 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -31,7 +32,6 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.Ticker;
 
 /**
  * A store whose features a test defines, and whose messages it can send.

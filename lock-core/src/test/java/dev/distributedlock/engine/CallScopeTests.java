@@ -29,7 +29,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import org.junit.jupiter.api.AfterEach;

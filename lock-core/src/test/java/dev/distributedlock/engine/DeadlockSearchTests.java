@@ -41,7 +41,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;

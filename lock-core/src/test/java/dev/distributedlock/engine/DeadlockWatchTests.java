@@ -34,7 +34,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.engine.FaultyStore.Fault;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

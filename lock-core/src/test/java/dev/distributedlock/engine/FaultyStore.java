@@ -30,12 +30,12 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.jspecify.annotations.Nullable;
 

@@ -29,7 +29,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;

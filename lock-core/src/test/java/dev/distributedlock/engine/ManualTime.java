@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.Timeline;
 
 /**
  * A clock and a scheduler that advance only when a test requests it. Tasks run on the

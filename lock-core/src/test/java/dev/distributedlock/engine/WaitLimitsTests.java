@@ -31,7 +31,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.engine.FaultyStore.Fault;
 import dev.distributedlock.engine.FaultyStore.Operation;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.RequestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;

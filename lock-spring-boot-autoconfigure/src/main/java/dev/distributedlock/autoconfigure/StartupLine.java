@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.interceptor.SimilarNames;
-import dev.distributedlock.internal.LockDefinition;
-import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.slf4j.Logger;

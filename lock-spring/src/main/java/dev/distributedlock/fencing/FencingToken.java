@@ -31,7 +31,7 @@ import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseHooks;
 
 /**
  * The fencing token of a grant, together with its lock. Tokens of different locks cannot

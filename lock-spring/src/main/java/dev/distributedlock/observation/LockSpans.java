@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.LockTracer;
+import dev.distributedlock.internal.hook.LockTracer;
 import io.micrometer.tracing.Span;
 import io.micrometer.tracing.Tracer;
 import org.jspecify.annotations.Nullable;

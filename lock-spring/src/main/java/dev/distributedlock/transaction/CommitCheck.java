@@ -25,7 +25,7 @@ import java.util.WeakHashMap;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.internal.HeldPool;
+import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHandle;

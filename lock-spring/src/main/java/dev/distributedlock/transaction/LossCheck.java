@@ -22,7 +22,7 @@ import java.util.WeakHashMap;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
-import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.internal.call.LockLosses;
 
 /**
  * Rejects the commit of a transaction that has lost a lock.

@@ -18,8 +18,8 @@ package dev.distributedlock.transaction;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
-import dev.distributedlock.internal.LockDefinitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.testsupport.HeldBackReleases;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

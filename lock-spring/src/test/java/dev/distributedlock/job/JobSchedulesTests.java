@@ -36,7 +36,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
-import dev.distributedlock.internal.LeaseGroup;
+import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;

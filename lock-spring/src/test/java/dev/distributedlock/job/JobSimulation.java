@@ -35,7 +35,7 @@ import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -25,7 +25,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import dev.distributedlock.testsupport.FixedLease;

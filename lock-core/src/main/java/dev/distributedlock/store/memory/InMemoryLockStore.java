@@ -31,6 +31,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -38,11 +39,10 @@ import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListeners;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.record.LockRecord;
-import dev.distributedlock.store.record.RecordDecision;
-import dev.distributedlock.store.record.RecordHolder;
-import dev.distributedlock.store.record.RecordTime;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordDecision;
+import dev.distributedlock.store.state.RecordHolder;
+import dev.distributedlock.store.state.RecordTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,7 +26,7 @@ import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.idempotency.IdempotentCalls.Outcomes;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.Internal;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.jdbc.autoconfigure.ApplicationDataSource;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties;
 import dev.distributedlock.web.LockProblem;

@@ -25,7 +25,7 @@ import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.interceptor.validation.SelfInvocations;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.internal.concurrent.TimerThread;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;

@@ -20,8 +20,8 @@ import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.internal.LeaseHooks
-import dev.distributedlock.internal.LockLosses
+import dev.distributedlock.internal.call.LeaseHooks
+import dev.distributedlock.internal.call.LockLosses
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.future.await

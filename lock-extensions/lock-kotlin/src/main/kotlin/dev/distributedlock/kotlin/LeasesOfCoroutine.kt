@@ -17,7 +17,7 @@ package dev.distributedlock.kotlin
 
 import dev.distributedlock.LockContext
 import dev.distributedlock.LockLease
-import dev.distributedlock.internal.CallContext
+import dev.distributedlock.internal.call.CallContext
 import kotlinx.coroutines.ThreadContextElement
 import kotlin.coroutines.AbstractCoroutineContextElement
 import kotlin.coroutines.CoroutineContext

@@ -16,17 +16,17 @@
 package dev.distributedlock.kotlin
 
 import dev.distributedlock.DeadlockDetection
+import dev.distributedlock.LockBusyException
 import dev.distributedlock.LockContext
 import dev.distributedlock.LockDeadlockException
 import dev.distributedlock.LockLease
 import dev.distributedlock.LockLostException
 import dev.distributedlock.LockRegistry
 import dev.distributedlock.LockRequest
-import dev.distributedlock.LockBusyException
-import dev.distributedlock.store.Timeline
-import dev.distributedlock.store.TimerThread
-import dev.distributedlock.store.memory.InMemoryLockStore
 import dev.distributedlock.engine.DefaultLockRegistry
+import dev.distributedlock.internal.concurrent.Timeline
+import dev.distributedlock.internal.concurrent.TimerThread
+import dev.distributedlock.store.memory.InMemoryLockStore
 import dev.distributedlock.test.TestLocks
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,8 +16,8 @@
 package dev.distributedlock.test;
 
 import dev.distributedlock.LockListener;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
-import dev.distributedlock.store.Timeline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -29,9 +29,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.internal.Futures;
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.Futures;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -24,7 +24,7 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
-import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.definition.LockDefinition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

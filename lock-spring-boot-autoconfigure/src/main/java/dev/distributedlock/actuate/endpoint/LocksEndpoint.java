@@ -38,7 +38,7 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.DefinitionDescriptor
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
-import dev.distributedlock.internal.LockDefinition;
+import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.internal.LockDefinition;
-import dev.distributedlock.internal.LockDefinitions;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.LockStore;

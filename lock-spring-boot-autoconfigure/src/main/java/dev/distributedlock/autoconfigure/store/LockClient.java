@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

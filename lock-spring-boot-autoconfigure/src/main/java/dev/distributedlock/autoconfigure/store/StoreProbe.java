@@ -25,7 +25,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -16,7 +16,7 @@
 package dev.distributedlock.autoconfigure.transaction;
 
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.transaction.CommitCheckRegistration;
 import dev.distributedlock.transaction.HeldConnections;
 import dev.distributedlock.transaction.LossCheck;

@@ -20,9 +20,9 @@ import java.util.Map;
 
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.LockDefinition;
-import dev.distributedlock.internal.LockDefinitions;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.memory.InMemoryLockStore;

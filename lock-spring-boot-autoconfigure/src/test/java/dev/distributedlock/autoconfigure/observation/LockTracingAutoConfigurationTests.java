@@ -33,7 +33,7 @@ import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.transaction.LockTransactionAutoConfiguration;
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.call.TransactionLocking;
-import dev.distributedlock.internal.LockTracer;
+import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.observation.LockSpans;
 import dev.distributedlock.store.AcquireCommand;

@@ -21,7 +21,7 @@ import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.transaction.CommitCheckRegistration;
 import dev.distributedlock.transaction.SpringLockTransactions;
 import dev.distributedlock.transaction.SpringReactiveLockTransactions;

@@ -29,7 +29,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StaleTokenException;
-import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.internal.call.LockLosses;
 
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;

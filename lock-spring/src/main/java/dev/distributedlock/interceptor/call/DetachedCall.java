@@ -19,7 +19,7 @@ import java.util.List;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInterceptor;

@@ -18,7 +18,7 @@ package dev.distributedlock.interceptor.call;
 import java.util.List;
 
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**

@@ -27,7 +27,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.LockLosses;
+import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.job.ScheduledRun;
 import dev.distributedlock.support.LockTemplate;

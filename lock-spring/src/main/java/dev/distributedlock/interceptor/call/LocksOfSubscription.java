@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
-import dev.distributedlock.internal.LeaseGroup;
-import dev.distributedlock.internal.LeaseHooks;
+import dev.distributedlock.internal.call.LeaseGroup;
+import dev.distributedlock.internal.call.LeaseHooks;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

@@ -20,8 +20,8 @@ import java.util.List;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.HeldLeases;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
 import reactor.core.publisher.Mono;
 

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.TooManyWaitersException;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.RequestThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

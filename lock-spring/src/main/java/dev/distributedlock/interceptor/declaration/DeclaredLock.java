@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.expression.LockKeys;
-import dev.distributedlock.internal.LockDefinition;
 import org.aopalliance.intercept.MethodInvocation;
 
 /**

@@ -23,11 +23,11 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
+import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.KotlinFunctions;
 import dev.distributedlock.interceptor.expression.LockKeyExpression;
 import dev.distributedlock.interceptor.expression.LockKeys;
-import dev.distributedlock.internal.LockDefinition;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;

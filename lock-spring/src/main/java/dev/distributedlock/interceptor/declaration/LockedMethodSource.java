@@ -30,11 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.KotlinFunctions;
-import dev.distributedlock.internal.LockDefinition;
-import dev.distributedlock.internal.LockDefinitions;
 import org.aopalliance.intercept.MethodInvocation;
 
 import org.springframework.beans.factory.BeanFactory;

@@ -21,7 +21,7 @@ import java.util.concurrent.FutureTask;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.RequestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

@@ -17,8 +17,8 @@ package dev.distributedlock.interceptor;
 
 import java.util.concurrent.CompletableFuture;
 
-import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 
 /**
  * A clock on which a second lasts 50 milliseconds.

@@ -31,7 +31,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
-import dev.distributedlock.internal.LockTransactions;
+import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.job.JobSchedules;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;

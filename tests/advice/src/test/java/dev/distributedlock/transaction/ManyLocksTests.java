@@ -39,7 +39,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.fencing.FencingToken;
-import dev.distributedlock.internal.LockSequence;
+import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.DelegatingLockStore;

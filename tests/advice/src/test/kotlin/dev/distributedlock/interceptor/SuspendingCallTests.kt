@@ -15,11 +15,11 @@
  */
 package dev.distributedlock.interceptor
 
+import dev.distributedlock.LockBusyException
 import dev.distributedlock.LockContext
 import dev.distributedlock.LockDeadlockException
 import dev.distributedlock.LockLostException
-import dev.distributedlock.LockBusyException
-import dev.distributedlock.store.Ticker
+import dev.distributedlock.Ticker
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineName
 import kotlinx.coroutines.CoroutineScope

@@ -24,7 +24,7 @@ import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.web.RequestThreadsAutoConfiguration;
-import dev.distributedlock.internal.RequestThreads;
+import dev.distributedlock.internal.hook.RequestThreads;
 import dev.distributedlock.test.AutoConfigureTestLocks;
 import org.junit.jupiter.api.Test;
 

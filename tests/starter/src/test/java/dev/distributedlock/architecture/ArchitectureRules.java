@@ -140,9 +140,9 @@ final class ArchitectureRules {
 	 * configured.
 	 */
 	ArchRule floorsAreKept() {
-		String[] spring = { below("annotation"), below("event"), below("interceptor"), below("job"),
-				below("observation"), below("reactive"), below("transaction"), below("web"), this.root + ".fencing",
-				below("fencing.jdbc") };
+		String[] spring = { below("annotation"), below("definition"), below("event"), below("interceptor"),
+				below("job"), below("observation"), below("reactive"), below("transaction"), below("web"),
+				this.root + ".fencing", below("fencing.jdbc") };
 		CompositeArchRule rule = CompositeArchRule.of(never(this.root, "org.springframework.."))
 			.and(never(below("internal"), "org.springframework.."))
 			.and(never(below("support"), "org.springframework.."))
@@ -200,7 +200,7 @@ final class ArchitectureRules {
 	}
 
 	private String[] families() {
-		return new String[] { below("store.record"), below("store.log") };
+		return new String[] { below("store.state"), below("store.record"), below("store.log") };
 	}
 
 	/**
@@ -246,7 +246,7 @@ final class ArchitectureRules {
 	ArchRule onlyTheTickerReadsAClock() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.doNotHaveFullyQualifiedName(this.root + ".store.Ticker")
+			.doNotHaveFullyQualifiedName(this.root + ".Ticker")
 			.should()
 			.accessTargetWhere(target("reads a clock", ArchitectureRules::readsClock));
 	}

@@ -25,7 +25,7 @@ import dev.distributedlock.actuate.endpoint.LocksEndpoint;
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
-import dev.distributedlock.internal.LockDefinitions;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;

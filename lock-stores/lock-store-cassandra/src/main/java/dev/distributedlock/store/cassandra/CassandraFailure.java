@@ -27,7 +27,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 
 /**

@@ -32,8 +32,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.internal.concurrent.Futures;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import org.jspecify.annotations.Nullable;
 
 /**

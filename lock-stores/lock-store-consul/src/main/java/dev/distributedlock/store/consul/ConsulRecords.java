@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore.Subscription;
-import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.record.RecordStore;
 import dev.distributedlock.store.record.StoredNames;
 import dev.distributedlock.store.record.WaitingRoom;

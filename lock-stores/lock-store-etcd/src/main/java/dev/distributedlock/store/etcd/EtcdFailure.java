@@ -19,7 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.Futures;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
 import io.grpc.Status;

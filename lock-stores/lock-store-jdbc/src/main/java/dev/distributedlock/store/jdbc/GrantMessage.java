@@ -24,7 +24,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
-import dev.distributedlock.store.record.RecordDecision.Granted;
+import dev.distributedlock.store.state.RecordDecision.Granted;
 
 /**
  * The messages between instances, as ASCII text. The first line is the type of the

@@ -18,7 +18,7 @@ package dev.distributedlock.store.jdbc;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -32,6 +32,8 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -39,12 +41,8 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.TimerThread;
+import dev.distributedlock.store.jdbc.GrantPoll.Observed;
 import dev.distributedlock.store.jdbc.Workers.Urgency;
-import dev.distributedlock.store.record.GrantPoll;
-import dev.distributedlock.store.record.GrantPoll.Observed;
-import dev.distributedlock.store.record.Subscribers;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -43,17 +43,17 @@ import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.jdbc.GrantPoll.Observed;
 import dev.distributedlock.store.jdbc.LockTable.Message;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
-import dev.distributedlock.store.record.GrantPoll.Observed;
-import dev.distributedlock.store.record.LockRecord;
-import dev.distributedlock.store.record.QuietLocks;
-import dev.distributedlock.store.record.RecordDecision;
-import dev.distributedlock.store.record.RecordDecision.Ended;
-import dev.distributedlock.store.record.RecordDecision.Granted;
-import dev.distributedlock.store.record.RecordHolder;
-import dev.distributedlock.store.record.RecordTime;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.QuietLocks;
+import dev.distributedlock.store.state.RecordDecision;
+import dev.distributedlock.store.state.RecordDecision.Ended;
+import dev.distributedlock.store.state.RecordDecision.Granted;
+import dev.distributedlock.store.state.RecordHolder;
+import dev.distributedlock.store.state.RecordTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,11 +26,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.jdbc.SessionSource.Opened;
-import dev.distributedlock.store.record.Subscribers;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;

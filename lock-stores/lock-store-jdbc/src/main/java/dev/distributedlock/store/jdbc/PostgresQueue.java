@@ -27,8 +27,8 @@ import java.util.Map;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
-import dev.distributedlock.store.record.LockRecord;
-import dev.distributedlock.store.record.RecordWaiter;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**

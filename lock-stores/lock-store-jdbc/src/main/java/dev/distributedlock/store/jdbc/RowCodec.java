@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.record.LockRecord;
-import dev.distributedlock.store.record.RecordHolder;
-import dev.distributedlock.store.record.RecordWaiter;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordHolder;
+import dev.distributedlock.store.state.RecordWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 
 /**
  * Opens the store's connections, and decides when they are replaced, so that locks follow

@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
-import dev.distributedlock.store.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -34,9 +34,9 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.jdbc.SessionSource.Opened;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -20,7 +20,7 @@
  * <li><b>Exclusion</b>: the row is written by compare-and-set. An exclusive lock takes
  * one statement, which applies only if the lock has no holder and no waiter. Everything
  * else (sharing, permits, the queue) is decided by
- * {@link dev.distributedlock.store.record.LockRecord} from the row that was read, and
+ * {@link dev.distributedlock.store.state.LockRecord} from the row that was read, and
  * written only if the row version has not changed. In PostgreSQL, two more statements
  * check their conditions themselves while a lock is held exclusively: one changes the
  * queue, and one passes the lock to an exclusive waiter.</li>

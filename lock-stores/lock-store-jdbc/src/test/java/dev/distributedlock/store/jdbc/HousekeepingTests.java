@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;

@@ -30,7 +30,7 @@ import javax.sql.DataSource;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
-import dev.distributedlock.store.record.RecordHolder;
+import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.tck.StoreView;
 
 /**

@@ -32,10 +32,9 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.record.Subscribers;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

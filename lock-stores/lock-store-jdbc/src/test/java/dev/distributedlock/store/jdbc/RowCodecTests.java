@@ -20,8 +20,8 @@ import java.util.List;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.record.LockRecord;
-import dev.distributedlock.store.record.RecordTime;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.kafka.KafkaSnapshots.Snapshot;
 import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.LogReader;

@@ -16,7 +16,7 @@
 package dev.distributedlock.store.kafka;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.Futures;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;

@@ -17,7 +17,7 @@ package dev.distributedlock.store.kafka;
 
 import java.util.Map;
 
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.log.LogLockStore;
 
 /**

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.log.EntrySender;
 import dev.distributedlock.store.log.ReplicatedLog;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -28,12 +28,12 @@ import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.EntrySender;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.awaitility.Awaitility;

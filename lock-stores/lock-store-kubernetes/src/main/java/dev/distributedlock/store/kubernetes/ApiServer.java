@@ -35,8 +35,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.BlockingCalls;
-import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

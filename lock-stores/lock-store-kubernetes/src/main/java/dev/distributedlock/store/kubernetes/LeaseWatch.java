@@ -25,9 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.LockStore.Subscription;
-import dev.distributedlock.store.Timeline;
-import dev.distributedlock.store.TimerThread;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

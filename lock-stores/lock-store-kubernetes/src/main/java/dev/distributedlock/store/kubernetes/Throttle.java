@@ -21,7 +21,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 
 /**
  * The time until which the API server has asked for no further requests. Thread-safe.

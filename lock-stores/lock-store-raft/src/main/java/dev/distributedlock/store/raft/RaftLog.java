@@ -26,8 +26,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import dev.distributedlock.internal.DaemonThreads;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.log.ReplicatedLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -26,9 +26,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
 
-import dev.distributedlock.internal.CommandGroup;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.Colocation.Scope;
 
 /**

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.CommandGroup;
 import dev.distributedlock.internal.StoreRecoveringException;
+import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.redis.Claims.Recorder;
 import dev.distributedlock.store.redis.ScriptCall.Response;

@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.StoreListeners;
-import dev.distributedlock.store.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**

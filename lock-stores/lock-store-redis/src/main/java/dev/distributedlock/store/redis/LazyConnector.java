@@ -19,7 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.redisson.api.RScript.Mode;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;

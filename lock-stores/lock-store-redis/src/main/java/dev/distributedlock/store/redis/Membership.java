@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.internal.CommandGroup;
+import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.StoreListener.Grant;
 import dev.distributedlock.store.redis.Claims.Held;

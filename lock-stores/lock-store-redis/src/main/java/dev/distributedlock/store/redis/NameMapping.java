@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.redisson.api.RedissonClient;
 
 /**

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
 
 /**
  * The queue positions of this instance's recent attempts. An owner that gives up can

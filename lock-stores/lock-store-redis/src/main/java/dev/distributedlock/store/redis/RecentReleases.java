@@ -28,9 +28,9 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 
 /**
  * Resends the latest releases after a failover. The new master may have a grant but not

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.redis.Membership.Heartbeat;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

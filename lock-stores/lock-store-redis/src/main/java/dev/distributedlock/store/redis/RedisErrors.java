@@ -21,8 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.Futures;
 import dev.distributedlock.internal.StoreRecoveringException;
+import dev.distributedlock.internal.concurrent.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**

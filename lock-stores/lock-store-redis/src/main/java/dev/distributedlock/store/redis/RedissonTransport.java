@@ -25,10 +25,10 @@ import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.BlockingCalls;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import org.redisson.api.RKeys;
 import org.redisson.api.RScript;
 import org.redisson.api.RScript.Mode;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.CommandGroup;
+import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.store.redis.Colocation.Scope;
 
 /**

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import dev.distributedlock.internal.CommandGroup;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.call.CommandGroup;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -24,8 +24,8 @@ import java.util.stream.LongStream;
 
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.store.Ticker;
 import org.redisson.api.RScript;
 import org.redisson.api.RTopic;
 import org.redisson.api.RedissonClient;

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.internal.CommandGroup;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.call.CommandGroup;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -31,7 +32,6 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Exchange;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;

@@ -27,7 +27,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-import dev.distributedlock.store.Timeline;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**

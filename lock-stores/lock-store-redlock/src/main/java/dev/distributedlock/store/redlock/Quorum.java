@@ -24,8 +24,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
-import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.redlock.Poll.Responses;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -41,7 +42,6 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.TimerThread;
 
 /**
  * A lock that is held when a majority of independent stores has granted it. It survives

@@ -25,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -32,8 +34,6 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreTraits;
-import dev.distributedlock.store.Ticker;
-import dev.distributedlock.store.Timeline;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.junit.jupiter.api.Test;

@@ -29,7 +29,7 @@ import dev.distributedlock.LockDeadlockException;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
-import dev.distributedlock.internal.CallContext;
+import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 import org.junit.jupiter.api.Tag;

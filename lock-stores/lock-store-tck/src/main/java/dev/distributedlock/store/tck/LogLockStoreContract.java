@@ -26,11 +26,11 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Subscription;
-import dev.distributedlock.store.Ticker;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 

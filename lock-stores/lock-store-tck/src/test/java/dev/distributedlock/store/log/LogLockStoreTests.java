@@ -36,6 +36,7 @@ import java.util.zip.CRC32;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -43,7 +44,6 @@ import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.log.LogCommand.Hello;
 import dev.distributedlock.store.log.LogCommand.Numbered;
 import dev.distributedlock.store.tck.InMemoryReplicatedLog;

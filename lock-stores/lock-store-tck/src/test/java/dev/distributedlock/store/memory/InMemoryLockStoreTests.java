@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.tck.AdministrationContract;
 import dev.distributedlock.store.tck.HolderLookupContract;
 import dev.distributedlock.store.tck.LockStoreContract;

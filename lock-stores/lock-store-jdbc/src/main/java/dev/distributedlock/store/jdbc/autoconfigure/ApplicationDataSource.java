@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.internal.DaemonThreads;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

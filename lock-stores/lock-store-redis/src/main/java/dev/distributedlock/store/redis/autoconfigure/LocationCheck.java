@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
-import dev.distributedlock.internal.DaemonThreads;
-import dev.distributedlock.internal.Futures;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
+import dev.distributedlock.internal.concurrent.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

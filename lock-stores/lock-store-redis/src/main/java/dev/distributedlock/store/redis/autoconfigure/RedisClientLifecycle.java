@@ -21,9 +21,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.internal.DaemonThreads;
-import dev.distributedlock.store.Ticker;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.RecoveryOutcome;
 import org.jspecify.annotations.Nullable;

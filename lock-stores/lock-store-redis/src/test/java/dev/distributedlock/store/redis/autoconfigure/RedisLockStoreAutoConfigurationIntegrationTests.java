@@ -31,11 +31,11 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.Ticker;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.StartupFailure;

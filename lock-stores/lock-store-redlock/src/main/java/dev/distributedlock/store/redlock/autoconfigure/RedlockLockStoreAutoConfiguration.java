@@ -21,11 +21,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
+import dev.distributedlock.Ticker;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
-import dev.distributedlock.store.Ticker;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore;
 import io.netty.channel.ConnectTimeoutException;

@@ -1,0 +1,294 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.internal.call;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Acquires the locks of a {@link LockSequence} without blocking a thread. Each step
+ * acquires a batch of locks, or one lock.
+ */
+// Steps run one at a time, each started by the completion of the previous one. Only the
+// cancellation of the result may happen at any moment. Each step checks for it, and a
+// grant that arrives later is released.
+final class AsyncLockSequence {
+
+	private final LockSequence sequence;
+
+	private final LockBatches batches;
+
+	private final Executor user;
+
+	/** The leases of the caller that can be re-entered, by key. */
+	private final Map<LockKey, List<LockLease>> outer = new HashMap<>();
+
+	/** What the caller holds until this sequence has ended. */
+	private final HeldLeases held;
+
+	/**
+	 * Presized for all leases, because an allocation after a grant could run out of
+	 * memory.
+	 */
+	private final List<LockLease> leases;
+
+	private final LeaseGroup acquired;
+
+	private final CompletableFuture<LeaseGroup> result;
+
+	/** The number of steps that were requested and have not returned. */
+	private final AtomicInteger steps = new AtomicInteger();
+
+	/**
+	 * Creates a sequence for a call on the current thread.
+	 * @param reentrant selects the leases of the thread that the call may re-enter
+	 */
+	AsyncLockSequence(LockSequence sequence, Predicate<LockLease> reentrant, HeldLeases held, Executor user) {
+		this.sequence = sequence;
+		List<LockRequest> requests = sequence.requests();
+		this.batches = (requests.size() > 1) ? sequence.batches(this.outer::containsKey) : LockBatches.NONE;
+		// Deadlock detection reads them on another thread.
+		this.leases = Collections.synchronizedList(new ArrayList<>(requests.size()));
+		this.acquired = new LeaseGroup(this.leases);
+		this.user = user;
+		this.held = held;
+		for (LockRequest request : requests) {
+			List<LockLease> known = CallContext.leasesOf(request.key());
+			if (!known.isEmpty()) {
+				this.outer.put(request.key(), known.stream()
+					.filter(reentrant)
+					// A lost lease that was acquired manually may have been forgotten.
+					.filter((lease) -> lease.isValid() || CallContext.inSection(lease))
+					.toList());
+			}
+		}
+		this.result = sequence.startResult();
+	}
+
+	CompletableFuture<LeaseGroup> start() {
+		next();
+		return this.result;
+	}
+
+	/**
+	 * Starts the sequence. The outcome is processed by the executor, not by the caller.
+	 */
+	CompletableFuture<LeaseGroup> start(BiConsumer<@Nullable LeaseGroup, @Nullable Throwable> use) {
+		CompletionStage<LeaseGroup> outcome = this.result;
+		outcome.whenComplete(use);
+		return start();
+	}
+
+	// A lock that is re-entered is granted within its step. The next step then runs in
+	// this loop, because thousands of nested steps would overflow the stack.
+	private void next() {
+		if (this.steps.getAndIncrement() > 0) {
+			return;
+		}
+		do {
+			try {
+				takeNextStep();
+			}
+			// Nothing else would release the locks or complete the result.
+			catch (RuntimeException | Error ex) {
+				fail(ex);
+			}
+		}
+		while (this.steps.decrementAndGet() > 0);
+	}
+
+	private void takeNextStep() {
+		if (this.leases.size() == this.sequence.requests().size()) {
+			handOver(this::use);
+			return;
+		}
+		LockRequest request = this.sequence.requests().get(this.leases.size());
+		Duration left = this.sequence.nextWaitTime(request);
+		if (this.batches != LockBatches.NONE && this.batches.acquireAsync(this.leases, this.result, this::stepEnded)) {
+			return;
+		}
+		CompletionStage<LockLease> attempt = attempt(request, left);
+		try {
+			CompletionStage<LeaseGroup> cancellation = this.result;
+			cancellation.whenComplete((held, failure) -> attempt.toCompletableFuture().cancel(true));
+			attempt.whenComplete(this::attempted);
+		}
+		// Registering the actions may run out of memory.
+		catch (RuntimeException | Error ex) {
+			giveUp(attempt.toCompletableFuture(), ex);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Cancels an attempt whose outcome nothing would process. A lease that it already has
+	 * is released with the others.
+	 */
+	private void giveUp(CompletableFuture<LockLease> attempt, Throwable cause) {
+		if (!attempt.completeExceptionally(cause) && !attempt.isCompletedExceptionally()) {
+			LockLease lease = attempt.join();
+			if (lease != null && !this.leases.contains(lease)) {
+				this.leases.add(lease);
+			}
+		}
+	}
+
+	/** The executor may run this late, so the leases are checked again. */
+	private void use() {
+		LockBusyException lost = this.acquired.lostBeforeUse();
+		if (lost != null) {
+			if (!this.result.isDone() && this.sequence.isTimeLeft()) {
+				releaseUnused(lost, this::startAgain);
+			}
+			else {
+				fail(lost);
+			}
+		}
+		else if (!this.result.complete(this.acquired)) {
+			fail(new CancellationException());
+		}
+	}
+
+	private void startAgain() {
+		this.leases.clear();
+		next();
+	}
+
+	private void handOver(Runnable step) {
+		Runnable safe = () -> {
+			try {
+				step.run();
+			}
+			catch (RuntimeException | Error ex) {
+				notHandedOver(ex);
+			}
+		};
+		try {
+			this.user.execute(safe);
+		}
+		// The executor may be full or shut down, for example.
+		catch (Throwable ex) {
+			notHandedOver(ex);
+		}
+	}
+
+	private void notHandedOver(Throwable failure) {
+		// Completing the result runs the caller's actions, and can throw if one of them
+		// fails. The caller has the locks then, and other actions may use them.
+		boolean completed = this.result.isDone() && !this.result.isCompletedExceptionally();
+		if (!completed || this.result.join() != this.acquired) {
+			releaseUnused(failure, () -> this.result.completeExceptionally(failure));
+		}
+	}
+
+	/** Attaches the caller's leases to whichever thread runs this step. */
+	private CompletionStage<LockLease> attempt(LockRequest request, @Nullable Duration left) {
+		try (LockContext.Scope scope = CallContext.attachAll(this.outer.getOrDefault(request.key(), List.of()));
+				LockContext.Scope wait = CallContext.holdWhileWaiting(held())) {
+			return this.sequence.send(request, (registry) -> (left != null) ? registry.acquireAsync(request, left)
+					: registry.acquireAsync(request));
+		}
+		catch (Throwable ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * Returns what stays held until the next lock is granted. The caller never re-enters
+	 * the locks of this sequence, but others may wait for them.
+	 */
+	private HeldLeases held() {
+		return this.leases.isEmpty() ? this.held : this.held.and(() -> List.copyOf(this.leases));
+	}
+
+	private void attempted(@Nullable LockLease lease, @Nullable Throwable failure) {
+		if (lease == null) {
+			fail(unwrap(failure));
+			return;
+		}
+		this.leases.add(lease);
+		stepEnded(null);
+	}
+
+	private void stepEnded(@Nullable Throwable failure) {
+		if (failure != null) {
+			fail(unwrap(failure));
+		}
+		else if (this.result.isDone()) {
+			fail(new CancellationException());
+		}
+		else {
+			next();
+		}
+	}
+
+	private void fail(Throwable cause) {
+		releaseUnused(cause, () -> handOver(() -> this.result.completeExceptionally(cause)));
+	}
+
+	/**
+	 * Releases all locks and continues. Continues even if the release runs out of memory,
+	 * because the caller waits for the result.
+	 */
+	private void releaseUnused(Throwable cause, Runnable then) {
+		try {
+			this.acquired.releaseUnusedAsync(cause).whenComplete((done, failure) -> {
+				try {
+					then.run();
+				}
+				catch (RuntimeException | Error ex) {
+					this.result.completeExceptionally(cause);
+				}
+			});
+		}
+		catch (RuntimeException | Error ex) {
+			try {
+				// No lease is closed twice.
+				var ignored = this.acquired.releaseUnusedAsync(cause);
+			}
+			finally {
+				this.result.completeExceptionally(cause);
+			}
+		}
+	}
+
+	static Throwable unwrap(@Nullable Throwable failure) {
+		if (failure instanceof CompletionException && failure.getCause() != null) {
+			return failure.getCause();
+		}
+		return (failure != null) ? failure : new IllegalStateException("Neither granted nor rejected");
+	}
+
+}

@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.internal.call;
+
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.StaleTokenException;
+
+/**
+ * The operations on a {@link LockLease} that only the library uses. The leases of the
+ * library implement this interface.
+ */
+public interface LeaseHooks {
+
+	/**
+	 * Returns the hooks of a lease.
+	 * @param lease any lease, including those of a custom registry and mocks
+	 * @return the lease itself, or the default hooks if it has none
+	 */
+	static LeaseHooks of(LockLease lease) {
+		if (lease instanceof LeaseHooks hooks) {
+			return hooks;
+		}
+		return lease::close;
+	}
+
+	/**
+	 * Closes a lease under which no work was done. This differs from
+	 * {@link LockLease#close()} only for a lock with a
+	 * {@linkplain LockOptions#holdAtLeast() minimum hold time}, which is released
+	 * immediately.
+	 * @throws LockLostException as for {@link LockLease#close()}
+	 */
+	void releaseUnused();
+
+	/**
+	 * Closes the lease as {@link #releaseUnused()} does, without blocking a thread.
+	 * @return a stage, as for {@link LockLease#closeAsync()}
+	 */
+	default CompletionStage<Void> releaseUnusedAsync() {
+		try {
+			releaseUnused();
+			return CompletableFuture.completedFuture(null);
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * Retains the lock for work that may outlive the lease, such as a commit whose caller
+	 * has stopped waiting. Has no effect once the lock is released.
+	 * @return a task that must run when the work has ended; the lock is released when the
+	 * lease is closed as well
+	 */
+	default Runnable retain() {
+		return () -> {
+		};
+	}
+
+	/**
+	 * Notifies the {@linkplain LockListener#staleWrite listeners} of the registry that a
+	 * resource has rejected the fencing token of the lease.
+	 * @param rejection the exception for the holder
+	 */
+	default void staleWrite(StaleTokenException rejection) {
+	}
+
+	/**
+	 * Returns the MDC entries of a thread that {@linkplain LockContext runs under} the
+	 * lease.
+	 * @return the entries, none by default
+	 */
+	default Map<String, String> mdc() {
+		return Map.of();
+	}
+
+}

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.definition;
+
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.LockModes;
+
+/**
+ * A lock declared in the application, as used by startup reports, meters and the
+ * endpoint.
+ *
+ * @param name the name of the lock
+ * @param location where it is declared, such as {@code OrderService.pay(Order)}
+ * @param key the expression for its key, empty if the name identifies a single lock
+ * @param options the options specified in the declaration
+ * @param behavior its mode, and how failures are handled
+ */
+public record LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior) {
+
+	/**
+	 * Creates a definition of an exclusive lock that is always acquired, from the default
+	 * store.
+	 * @param name the name of the lock
+	 * @param location where it is declared
+	 * @param key the expression for its key, empty if the name identifies a single lock
+	 * @param options the options specified in the declaration
+	 */
+	public LockDefinition(String name, String location, String key, LockOptions options) {
+		this(name, location, key, options, Behavior.PLAIN);
+	}
+
+	/**
+	 * How a declared lock is acquired, and how to handle calls that do not acquire it.
+	 *
+	 * @param maxHolders how many may hold the lock at the same time, as in a
+	 * {@link LockRequest}
+	 * @param fair whether calls are served in order of arrival across the cluster
+	 * @param whenBusy how to handle a call that does not acquire the lock
+	 */
+	public record Behavior(int maxHolders, boolean fair, String whenBusy) {
+
+		/** An exclusive lock that is always acquired. */
+		public static final Behavior PLAIN = new Behavior(1, false, "THROW");
+
+		/**
+		 * Returns the mode in readable form.
+		 * @return {@code exclusive}, {@code shared}, or {@code permits=3}
+		 */
+		public String mode() {
+			return LockModes.name(this.maxHolders);
+		}
+
+	}
+
+}

@@ -1,0 +1,95 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.record;
+
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that is re-evaluated until the store confirms the record on which it was
+ * decided.
+ *
+ * @param <T> the type of its result
+ */
+final class RecordCommand<T> {
+
+	final Kind kind;
+
+	/** The owner whose lease it sets, empty for none. */
+	final String owner;
+
+	private final BiFunction<LockRecord, RecordTime, T> decision;
+
+	private final CompletableFuture<Decided<T>> response = new CompletableFuture<>();
+
+	private @Nullable T result;
+
+	RecordCommand(Kind kind, String owner, BiFunction<LockRecord, RecordTime, T> decision) {
+		this.kind = kind;
+		this.owner = owner;
+		this.decision = decision;
+	}
+
+	CompletionStage<Decided<T>> response() {
+		return this.response;
+	}
+
+	void decide(LockRecord lock, RecordTime time) {
+		this.result = this.decision.apply(lock, time);
+	}
+
+	/** Completes the command with the last decision. */
+	void confirm(long version) {
+		this.response.complete(new Decided<>(Objects.requireNonNull(this.result), version));
+	}
+
+	void fail(Throwable failure) {
+		this.response.completeExceptionally(failure);
+	}
+
+	enum Kind {
+
+		/** Requests a lock, and yields to the writes of other instances. */
+		ATTEMPT,
+
+		/** Renews or releases a lock that others may be waiting for. */
+		URGENT,
+
+		/**
+		 * Shortens the lease after the last section, so that the store lets the lock
+		 * expire.
+		 */
+		SHORTENING
+
+	}
+
+	/**
+	 * The response to a command.
+	 *
+	 * @param <T> the type of the result
+	 * @param result the decision
+	 * @param version the version of the record that contains it
+	 */
+	record Decided<T>(T result, long version) {
+	}
+
+}

@@ -1,0 +1,402 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.record;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.record.RecordCommand.Kind;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.SeenRecord.Now;
+import dev.distributedlock.store.record.Tickets.Division;
+import dev.distributedlock.store.record.WaitingRoom.Change;
+import dev.distributedlock.store.record.WaitingRoom.Visit;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the commands of this instance to the record of one lock. Confined to the thread
+ * of its {@link RecordCalls}.
+ */
+final class RecordWriter {
+
+	/*-
+	 * Commands are decided on the record that was seen last, which may be stale. In that case the write fails, and its response contains the current record. All commands that arrive during a
+	 * round share the write of the next one.
+	 *
+	 * A command that changes nothing is answered only after the store has returned the record.
+	 * A lease is confirmed only by a write, even if it seems long enough: other instances
+	 * may have seen its stamp earlier, and would end it earlier.
+	 */
+
+	private final LockKey key;
+
+	private final RecordCalls calls;
+
+	private final RecordTokens tokens;
+
+	private final Consumer<LockRecord> listener;
+
+	private final ReaderGroups readers;
+
+	final Tickets tickets;
+
+	private final List<RecordCommand<?>> arrived = new ArrayList<>();
+
+	final Contention contention;
+
+	/** The name of the lock in the last attempt. */
+	String name = "";
+
+	private SeenRecord seen = SeenRecord.NONE;
+
+	private boolean busy;
+
+	/**
+	 * Whether a round with groups of readers has failed, and no response has arrived
+	 * since. The record is then read before the next decision: only a read shows which of
+	 * the groups are stored, and a long outage would make this instance forget them.
+	 */
+	private boolean inDoubt;
+
+	/**
+	 * Creates a writer.
+	 * @param listener receives the record after each round, and when it was observed
+	 */
+	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, Contention contention,
+			Consumer<LockRecord> listener) {
+		this.key = key;
+		this.calls = calls;
+		this.tokens = tokens;
+		this.contention = contention;
+		this.listener = listener;
+		this.readers = new ReaderGroups(address);
+		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
+	}
+
+	/** Returns whether discarding the writer would lose nothing. */
+	boolean isIdle() {
+		return !this.busy && this.readers.isIdle(this.calls.now().micros());
+	}
+
+	boolean knowsRecord() {
+		return this.seen.stored().exists();
+	}
+
+	SeenRecord seen() {
+		return this.seen;
+	}
+
+	/**
+	 * Records that there was no value at the given time, which bounds the age of its
+	 * stamps.
+	 */
+	void wasAbsentAt(long micros) {
+		if (!knowsRecord()) {
+			this.seen = SeenRecord.absentAt(micros);
+		}
+	}
+
+	/** Returns the write that clears the record if it is abandoned, or {@code null}. */
+	@Nullable Swap removal() {
+		Now now = this.calls.now();
+		if (this.busy || !this.seen.isAbandoned(now, this.calls.clocks())) {
+			return null;
+		}
+		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
+		return new Swap(this.key, this.seen.stored(), this.tokens.allowRemoval(this.seen.stored(), free) ? null
+				: this.seen.write(free, /* openRoom= */ false, Map.of(), now, this.calls.clocks()));
+	}
+
+	/** Returns the lock in a value that was read, listed or reported outside a round. */
+	LockRecord observe(Stored stored) {
+		LockRecord lock = remember(stored).lock();
+		this.tickets.observe(this.seen, /* current= */ false);
+		visitIfNeeded();
+		report();
+		return lock;
+	}
+
+	private void report() {
+		this.listener.accept(this.readers.expand(this.seen.lock()));
+	}
+
+	private void visitIfNeeded() {
+		if (!this.busy && this.tickets.needsRound(this.seen)) {
+			new Round().send();
+		}
+	}
+
+	/** Remembers a value unless a later one is known. */
+	private SeenRecord remember(Stored stored) {
+		SeenRecord shown = this.seen.then(stored, this.calls.now(), this.calls.clocks());
+		if (!stored.exists() || stored.version() >= this.seen.stored().version()) {
+			this.seen = shown;
+		}
+		return shown;
+	}
+
+	/**
+	 * Adds a command.
+	 * @return a round to begin, {@code null} if the command joins a later round
+	 */
+	@Nullable Round add(RecordCommand<?> command) {
+		this.arrived.add(command);
+		return this.busy ? null : new Round();
+	}
+
+	/** The commands that share a write, until it has succeeded or failed. */
+	final class Round {
+
+		private final List<RecordCommand<?>> commands = new ArrayList<>();
+
+		private final long deadline = nanos() + RecordWriter.this.calls.timeout().toNanos();
+
+		/** What the write of the last decision does in the waiting room. */
+		private Change change = Change.NONE;
+
+		private int rejections;
+
+		private long sentAt = nanos();
+
+		private Round() {
+			RecordWriter.this.busy = true;
+			RecordWriter.this.tickets.beginRound();
+			join();
+		}
+
+		private void join() {
+			this.commands.addAll(RecordWriter.this.arrived);
+			RecordWriter.this.arrived.clear();
+			RecordWriter.this.tickets.join();
+		}
+
+		/**
+		 * Returns whether the record is small, and other instances do not write to it.
+		 */
+		boolean isUncontested() {
+			LockRecord lock = RecordWriter.this.seen.lock();
+			return lock.holders().size() == 1 && lock.waiting() == 0 && !RecordWriter.this.seen.hasOpenRoom()
+					&& !RecordWriter.this.inDoubt;
+		}
+
+		/** Decides the commands. Returns what to write, {@code null} for nothing. */
+		@Nullable Swap decide() {
+			SeenRecord seen = RecordWriter.this.seen;
+			Now now = RecordWriter.this.calls.now();
+			LockRecord lock = RecordWriter.this.tickets
+				.extend(RecordWriter.this.readers.expand(seen.lock(now.micros())), seen, now.micros());
+			RecordTime time = new RecordTime(now.micros(), RecordWriter.this.tokens.least(seen.stored(), lock));
+			Map<String, Kind> confirmed = new HashMap<>();
+			for (RecordCommand<?> command : this.commands) {
+				command.decide(lock, time);
+				if (lock.isHeldBy(command.owner)) {
+					confirmed.put(command.owner, command.kind);
+				}
+			}
+			boolean removes = lock.isFree(now.micros()) && RecordWriter.this.tokens.allowRemoval(seen.stored(), lock);
+			if (!removes && !lock.isChanged() && confirmed.isEmpty()) {
+				return null;
+			}
+			Division division = RecordWriter.this.tickets.divide(lock, seen);
+			this.change = division.change();
+			return new Swap(RecordWriter.this.key, seen.stored(),
+					removes ? null
+							: seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
+									division.open(), confirmed, now, RecordWriter.this.calls.clocks()),
+					RecordWriter.this.name);
+		}
+
+		/** Returns whether the write of the last decision concerns only the record. */
+		boolean isPlainWrite() {
+			return this.change.equals(Change.NONE);
+		}
+
+		/** Sends the commands, unless other instances should have a turn first. */
+		void begin() {
+			long pause = RecordWriter.this.contention.pauseBeforeRound(nanos());
+			if (pause > 0) {
+				RecordWriter.this.calls.timeline().after(pause, this::send);
+			}
+			else {
+				send();
+			}
+		}
+
+		/** Writes the decisions, or reads the record if they change nothing. */
+		void send() {
+			join();
+			if (RecordWriter.this.inDoubt) {
+				read();
+			}
+			else {
+				proceed();
+			}
+		}
+
+		/** Sends the next request for the commands that have joined. */
+		private void proceed() {
+			Swap swap = decide();
+			Visit visit = RecordWriter.this.tickets.visit(RecordWriter.this.seen, swap != null, micros());
+			if (visit != null) {
+				visit(visit);
+			}
+			else if (swap != null) {
+				RecordWriter.this.tickets.sending(this.change);
+				await(RecordWriter.this.calls.swap(swap, this.change), this::onResponse);
+			}
+			else {
+				read();
+			}
+		}
+
+		private void read() {
+			await(RecordWriter.this.calls.send((store) -> store.read(RecordWriter.this.key)), (stored) -> {
+				take(stored);
+				if (!endIfUnchanged()) {
+					send();
+				}
+			});
+		}
+
+		private void visit(Visit visit) {
+			RecordWriter.this.tickets.sending(visit, RecordWriter.this.seen);
+			await(RecordWriter.this.calls.visit(visit), (view) -> {
+				take(view.stored());
+				RecordWriter.this.tickets.visited(visit, view, RecordWriter.this.seen, micros());
+				if (!endIfUnchanged()) {
+					requireTime();
+					// If later commands could join, a steady stream of departures would
+					// keep the round from ever
+					// ending.
+					proceed();
+				}
+			});
+		}
+
+		/**
+		 * Continues with a response from the store. If the call or the continuation
+		 * fails, the round fails.
+		 */
+		<T> void await(CompletionStage<T> response, Consumer<T> next) {
+			this.sentAt = nanos();
+			CompletionStage<?> ignored = response.thenAccept(next).exceptionally((failure) -> {
+				RecordWriter.this.inDoubt = !RecordWriter.this.readers.isEmpty();
+				end((command) -> command.fail(failure));
+				return null;
+			});
+		}
+
+		void onResponse(Outcome outcome) {
+			RecordWriter.this.contention.onResponse(this.sentAt, nanos());
+			RecordWriter.this.tickets.onResponse(this.change, outcome.written(), micros());
+			if (outcome.written()) {
+				// The watch may already have shown a later value, with a grant.
+				SeenRecord written = remember(outcome.stored());
+				RecordWriter.this.readers.retain(written.owners());
+				RecordWriter.this.tickets.observe(written, /* current= */ true);
+				confirm(outcome.stored());
+			}
+			else {
+				take(outcome.stored());
+				if (!endIfUnchanged()) {
+					retry();
+				}
+			}
+		}
+
+		/** Adopts the value in a response, even if a later version was seen before. */
+		private void take(Stored stored) {
+			RecordWriter.this.inDoubt = false;
+			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
+					RecordWriter.this.calls.clocks());
+		}
+
+		/** Ends the round if its commands change neither the record nor a ticket. */
+		private boolean endIfUnchanged() {
+			SeenRecord seen = RecordWriter.this.seen;
+			RecordWriter.this.tickets.observe(seen, /* current= */ true);
+			boolean ends = decide() == null
+					&& RecordWriter.this.tickets.visit(seen, /* writes= */ false, micros()) == null;
+			if (ends) {
+				confirm(seen.stored());
+			}
+			return ends;
+		}
+
+		private void requireTime() {
+			if (nanos() - this.deadline > 0) {
+				throw LockStoreException.retryable(describeTimeout());
+			}
+		}
+
+		private void retry() {
+			requireTime();
+			long pause = RecordWriter.this.contention.pauseAfter(++this.rejections);
+			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
+				// The record known now would be stale after the pause, so the write would
+				// be rejected again.
+				RecordWriter.this.calls.timeline().after(pause, this::read);
+			}
+			else {
+				send();
+			}
+		}
+
+		/** A few rejected writes are normal: the last known record is often stale. */
+		private String describeTimeout() {
+			return (this.rejections >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
+					: "The store is too slow: its last response took "
+							+ TimeUnit.NANOSECONDS.toMillis(nanos() - this.sentAt) + "ms, and the command did not "
+							+ "complete within " + RecordWriter.this.calls.timeout().toMillis() + "ms";
+		}
+
+		private void confirm(Stored stored) {
+			end((command) -> command.confirm(stored.version()));
+			visitIfNeeded();
+		}
+
+		private void end(Consumer<RecordCommand<?>> response) {
+			RecordWriter.this.busy = false;
+			RecordWriter.this.tickets.endRound(RecordWriter.this.seen);
+			if (!RecordWriter.this.arrived.isEmpty()) {
+				new Round().begin();
+			}
+			this.commands.forEach(response);
+			report();
+		}
+
+		private long micros() {
+			return TimeUnit.NANOSECONDS.toMicros(nanos());
+		}
+
+		private long nanos() {
+			return RecordWriter.this.calls.timeline().nanos();
+		}
+
+	}
+
+}

@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock;
+
+import java.io.IOException;
+
+/**
+ * Throws a checked exception that no method declares, as code in Kotlin does.
+ */
+public final class UndeclaredFailure {
+
+	private UndeclaredFailure() {
+	}
+
+	/** Throws an {@link IOException}. */
+	public static void occurs() {
+		occurs(new IOException("planned by test"));
+	}
+
+	/** Throws an exception. */
+	public static void occurs(Exception failure) {
+		UndeclaredFailure.<RuntimeException>raise(failure);
+	}
+
+	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" })
+	private static <X extends Exception> void raise(Exception failure) throws X {
+		throw (X) failure;
+	}
+
+}

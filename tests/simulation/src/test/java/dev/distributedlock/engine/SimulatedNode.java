@@ -1,0 +1,384 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.internal.concurrent.EventQueue;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.internal.hook.LockTracer;
+import dev.distributedlock.internal.hook.RequestThreads;
+
+/**
+ * An instance of a simulated cluster: an engine with its own clock, and callers of all
+ * kinds. It can be paused, and it can die and restart.
+ */
+final class SimulatedNode implements Timeline {
+
+	private static final long MS = VirtualTime.MS;
+
+	private static final int MAX_CALLERS = 5;
+
+	private final VirtualTime time;
+
+	private final SimulatedStore store;
+
+	private final HistoryChecks checks;
+
+	private final int number;
+
+	private final List<LockKey> keys;
+
+	/** The speed of its clock. */
+	private final double rate;
+
+	private int life;
+
+	private SimulatedLine line;
+
+	private Engine engine;
+
+	private Acquirer acquirer;
+
+	private long pausedUntil;
+
+	private boolean everPaused;
+
+	private double lossy;
+
+	private int callers;
+
+	/** A process that fails at startup is outside the scope of the simulation. */
+	private boolean booting;
+
+	SimulatedNode(VirtualTime time, SimulatedStore store, HistoryChecks checks, int number, List<LockKey> keys) {
+		this.time = time;
+		this.store = store;
+		this.checks = checks;
+		this.number = number;
+		this.keys = keys;
+		this.rate = 1 + (time.random.nextDouble() - 0.5) * 0.008;
+		this.line = new SimulatedLine(time, store, this, checks);
+		this.engine = boot();
+		this.acquirer = acquirer();
+	}
+
+	private String prefix() {
+		return "n" + this.number + "x" + this.life;
+	}
+
+	private Engine boot() {
+		Random random = this.time.random;
+		this.life++;
+		this.callers = 0;
+		this.line = new SimulatedLine(this.time, this.store, this, this.checks);
+		Duration timeout = Duration.ofNanos(SimulatedLine.TIMEOUT);
+		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
+		Listeners listeners = new Listeners(List.of(new Ear()), new EventQueue(this), this::later);
+		Gateway gateway = new Gateway(this.line, "simulated", this, timeout, rejections, listeners);
+		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
+				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
+		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
+				(bound) -> (long) (random.nextDouble() * bound), null, new WaitLimits(RequestThreads.Lookup.NONE));
+		String prefix = prefix();
+		this.booting = true;
+		this.engine = new Engine(policy, this, gateway, listeners, this::later, () -> prefix);
+		this.booting = false;
+		this.acquirer = new Acquirer(this.engine, new LockSettings(LockOptions.NONE, Map.of()),
+				new DeadlockWatch(DeadlockDetection.OFF, this.engine), () -> null);
+		return this.engine;
+	}
+
+	Acquirer acquirer() {
+		return this.acquirer;
+	}
+
+	/** Schedules the wake-up of a caller's thread. */
+	private void later(Runnable task) {
+		this.time.after(this, this.time.delay(0), task);
+	}
+
+	int life() {
+		return this.life;
+	}
+
+	Engine engine() {
+		return this.engine;
+	}
+
+	boolean owns(String owner) {
+		return owner.startsWith(prefix() + "-");
+	}
+
+	boolean isPaused() {
+		return this.pausedUntil > this.time.now();
+	}
+
+	long pausedUntil() {
+		return this.pausedUntil;
+	}
+
+	boolean wasEverPaused() {
+		return this.everPaused;
+	}
+
+	double lossy() {
+		return this.lossy;
+	}
+
+	void lossy(double share) {
+		this.lossy = share;
+	}
+
+	void pause(long nanos) {
+		this.pausedUntil = Math.max(this.pausedUntil, this.time.now() + nanos);
+		this.everPaused = true;
+	}
+
+	/** Kills the process and starts another one. */
+	void crash() {
+		this.line.cut();
+		boot();
+		this.time.after(this, 100 * MS, this::work);
+	}
+
+	/**
+	 * Ends all grants of the instance in the store, including those of its former
+	 * processes.
+	 */
+	void endSession() {
+		this.store.endSession("n" + this.number + "x");
+	}
+
+	/** Converts a time of this clock to the clock of the cluster. */
+	long clusterTime(long nanos) {
+		return (long) (nanos / this.rate);
+	}
+
+	/** Returns the time of this clock. */
+	long clock() {
+		return (long) (this.time.now() * this.rate);
+	}
+
+	@Override
+	public long nanos() {
+		if (!this.booting) {
+			Faults.maybe(2000);
+		}
+		return clock();
+	}
+
+	@Override
+	public Runnable after(long delayNanos, Runnable task) {
+		Faults.maybe(300);
+		AtomicBoolean cancelled = new AtomicBoolean();
+		this.time.after(this, (long) (Math.max(0, Math.min(delayNanos, Long.MAX_VALUE / 8)) / this.rate) + 1, () -> {
+			if (!cancelled.get()) {
+				task.run();
+			}
+		});
+		return () -> cancelled.set(true);
+	}
+
+	/** Cannot fail, as in production. */
+	@Override
+	public Runnable every(long pauseNanos, Runnable task) {
+		AtomicBoolean cancelled = new AtomicBoolean();
+		repeat((long) (pauseNanos / this.rate) + 1, task, cancelled);
+		return () -> cancelled.set(true);
+	}
+
+	private void repeat(long pause, Runnable task, AtomicBoolean cancelled) {
+		this.time.after(this, pause, () -> {
+			if (!cancelled.get()) {
+				repeat(pause, task, cancelled);
+				task.run();
+			}
+		});
+	}
+
+	/** Starts new callers repeatedly. */
+	void work() {
+		if (this.checks.load()) {
+			this.time.after(this, (1 + this.time.random.nextInt(40)) * MS, this::work);
+			if (this.callers < MAX_CALLERS) {
+				call(this.time.random);
+			}
+		}
+	}
+
+	private void call(Random random) {
+		LockKey key = this.keys.get(random.nextInt(this.keys.size()));
+		long lease = List.of(150L, 400L, 2000L, this.checks.errors() ? 20_000L : 6000L).get(random.nextInt(4));
+		Duration wait = Duration.ofMillis((random.nextInt(5) == 0) ? 0 : 20 + random.nextInt(3000));
+		Duration least = Duration.ofMillis((random.nextInt(10) == 0) ? Math.min(lease, 120) : 0);
+		LockOptions options = LockOptions.builder()
+			.waitTime(wait)
+			.leaseTime(Duration.ofMillis(lease))
+			.renew(random.nextInt(4) > 0)
+			.holdAtLeast(least)
+			.build();
+		LockRequest plain = new LockRequest("k", key, options);
+		LockRequest request = switch (random.nextInt(12)) {
+			case 0 -> plain.fair(true);
+			case 1 -> plain.shared();
+			case 2 -> plain.permits(2);
+			default -> plain;
+		};
+		new Caller(request, random).come();
+	}
+
+	/** The listener of the node. */
+	private final class Ear implements LockListener {
+
+		@Override
+		public void lost(LockLostEvent event) {
+			SimulatedNode.this.checks.lost(SimulatedNode.this, event);
+		}
+
+	}
+
+	/** A caller, from its call to the end of its section. */
+	private final class Caller {
+
+		private final LockRequest request;
+
+		private final Random random;
+
+		private final long joinedAt = SimulatedNode.this.time.now();
+
+		private final int born = SimulatedNode.this.life;
+
+		private final long hold;
+
+		private Caller(LockRequest request, Random random) {
+			this.request = request;
+			this.random = random;
+			this.hold = (random.nextInt(25) == 0) ? random.nextInt(6000) * MS
+					: (random.nextInt(4) == 0) ? random.nextInt(1500) * MS : random.nextInt(15) * MS;
+		}
+
+		private void come() {
+			SimulatedNode.this.callers++;
+			CompletionStage<LockLease> call;
+			try {
+				call = SimulatedNode.this.acquirer.acquireAsync(this.request, null, LockTracer.NONE);
+			}
+			catch (Faults.Planted ex) {
+				SimulatedNode.this.callers--;
+				return;
+			}
+			call.whenComplete((lease, failure) -> {
+				if (lease != null) {
+					enter((HeldLease) lease);
+				}
+				else {
+					SimulatedNode.this.callers--;
+					SimulatedNode.this.checks.refused(this.request, this.joinedAt);
+				}
+			});
+			Duration wait = this.request.options().waitTime();
+			long budget = Math.max((wait != null) ? wait.toNanos() : 0, SimulatedLine.TIMEOUT);
+			expectOutcome(call, budget, SimulatedNode.this.time.now());
+			if (this.random.nextInt(15) == 0) {
+				after(this.random.nextInt(500) * MS, () -> call.toCompletableFuture().cancel(false));
+			}
+		}
+
+		/** After a pause, the store has another command timeout for its response. */
+		private void expectOutcome(CompletionStage<LockLease> call, long budget, long pausesAfter) {
+			after((long) (budget / SimulatedNode.this.rate) + 10 * MS, () -> after(5 * MS, () -> {
+				if (call.toCompletableFuture().isDone()) {
+					return;
+				}
+				if (pausedUntil() > pausesAfter) {
+					expectOutcome(call, SimulatedLine.TIMEOUT, Long.MAX_VALUE);
+				}
+				else {
+					SimulatedNode.this.checks.overdue("no outcome within the budget");
+				}
+			}));
+		}
+
+		private void after(long delay, Runnable task) {
+			SimulatedNode.this.time.after(SimulatedNode.this, delay, task);
+		}
+
+		private void enter(HeldLease lease) {
+			if (this.born != SimulatedNode.this.life) {
+				return;
+			}
+			OpenSection open = new OpenSection(SimulatedNode.this, lease, SimulatedNode.this.time.now());
+			SimulatedNode.this.checks.entered(open);
+			after(this.hold, () -> leave(open));
+			if (this.random.nextInt(8) == 0) {
+				nest(lease);
+			}
+		}
+
+		private void nest(HeldLease outer) {
+			try (LockContext.Scope scope = LockContext.attach(outer)) {
+				SimulatedNode.this.acquirer.acquireAsync(this.request, null, LockTracer.NONE)
+					.whenComplete((inner, failure) -> {
+						if (inner != null) {
+							after(this.hold / 2, () -> close((HeldLease) inner));
+						}
+					});
+			}
+		}
+
+		private void leave(OpenSection open) {
+			SimulatedNode.this.callers--;
+			SimulatedNode.this.checks.left(open);
+			close(open.lease());
+		}
+
+		private void close(HeldLease lease) {
+			Section section = lease.section();
+			try {
+				lease.closeAsync();
+			}
+			catch (Faults.Planted ex) {
+				// The next heartbeat completes the release.
+			}
+			if (section.allClosed()) {
+				// In two steps, as all due tasks run first after a pause.
+				after(3 * SimulatedLine.TIMEOUT, () -> after(100 * MS, () -> {
+					if (!section.released.isDone()) {
+						SimulatedNode.this.checks.overdue("the release does not end");
+					}
+				}));
+			}
+		}
+
+	}
+
+}
