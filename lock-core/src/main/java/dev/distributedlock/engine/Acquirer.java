@@ -30,8 +30,8 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
-import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Rejected;
+import dev.distributedlock.engine.WaitOutcome.Granted;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.call.CallContext;
 import dev.distributedlock.internal.call.DecoratedCalls;
 import dev.distributedlock.internal.call.HeldLeases;
@@ -59,13 +59,13 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final Reentry reentry;
 
-	private final DeadlockWatch deadlocks;
+	private final DeadlockDetector deadlocks;
 
 	private final Supplier<@Nullable HeldPool> pools;
 
-	private final BatchBudget budget = new BatchBudget();
+	private final AdaptiveBatchSize budget = new AdaptiveBatchSize();
 
-	Acquirer(Engine engine, LockSettings settings, DeadlockWatch deadlocks, Supplier<@Nullable HeldPool> pools) {
+	Acquirer(Engine engine, LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
 		this.engine = engine;
 		this.rejections = engine.rejections();
 		this.settings = settings;
@@ -78,17 +78,17 @@ final class Acquirer implements LockBatches.Factory {
 	/**
 	 * Acquires a lock for the current thread, which blocks until the outcome is known.
 	 */
-	HeldLease acquire(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
-		LockCall call = call(request, waitLimit, Thread.currentThread());
-		HeldLease lease = this.reentry.reenter(call);
+	DefaultLockLease acquire(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
+		ResolvedRequest call = call(request, waitLimit, Thread.currentThread());
+		DefaultLockLease lease = this.reentry.reenter(call);
 		if (lease != null) {
 			return lease;
 		}
 		return (tracer == LockTracer.NONE) ? acquire(call) : tracer.trace(List.of(request), () -> acquire(call));
 	}
 
-	private HeldLease acquire(LockCall call) {
-		HeldLease lease = null;
+	private DefaultLockLease acquire(ResolvedRequest call) {
+		DefaultLockLease lease = null;
 		long start = this.engine.now();
 		while (lease == null) {
 			Waiter waiter = waiter(call, start);
@@ -107,7 +107,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	/** Acquires a lock without blocking. The lease is not bound to a thread. */
 	CompletionStage<LockLease> acquireAsync(LockRequest request, @Nullable Duration waitLimit, LockTracer tracer) {
-		LockCall call;
+		ResolvedRequest call;
 		try {
 			call = call(request, waitLimit, /* thread= */ null);
 			CompletionStage<LockLease> nested = this.reentry.reenterAsync(call);
@@ -159,7 +159,7 @@ final class Acquirer implements LockBatches.Factory {
 		});
 	}
 
-	private void end(Waiter waiter, @Nullable HeldLease lease, @Nullable Throwable failure, HeldLeases held,
+	private void end(Waiter waiter, @Nullable DefaultLockLease lease, @Nullable Throwable failure, HeldLeases held,
 			CompletableFuture<LockLease> result) {
 		if (failure != null) {
 			waiter.abandoned = true;
@@ -173,7 +173,7 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	private Waiter waiter(LockCall call, long startedAt) {
+	private Waiter waiter(ResolvedRequest call, long startedAt) {
 		return new Waiter(call, startedAt, startedAt + this.engine.policy.timeout);
 	}
 
@@ -184,7 +184,7 @@ final class Acquirer implements LockBatches.Factory {
 		}
 	}
 
-	private Decision await(Waiter waiter) {
+	private WaitOutcome await(Waiter waiter) {
 
 		if (Thread.currentThread().isInterrupted()) {
 			return this.rejections.interrupted(waiter.call.request());
@@ -219,9 +219,9 @@ final class Acquirer implements LockBatches.Factory {
 	 * Returns {@code null} if the lease expired before the caller could run and there is
 	 * time to acquire the lock again.
 	 */
-	private @Nullable HeldLease report(Waiter waiter, Decision outcome) {
+	private @Nullable DefaultLockLease report(Waiter waiter, WaitOutcome outcome) {
 		LockRequest request = waiter.call.request();
-		Listeners listeners = this.engine.listeners;
+		EventDispatcher listeners = this.engine.listeners;
 		// If listeners have not been notified of the wait yet, they never will be.
 		if (waiter.waiting && !waiter.waitPublished.compareAndSet(false, true)) {
 			listeners.reportHere(waiter, () -> listeners.publishHere((listener) -> listener.waitEnded(request)));
@@ -229,7 +229,7 @@ final class Acquirer implements LockBatches.Factory {
 		if (outcome instanceof Rejected rejected) {
 			throw notAcquired(waiter, rejected.exception().get());
 		}
-		HeldLease lease = ((Granted) outcome).lease();
+		DefaultLockLease lease = ((Granted) outcome).lease();
 		if (deliver(lease, waiter.waited(this.engine.now()))) {
 			return lease;
 		}
@@ -241,11 +241,11 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/** Notifies listeners that the caller gets a lease, unless the lease has expired. */
-	boolean deliver(HeldLease lease, Duration waited) {
+	boolean deliver(DefaultLockLease lease, Duration waited) {
 		if (!lease.isValid()) {
 			return false;
 		}
-		Section section = lease.section();
+		CriticalSection section = lease.section();
 		section.delivered = true;
 		this.engine.listeners.publishHere((listener) -> listener.acquired(lease, waited, section.origin));
 		// It may have been lost before it was delivered.
@@ -271,11 +271,12 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/** Resolves the options of a request, and checks that the store supports them. */
-	LockCall call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
+	ResolvedRequest call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
 		Duration passedOn = DecoratedCalls.arrive(this.settings, this.clock);
 		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());
-		LockCall call = LockCall.of(request, (limit != null) ? options.withWaitLimit(limit) : options, thread);
+		ResolvedRequest call = ResolvedRequest.of(request, (limit != null) ? options.withWaitLimit(limit) : options,
+				thread);
 		StoreTraits traits = this.engine.traits();
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;

@@ -62,7 +62,7 @@ final class Backoff {
 		// The lease of a crashed holder expires without a signal, so retry at that time.
 		// A lease without an expiry, or one that should have expired already, may last
 		// longer.
-		long remaining = Deadline.nanos(holder.remaining());
+		long remaining = TimedWaits.nanos(holder.remaining());
 		return Math.min(pause, (remaining > 0) ? remaining + jittered(2 * MIN_NANOS) : jittered(doubled()));
 	}
 

@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Rejected;
+import dev.distributedlock.engine.WaitOutcome.Granted;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.call.CommandGroup;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ final class Batch {
 
 	private final Acquirer acquirer;
 
-	private final List<LockCall> calls;
+	private final List<ResolvedRequest> calls;
 
 	private final List<Waiter> waiters;
 
@@ -63,7 +63,7 @@ final class Batch {
 	/** The number of leases that the caller has received. */
 	private int delivered;
 
-	Batch(Engine engine, Acquirer acquirer, List<LockCall> calls) {
+	Batch(Engine engine, Acquirer acquirer, List<ResolvedRequest> calls) {
 		this.engine = engine;
 		this.acquirer = acquirer;
 		this.calls = calls;
@@ -84,7 +84,7 @@ final class Batch {
 				Thread.currentThread().interrupt();
 				cancel();
 			}
-			Deadline.await(ended, this.engine.policy.timeout, this.engine.time);
+			TimedWaits.await(ended, this.engine.policy.timeout, this.engine.time);
 			deliver(leases);
 		}
 		finally {
@@ -134,7 +134,7 @@ final class Batch {
 	private CompletableFuture<?> send(@Nullable HeldPool pool) {
 		List<CompletableFuture<?>> ends = new ArrayList<>(this.calls.size());
 		CompletionStage<Boolean> kept = CompletableFuture.completedFuture(true);
-		for (LockCall call : this.calls) {
+		for (ResolvedRequest call : this.calls) {
 			Waiter waiter = Waiter.tentative(call, this.start, this.start + this.engine.policy.timeout);
 			waiter.pool = pool;
 			this.waiters.add(waiter);
@@ -153,7 +153,7 @@ final class Batch {
 		return this.start + this.engine.policy.timeout - this.engine.now();
 	}
 
-	private static boolean confirm(Decision decision) {
+	private static boolean confirm(WaitOutcome decision) {
 		return decision instanceof Granted granted && granted.lease().section().lock.confirm(granted.lease().section());
 	}
 
@@ -162,7 +162,7 @@ final class Batch {
 		if (!(waiter.decision instanceof Granted granted)) {
 			return DONE;
 		}
-		Section section = granted.lease().section();
+		CriticalSection section = granted.lease().section();
 		this.engine.dispatch(section.lock, (now, effects) -> section.lock.releaseUnused(section, now, effects));
 		return section.released.thenApply(Objects::requireNonNull);
 	}

@@ -55,7 +55,7 @@ final class BatchPlanner implements LockBatches {
 
 	private final Acquirer acquirer;
 
-	private final BatchBudget budget;
+	private final AdaptiveBatchSize budget;
 
 	private final LockSequence sequence;
 
@@ -67,7 +67,8 @@ final class BatchPlanner implements LockBatches {
 	/** The number of retries for that lock. */
 	private int repeated;
 
-	BatchPlanner(Engine engine, Acquirer acquirer, BatchBudget budget, LockSequence sequence, Predicate<LockKey> held) {
+	BatchPlanner(Engine engine, Acquirer acquirer, AdaptiveBatchSize budget, LockSequence sequence,
+			Predicate<LockKey> held) {
 		this.engine = engine;
 		this.acquirer = acquirer;
 		this.budget = budget;
@@ -106,9 +107,9 @@ final class BatchPlanner implements LockBatches {
 		if (from != this.rejectedAt) {
 			this.repeated = 0;
 			// Attempts that wait for admission would only delay those of other callers.
-			int size = Math.min(this.budget.size(next.name()), this.engine.admission.room());
-			List<LockCall> calls = calls(from, size, thread);
-			if (calls.size() > 1 && (from > 0 || calls.stream().noneMatch(LockCall::triesOnce))) {
+			int size = Math.min(this.budget.size(next.name()), this.engine.admission.availablePermits());
+			List<ResolvedRequest> calls = calls(from, size, thread);
+			if (calls.size() > 1 && (from > 0 || calls.stream().noneMatch(ResolvedRequest::triesOnce))) {
 				return new Batch(this.engine, this.acquirer, calls);
 			}
 		}
@@ -120,9 +121,9 @@ final class BatchPlanner implements LockBatches {
 		return null;
 	}
 
-	private List<LockCall> calls(int from, int size, @Nullable Thread thread) {
+	private List<ResolvedRequest> calls(int from, int size, @Nullable Thread thread) {
 		List<LockRequest> requests = this.sequence.requests();
-		List<LockCall> calls = new ArrayList<>();
+		List<ResolvedRequest> calls = new ArrayList<>();
 		for (LockRequest request : requests.subList(from, Math.min(requests.size(), from + size))) {
 			if (!isUnused(request.key())) {
 				break;

@@ -21,9 +21,9 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.engine.Admission.Kind;
-import dev.distributedlock.engine.Admission.Ticket;
-import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.engine.AdmissionControl.Kind;
+import dev.distributedlock.engine.AdmissionControl.Ticket;
+import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * This JVM's request for a lock, under one owner id. It lasts until the store grants the
  * lock or no caller wants it. Guarded by the lock's monitor.
  */
-final class Bid implements Admission.Turn {
+final class Bid implements AdmissionControl.Turn {
 
 	/*-
 	 * All attempts of a bid send the same command, so they are idempotent and a lost
@@ -119,7 +119,7 @@ final class Bid implements Admission.Turn {
 	 */
 	boolean isNeeded(@Nullable Waiter first, long now) {
 		Attempt current = this.attempt;
-		return (current != null) ? current.waiter == first || pause(now) > 0 : first != null && suits(first);
+		return (current != null) ? current.waiter == first || nanosUntilDue(now) > 0 : first != null && suits(first);
 	}
 
 	/**
@@ -145,14 +145,14 @@ final class Bid implements Admission.Turn {
 	}
 
 	/** Returns the time until the next attempt, or until the pending one times out. */
-	long pause(long now) {
+	long nanosUntilDue(long now) {
 		Attempt current = this.attempt;
 		if (current == null) {
 			return this.dueAt - now;
 		}
 		// A caller may wait for a slow response, but must not block the callers behind
 		// it.
-		return current.sentAt + (current.waiter.isInLine() ? Gateway.SILENCE : this.lock.policy.timeout) - now;
+		return current.sentAt + (current.waiter.isInLine() ? StoreGateway.SILENCE : this.lock.policy.timeout) - now;
 	}
 
 	/** Sends the next attempt as soon as it is admitted. */
@@ -167,7 +167,7 @@ final class Bid implements Admission.Turn {
 			this.queued = ticket;
 			// Otherwise, a rejected attempt would be retried without a delay.
 			this.signalled = false;
-			this.dueAt = now + Gateway.SILENCE;
+			this.dueAt = now + StoreGateway.SILENCE;
 		}
 	}
 
@@ -183,7 +183,7 @@ final class Bid implements Admission.Turn {
 
 	/** Sends a queued attempt, unless its response would come too late for the caller. */
 	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> effects) {
-		Waiter caller = (this.lock.asking == this && this.queued == ticket) ? caller() : null;
+		Waiter caller = (this.lock.pendingBid == this && this.queued == ticket) ? caller() : null;
 		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime(now)) {
 			send(caller, ticket, now, effects);
 			return;
@@ -231,7 +231,7 @@ final class Bid implements Admission.Turn {
 	void onResponse(Attempt attempted, @Nullable AcquireResult result, @Nullable LockStoreException failure, long now,
 			Queue<Runnable> effects) {
 		this.responded |= result instanceof Acquired || (result != null && this.stored);
-		if (this.lock.asking != this) {
+		if (this.lock.pendingBid != this) {
 			onLateResponse(result, now, effects);
 		}
 		else if (attempted == this.attempt) {
@@ -264,7 +264,7 @@ final class Bid implements Admission.Turn {
 
 	/** Returns the caller to which a response applies. */
 	private @Nullable Waiter caller() {
-		Waiter first = this.lock.line.peekFirst();
+		Waiter first = this.lock.waiters.peekFirst();
 		return (first != null && suits(first) && !this.lock.policy.closed) ? first : null;
 	}
 
@@ -316,7 +316,7 @@ final class Bid implements Admission.Turn {
 		boolean waited = caller.waiting;
 		this.lock.beginWaiting(caller, now, effects);
 		if (caller.waiting && !waited) {
-			Listeners listeners = this.lock.listeners();
+			EventDispatcher listeners = this.lock.listeners();
 			effects.add(() -> listeners.report(caller, () -> listeners.publishWait(caller)));
 		}
 	}
@@ -343,7 +343,7 @@ final class Bid implements Admission.Turn {
 	 * than that denial, or too little of the lease is left, another attempt is sent
 	 * instead.
 	 */
-	void pushed(StoreListener.Grant message, long now, Queue<Runnable> effects) {
+	void onGrantMessage(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		Long since = message.since();
 		boolean later = this.denied && message.acquired().token() > this.deniedToken;
 		boolean proved = later || (since != null && (!this.denied || since - this.deniedAt > 0));

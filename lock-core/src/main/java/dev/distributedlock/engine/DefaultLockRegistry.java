@@ -56,9 +56,9 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	/*-
 	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry).
 	 * If there is none, a Waiter joins the line of its LocalLock, which makes one Bid at
-	 * the store (Engine, Gateway). The Grant comes from the store or from the previous
-	 * holder, and starts a Section, whose first lease (HeldLease) the caller gets.
-	 * Heartbeat sends the renewals that the section's Renewer requests. Closing the last
+	 * the store (Engine, StoreGateway). The Grant comes from the store or from the previous
+	 * holder, and starts a CriticalSection, whose first lease (DefaultLockLease) the caller gets.
+	 * Heartbeat sends the renewals that the section's LeaseRenewer requests. Closing the last
 	 * lease ends the section. A call with several locks first tries them together
 	 * (BatchPlanner, Batch).
 	 *
@@ -78,7 +78,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final Acquirer acquirer;
 
-	private final DeadlockWatch deadlocks;
+	private final DeadlockDetector deadlocks;
 
 	private final LockTracer tracer;
 
@@ -101,17 +101,18 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		// These threads run application code, which may block or wait for another lock.
 		// The common pool has too few threads for that.
 		Executor threads = ContinuationThreads.unlimited("distributed-lock-future-");
-		Stream<LockListener> all = Stream.concat(Stream.of(new LockLog(builder.keys)), builder.listeners.stream());
-		Listeners listeners = new Listeners(all.toList(),
+		Stream<LockListener> all = Stream.concat(Stream.of(new LoggingListener(builder.keys)),
+				builder.listeners.stream());
+		EventDispatcher listeners = new EventDispatcher(all.toList(),
 				new EventQueue((time == this.timer) ? this.eventThread : time), threads);
-		Gateway gateway = new Gateway(builder.store, builder.storeName, time, timeout, rejections, listeners);
+		StoreGateway gateway = new StoreGateway(builder.store, builder.storeName, time, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
-		Policy policy = new Policy(builder.instance, handOver, rejections, Deadline.nanos(timeout), gateway.traits,
+		Policy policy = new Policy(builder.instance, handOver, rejections, TimedWaits.nanos(timeout), gateway.traits,
 				Backoff.RANDOM, builder.mdc ? builder.keys : null, new WaitLimits(builder.requestThreads));
 		// Two queues, so that a release never waits behind the work of new holders.
 		this.engine = new Engine(policy, time, gateway, listeners, ContinuationThreads.limited(threads),
 				ContinuationThreads.limited(threads), () -> UUID.randomUUID().toString().replace("-", ""));
-		this.deadlocks = new DeadlockWatch(builder.deadlockDetection, this.engine);
+		this.deadlocks = new DeadlockDetector(builder.deadlockDetection, this.engine);
 		this.acquirer = new Acquirer(this.engine, this.settings, this.deadlocks, builder.heldPools);
 	}
 
@@ -204,14 +205,14 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public Optional<LockHolder> findHolder(LockKey key) {
-		return (this.engine.traits().has(StoreFeature.HOLDER) && !StoredNotes.isNote(key))
+		return (this.engine.traits().has(StoreFeature.HOLDER) && !WaitForGraph.isNote(key))
 				? this.engine.gateway.ask(null, (store) -> store.holder(key)) : Optional.empty();
 	}
 
 	@Override
 	public Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
 		return Map.of(this.engine.gateway.name, this.engine.gateway.ask(StoreFeature.ADMINISTRATION,
-				(store) -> StoredNotes.locksOf(store, within, limit)));
+				(store) -> WaitForGraph.locksOf(store, within, limit)));
 	}
 
 	@Override

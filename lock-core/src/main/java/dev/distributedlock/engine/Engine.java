@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockKey;
-import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
-import dev.distributedlock.engine.Decision.Rejected;
-import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.AcquireCommand;
@@ -54,9 +54,9 @@ final class Engine {
 
 	final Policy policy;
 
-	final Gateway gateway;
+	final StoreGateway gateway;
 
-	final Listeners listeners;
+	final EventDispatcher listeners;
 
 	/**
 	 * Runs the continuations of non-blocking callers that have acquired a lock, or failed
@@ -69,9 +69,9 @@ final class Engine {
 
 	final PendingReleases pendingReleases = new PendingReleases(this);
 
-	final StoreMessages messages = new StoreMessages(this);
+	final StoreEventHandler messages = new StoreEventHandler(this);
 
-	final Admission admission;
+	final AdmissionControl admission;
 
 	final Heartbeat heartbeat;
 
@@ -79,7 +79,7 @@ final class Engine {
 
 	private final Supplier<String> instanceIds;
 
-	private final ConcurrentHashMap<HeldPool, PoolWatch> pools = new ConcurrentHashMap<>();
+	private final ConcurrentHashMap<HeldPool, PoolDeadlockDetector> pools = new ConcurrentHashMap<>();
 
 	/**
 	 * Created lazily, because several instances may be restored from the same JVM image.
@@ -95,13 +95,13 @@ final class Engine {
 	@SuppressWarnings("ThreadLocalUsage")
 	private final ThreadLocal<@Nullable Queue<Runnable>> running = new ThreadLocal<>();
 
-	Engine(Policy policy, Timeline time, Gateway gateway, Listeners listeners, Executor callers,
+	Engine(Policy policy, Timeline time, StoreGateway gateway, EventDispatcher listeners, Executor callers,
 			Supplier<String> instanceIds) {
 		this(policy, time, gateway, listeners, callers, callers, instanceIds);
 	}
 
-	Engine(Policy policy, Timeline time, Gateway gateway, Listeners listeners, Executor callers, Executor releasers,
-			Supplier<String> instanceIds) {
+	Engine(Policy policy, Timeline time, StoreGateway gateway, EventDispatcher listeners, Executor callers,
+			Executor releasers, Supplier<String> instanceIds) {
 		this.policy = policy;
 		this.time = time;
 		this.gateway = gateway;
@@ -109,7 +109,7 @@ final class Engine {
 		this.callers = callers;
 		this.releasers = releasers;
 		this.instanceIds = instanceIds;
-		this.admission = new Admission(policy.timeout, time.nanos());
+		this.admission = new AdmissionControl(policy.timeout, time.nanos());
 		this.heartbeat = new Heartbeat(this, time);
 	}
 
@@ -133,8 +133,8 @@ final class Engine {
 		return Objects.requireNonNull(prefix) + Long.toString(this.ownerNumbers.incrementAndGet(), 36);
 	}
 
-	PoolWatch watchOf(HeldPool pool) {
-		return this.pools.computeIfAbsent(pool, (key) -> new PoolWatch(this, key));
+	PoolDeadlockDetector watchOf(HeldPool pool) {
+		return this.pools.computeIfAbsent(pool, (key) -> new PoolDeadlockDetector(this, key));
 	}
 
 	boolean isOwn(String owner) {
@@ -152,7 +152,7 @@ final class Engine {
 			lock.allowForPause(now);
 			event.apply(now, effects);
 			lock.proceed(now, effects);
-			pause = lock.pause(now);
+			pause = lock.nanosUntilDue(now);
 		}
 		try {
 			this.heartbeat.tickWithin(pause, now);
@@ -196,7 +196,7 @@ final class Engine {
 
 	void join(Waiter waiter) {
 		LockKey key = waiter.call.key();
-		Object id = waiter.call.alone() ? nextOwner() : key;
+		Object id = waiter.call.bypassesLocalQueue() ? nextOwner() : key;
 		while (waiter.lock == null) {
 			LocalLock lock = this.locks.computeIfAbsent(id, (missing) -> new LocalLock(this, key, id));
 			this.heartbeat.start();
@@ -235,7 +235,7 @@ final class Engine {
 		if (this.admission.enter(ticket, now)) {
 			return true;
 		}
-		effects.add(() -> this.heartbeat.tickWithin(this.admission.pause(now), now));
+		effects.add(() -> this.heartbeat.tickWithin(this.admission.nanosUntilDue(now), now));
 		return false;
 	}
 
@@ -295,8 +295,8 @@ final class Engine {
 		this.locks.values().forEach(action);
 	}
 
-	List<Section> sections() {
-		List<Section> sections = new ArrayList<>();
+	List<CriticalSection> sections() {
+		List<CriticalSection> sections = new ArrayList<>();
 		forEach((lock) -> {
 			synchronized (lock) {
 				sections.addAll(lock.sections());
@@ -309,7 +309,7 @@ final class Engine {
 		List<Waiter> waiters = new ArrayList<>();
 		forEach((lock) -> {
 			synchronized (lock) {
-				waiters.addAll(lock.line);
+				waiters.addAll(lock.waiters);
 			}
 		});
 		return waiters;

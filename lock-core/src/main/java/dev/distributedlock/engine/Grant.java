@@ -20,7 +20,7 @@ import java.util.Queue;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * What the store has granted to a bid: tokens and a validity period. Sections use it one
  * after another. Guarded by the lock's monitor; any thread may read the volatile fields.
  */
-final class Grant implements Admission.Turn, Gateway.Recipient {
+final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 
 	/*-
 	 * A lease is measured from just before the confirming command was sent, minus a
@@ -62,7 +62,7 @@ final class Grant implements Admission.Turn, Gateway.Recipient {
 	volatile boolean paused;
 
 	/** The last section that used it. */
-	@Nullable Section last;
+	@Nullable CriticalSection last;
 
 	private long nextToken;
 
@@ -101,7 +101,7 @@ final class Grant implements Admission.Turn, Gateway.Recipient {
 	 * Returns whether a grant from the store's queue has enough time left to start a
 	 * section.
 	 */
-	boolean isEnoughFor(LockCall call, long now) {
+	boolean isEnoughFor(ResolvedRequest call, long now) {
 		// A full-length lease without renewal is never extended later.
 		boolean whole = !call.renewed() && this.lease >= call.firstLease().toNanos();
 		return this.validUntil - now > Math.max(whole ? this.lease / 10 * 9 : this.lease / 4,
@@ -153,7 +153,7 @@ final class Grant implements Admission.Turn, Gateway.Recipient {
 		if (held == null || this.bid.unanswered) {
 			this.bid.releaseLater(now, effects);
 		}
-		Section section = this.last;
+		CriticalSection section = this.last;
 		if (section != null && failure != null) {
 			effects.add(() -> lock.listeners().later(() -> LockMessages.unconfirmed(section, failure)));
 			section.conclude(Outcome.UNCONFIRMED, effects);
@@ -187,7 +187,7 @@ final class Grant implements Admission.Turn, Gateway.Recipient {
 	void releaseTimedOut(long now, Queue<Runnable> effects) {
 		LocalLock lock = this.bid.lock;
 		if (lock.releasing == this && (!this.paused || this.dueAt - now <= 0)) {
-			effects.add(() -> lock.commandTimedOut(StoreState.Command.RELEASE));
+			effects.add(() -> lock.commandTimedOut(OutageTracker.Command.RELEASE));
 			released(/* held= */ null, lock.policy.rejections.noResponse(), now, effects);
 		}
 	}

@@ -35,7 +35,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	}
 
 	/** Returns whether a grant may be handed over to a call. */
-	boolean allows(Grant grant, LockCall next, long now) {
+	boolean allows(Grant grant, ResolvedRequest next, long now) {
 		// With a longer lease, others would wait too long if the next holder dies.
 		return goesOn(grant, now) && grant.bid.maxLease <= next.firstLease().toNanos()
 				&& grant.validUntil - now >= Math.max(enough(grant, next), next.holdAtLeast().toNanos());
@@ -44,10 +44,10 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	private boolean goesOn(Grant grant, long now) {
 		int passes = grant.acquired.contested() ? this.maxPasses - this.maxPasses / 4 : this.maxPasses;
 		return grant.passes < passes && grant.hasToken() && !grant.suspect
-				&& now - grant.grantedAt < Deadline.nanos(this.maxTime);
+				&& now - grant.grantedAt < TimedWaits.nanos(this.maxTime);
 	}
 
-	private static long enough(Grant grant, LockCall next) {
+	private static long enough(Grant grant, ResolvedRequest next) {
 		if (grant.lease < grant.bid.maxLease) {
 			// The grant comes from the store's queue, and has not been claimed yet.
 			return grant.lease / 2;

@@ -24,8 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import dev.distributedlock.engine.Renewer.Renewal;
-import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.engine.LeaseRenewer.Renewal;
+import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreFeature;
@@ -143,7 +143,7 @@ final class Heartbeat {
 		}
 		long start = this.engine.now();
 		List<Renewal> renewals = new ArrayList<>();
-		Gateway gateway = this.engine.gateway;
+		StoreGateway gateway = this.engine.gateway;
 		boolean listens = gateway.isSubscribed() || !gateway.traits.has(StoreFeature.REVOCATION);
 		List<LocalLock> locks = this.engine.locks.values()
 			.stream()
@@ -156,9 +156,9 @@ final class Heartbeat {
 			send(renewals);
 		}
 		Queue<Runnable> effects = new ArrayDeque<>();
-		this.engine.admission.due(start, effects);
+		this.engine.admission.runDueWork(start, effects);
 		this.engine.perform(effects);
-		tickWithin(this.engine.admission.pause(start), start);
+		tickWithin(this.engine.admission.nanosUntilDue(start), start);
 		this.engine.pendingReleases.sendDue();
 		this.rest = Math.min(MAX_REST, 4 * (this.engine.now() - start));
 	}
@@ -166,8 +166,8 @@ final class Heartbeat {
 	private void check(LocalLock lock, List<Renewal> renewals, boolean early) {
 		try {
 			this.engine.dispatch(lock, (now, effects) -> {
-				lock.due(now, effects);
-				Section section = lock.section;
+				lock.runDueWork(now, effects);
+				CriticalSection section = lock.section;
 				if (section != null) {
 					section.renewer.collect(renewals, early, now, effects);
 				}
@@ -186,7 +186,7 @@ final class Heartbeat {
 
 	private void send(List<Renewal> renewals) {
 		renewals.sort(Comparator.comparingLong(Renewal::validUntil));
-		Gateway gateway = this.engine.gateway;
+		StoreGateway gateway = this.engine.gateway;
 		List<CompletionStage<Boolean>> responses = gateway.renewAll(renewals.stream().map(Renewal::command).toList());
 		for (int i = 0; i < renewals.size(); i++) {
 			Renewal renewal = renewals.get(i);

@@ -28,12 +28,12 @@ import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.engine.Admission.Kind;
-import dev.distributedlock.engine.Admission.Ticket;
+import dev.distributedlock.engine.AdmissionControl.Kind;
+import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
-import dev.distributedlock.engine.Decision.Granted;
-import dev.distributedlock.engine.Decision.Rejected;
-import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.engine.WaitOutcome.Granted;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreListener;
@@ -72,19 +72,19 @@ final class LocalLock {
 	/** Identifies it in the engine: the key, or the owner id of its only caller. */
 	final Object id;
 
-	final Deque<Waiter> line = new ArrayDeque<>(1);
+	final Deque<Waiter> waiters = new ArrayDeque<>(1);
 
 	/** The bid that the store has not granted yet. */
-	@Nullable Bid asking;
+	@Nullable Bid pendingBid;
 
 	/** The section that uses the grant. */
-	@Nullable Section section;
+	@Nullable CriticalSection section;
 
 	/** The grant whose release is still in flight. */
 	volatile @Nullable Grant releasing;
 
 	/** Lost sections that their holders have not closed yet. */
-	private final List<Section> lost = new ArrayList<>(0);
+	private final List<CriticalSection> lost = new ArrayList<>(0);
 
 	/** Whether the engine has removed it. A caller must then use a new instance. */
 	boolean removed;
@@ -99,8 +99,8 @@ final class LocalLock {
 	}
 
 	/** Returns the section that uses the lock, and the lost ones that are still open. */
-	List<Section> sections() {
-		List<Section> sections = new ArrayList<>(this.lost);
+	List<CriticalSection> sections() {
+		List<CriticalSection> sections = new ArrayList<>(this.lost);
 		if (this.section != null) {
 			sections.add(0, this.section);
 		}
@@ -113,8 +113,8 @@ final class LocalLock {
 	 */
 	void allowForPause(long now) {
 		if (now - this.lastEventAt > MAX_GAP) {
-			if (!this.line.isEmpty()) {
-				this.line.getFirst().resume(now + this.policy.timeout);
+			if (!this.waiters.isEmpty()) {
+				this.waiters.getFirst().resume(now + this.policy.timeout);
 			}
 			if (this.releasing != null) {
 				this.releasing.resume(now + this.policy.timeout);
@@ -132,11 +132,11 @@ final class LocalLock {
 			waiter.resume(now + this.policy.timeout);
 		}
 		waiter.lock = this;
-		this.line.add(waiter);
+		this.waiters.add(waiter);
 		if (this.policy.closed) {
 			decide(waiter, this.policy.rejections.closed(), effects);
 		}
-		else if (this.section != null || this.line.peekFirst() != waiter) {
+		else if (this.section != null || this.waiters.peekFirst() != waiter) {
 			beginWaiting(waiter, now, effects);
 		}
 	}
@@ -146,7 +146,7 @@ final class LocalLock {
 	 * be used.
 	 */
 	private void displaceTentative(long now, Queue<Runnable> effects) {
-		Waiter first = this.line.peekFirst();
+		Waiter first = this.waiters.peekFirst();
 		if (this.section != null && this.section.waiter.tentative) {
 			releaseUnused(this.section, now, effects);
 		}
@@ -156,19 +156,19 @@ final class LocalLock {
 	}
 
 	/** Lets a batch keep its section, unless that has ended. */
-	synchronized boolean confirm(Section granted) {
+	synchronized boolean confirm(CriticalSection granted) {
 		granted.waiter.tentative = this.section != granted;
 		return this.section == granted;
 	}
 
 	/** Ends a section that its batch does not use, without a minimum hold time. */
-	void releaseUnused(Section unused, long now, Queue<Runnable> effects) {
+	void releaseUnused(CriticalSection unused, long now, Queue<Runnable> effects) {
 		unused.keptUntil = now;
 		closed(unused, now, effects);
 	}
 
 	synchronized boolean isWanted() {
-		return this.section != null || !this.line.isEmpty();
+		return this.section != null || !this.waiters.isEmpty();
 	}
 
 	/**
@@ -179,9 +179,9 @@ final class LocalLock {
 			decide(waiter, timeout(waiter, now), effects);
 		}
 		else if (!waiter.waiting) {
-			Bid bid = this.asking;
+			Bid bid = this.pendingBid;
 			LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
-			boolean forStore = bid != null && lastFailure != null && !bid.denied && this.line.peekFirst() == waiter;
+			boolean forStore = bid != null && lastFailure != null && !bid.denied && this.waiters.peekFirst() == waiter;
 			String reason = this.policy.waitLimits.enter(waiter, this.section, forStore);
 			waiter.waiting = reason == null;
 			if (reason != null) {
@@ -189,7 +189,7 @@ final class LocalLock {
 						: this.policy.rejections.tooManyWaiters(waiter.call.request(), reason), effects);
 			}
 			else if (waiter.pool != null) {
-				PoolWatch pool = this.engine.watchOf(waiter.pool);
+				PoolDeadlockDetector pool = this.engine.watchOf(waiter.pool);
 				effects.add(() -> pool.watch(waiter));
 			}
 		}
@@ -214,20 +214,21 @@ final class LocalLock {
 	}
 
 	private boolean awaitsFirstResponse(Waiter waiter) {
-		Bid bid = this.asking;
-		return this.line.peekFirst() == waiter && ((bid != null) ? bid.awaitsFirstResponse() : this.releasing != null);
+		Bid bid = this.pendingBid;
+		return this.waiters.peekFirst() == waiter
+				&& ((bid != null) ? bid.awaitsFirstResponse() : this.releasing != null);
 	}
 
 	/** Returns the rejection for a caller whose wait has timed out. */
 	Rejected timeout(Waiter waiter, long now) {
 		Rejections rejections = this.policy.rejections;
-		Section user = this.section;
+		CriticalSection user = this.section;
 		HeldPool drained = (waiter.pool != null && this.policy.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
 		if (user != null) {
 			return rejections.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
 					LockMessages.thread(user), drained);
 		}
-		Bid bid = this.asking;
+		Bid bid = this.pendingBid;
 		// For a caller that has waited behind others, the lock was busy, unless the store
 		// has had enough time to respond since then.
 		boolean silent = awaitsFirstResponse(waiter)
@@ -238,8 +239,8 @@ final class LocalLock {
 	}
 
 	/** Removes a caller from the line, with or without the lock. */
-	void decide(Waiter waiter, Decision decision, Queue<Runnable> effects) {
-		this.line.remove(waiter);
+	void decide(Waiter waiter, WaitOutcome decision, Queue<Runnable> effects) {
+		this.waiters.remove(waiter);
 		if (waiter.waiting) {
 			this.policy.waitLimits.leave(waiter);
 		}
@@ -252,39 +253,40 @@ final class LocalLock {
 	 * the first caller.
 	 */
 	void proceed(long now, Queue<Runnable> effects) {
-		Waiter first = this.line.peekFirst();
-		Bid bid = this.asking;
+		Waiter first = this.waiters.peekFirst();
+		Bid bid = this.pendingBid;
 		if (bid != null && !bid.isNeeded(first, now)) {
-			this.asking = null;
+			this.pendingBid = null;
 			bid.giveUp(now, effects);
 		}
 		if (this.section != null || this.releasing != null) {
 			return;
 		}
-		if (first != null && !this.policy.closed && (this.asking == null || this.asking.pause(now) <= 0)) {
+		if (first != null && !this.policy.closed
+				&& (this.pendingBid == null || this.pendingBid.nanosUntilDue(now) <= 0)) {
 			bid(first, now).ask(first, now, effects);
 		}
-		else if (first == null && this.asking == null && this.lost.isEmpty() && !this.removed) {
+		else if (first == null && this.pendingBid == null && this.lost.isEmpty() && !this.removed) {
 			this.engine.locks.remove(this.id, this);
 			this.removed = true;
 		}
 	}
 
 	private Bid bid(Waiter first, long now) {
-		if (this.asking == null) {
-			this.asking = new Bid(this, (this.id instanceof String owner) ? owner : this.engine.nextOwner(), first,
+		if (this.pendingBid == null) {
+			this.pendingBid = new Bid(this, (this.id instanceof String owner) ? owner : this.engine.nextOwner(), first,
 					now);
 		}
-		return this.asking;
+		return this.pendingBid;
 	}
 
 	/**
 	 * Processes a message that the store has granted the lock to an owner in its queue.
 	 */
-	void pushed(StoreListener.Grant message, long now, Queue<Runnable> effects) {
+	void onGrantMessage(StoreListener.Grant message, long now, Queue<Runnable> effects) {
 		String owner = message.owner();
-		if (this.asking != null && this.asking.owner().equals(owner)) {
-			this.asking.pushed(message, now, effects);
+		if (this.pendingBid != null && this.pendingBid.owner().equals(owner)) {
+			this.pendingBid.onGrantMessage(message, now, effects);
 		}
 		else if (!isHeldBy(owner) && (this.releasing == null || !this.releasing.bid.owner().equals(owner))) {
 			this.engine.pendingReleases.add(message, now, effects);
@@ -297,29 +299,29 @@ final class LocalLock {
 
 	/** Records that the store holds back the attempt of a caller. */
 	void postponed(Waiter waiter, LockStoreException reason) {
-		if (this.asking != null && this.asking.isAttemptOf(waiter)) {
-			this.asking.lastFailure = reason;
+		if (this.pendingBid != null && this.pendingBid.isAttemptOf(waiter)) {
+			this.pendingBid.lastFailure = reason;
 		}
 	}
 
 	/** Asks the store again, because the lock may be free. */
 	void wake(long now, Queue<Runnable> effects) {
-		if (this.asking != null) {
-			this.asking.wake(now);
+		if (this.pendingBid != null) {
+			this.pendingBid.wake(now);
 		}
 	}
 
 	/** Gives the lock to a caller. */
 	void begin(Waiter waiter, Grant grant, Origin origin, long now, Queue<Runnable> effects) {
-		Section begun = new Section(this, grant, waiter, origin, now);
-		this.asking = null;
+		CriticalSection begun = new CriticalSection(this, grant, waiter, origin, now);
+		this.pendingBid = null;
 		this.section = begun;
 		decide(waiter, new Granted(begun.first), effects);
 		this.policy.waitLimits.beginHolding(waiter);
 	}
 
 	/** Ends a section whose leases are all closed. */
-	void closed(Section closed, long now, Queue<Runnable> effects) {
+	void closed(CriticalSection closed, long now, Queue<Runnable> effects) {
 		expire(closed, now, effects);
 		closed.over = true;
 		this.policy.waitLimits.leaveServer(closed.waiter);
@@ -331,7 +333,7 @@ final class LocalLock {
 		else if (this.section == closed) {
 			this.section = null;
 			grant.last = closed;
-			Waiter next = this.line.peekFirst();
+			Waiter next = this.waiters.peekFirst();
 			if (closed.keptUntil - now > 0) {
 				this.engine.pendingReleases.add(grant, closed.keptUntil, now, effects);
 				closed.conclude(Outcome.RELEASED, effects);
@@ -348,7 +350,7 @@ final class LocalLock {
 	}
 
 	/** Releases a lost grant, which an unconfirmed renewal may have extended. */
-	void releaseLost(Section closed, long now, Queue<Runnable> effects) {
+	void releaseLost(CriticalSection closed, long now, Queue<Runnable> effects) {
 		boolean ended = closed.loss == Reason.NOT_HELD || closed.loss == Reason.REVOKED;
 		if (!ended || closed.grant.bid.unanswered) {
 			this.engine.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
@@ -361,7 +363,7 @@ final class LocalLock {
 
 	/** Releases a grant, together with the attempt of the next caller if there is one. */
 	void release(Grant grant, long now, Queue<Runnable> effects) {
-		this.asking = null;
+		this.pendingBid = null;
 		this.releasing = grant;
 		grant.dueAt = now + this.policy.timeout;
 		if (this.policy.handOver.asynchronous()) {
@@ -371,7 +373,7 @@ final class LocalLock {
 		if (!this.engine.admit(ticket, now, effects)) {
 			return;
 		}
-		Waiter next = this.line.peekFirst();
+		Waiter next = this.waiters.peekFirst();
 		if (next != null && this.policy.queues && !this.policy.closed) {
 			Attempt attempt = bid(next, now).attempt(next, now);
 			effects.add(() -> this.engine.exchange(grant, attempt, ticket));
@@ -381,7 +383,7 @@ final class LocalLock {
 		}
 	}
 
-	void expire(Section used, long now, Queue<Runnable> effects) {
+	void expire(CriticalSection used, long now, Queue<Runnable> effects) {
 		if (this.section == used && used.grant.isExpired(now)) {
 			lose(used.grant, Reason.EXPIRED, now, effects);
 		}
@@ -389,7 +391,7 @@ final class LocalLock {
 
 	/** Ends a grant that was lost before its holder released it. */
 	void lose(Grant grant, Reason reason, long now, Queue<Runnable> effects) {
-		Section holder = this.section;
+		CriticalSection holder = this.section;
 		if (holder != null && holder.grant == grant) {
 			holder.lose(reason, now, effects);
 			this.section = null;
@@ -405,20 +407,20 @@ final class LocalLock {
 		if (this.section != null && isHeldBy(owner)) {
 			lose(this.section.grant, reason, now, effects);
 		}
-		else if (this.asking != null && this.asking.owner().equals(owner)) {
-			this.asking.ended = true;
+		else if (this.pendingBid != null && this.pendingBid.owner().equals(owner)) {
+			this.pendingBid.ended = true;
 		}
 	}
 
 	/** Runs the work that is due, and cleans up what callers have abandoned. */
-	void due(long now, Queue<Runnable> effects) {
-		for (Section open : sections()) {
+	void runDueWork(long now, Queue<Runnable> effects) {
+		for (CriticalSection open : sections()) {
 			expire(open, now, effects);
 			if (open.isAbandoned() || (open.loss != null && open.ownerIsGone())) {
 				closed(open, now, effects);
 			}
 		}
-		Waiter first = this.line.peekFirst();
+		Waiter first = this.waiters.peekFirst();
 		if (first != null && first.abandoned) {
 			decide(first, timeout(first, now), effects);
 		}
@@ -432,8 +434,8 @@ final class LocalLock {
 	 * do.
 	 */
 	synchronized boolean isQuiet(long now) {
-		Section user = this.section;
-		return user != null && this.lost.isEmpty() && this.line.isEmpty() && !user.isAbandoned()
+		CriticalSection user = this.section;
+		return user != null && this.lost.isEmpty() && this.waiters.isEmpty() && !user.isAbandoned()
 				&& user.renewer.canWait(Heartbeat.PERIOD, now);
 	}
 
@@ -442,12 +444,12 @@ final class LocalLock {
 	}
 
 	/** Returns the time until something is due. */
-	long pause(long now) {
+	long nanosUntilDue(long now) {
 		Grant grant = (this.section != null) ? this.section.grant : this.releasing;
 		if (grant != null) {
 			return grant.dueAt - now;
 		}
-		return (this.asking != null && !this.policy.closed) ? this.asking.pause(now) : Long.MAX_VALUE;
+		return (this.pendingBid != null && !this.policy.closed) ? this.pendingBid.nanosUntilDue(now) : Long.MAX_VALUE;
 	}
 
 	// The bids, grants and sections of this lock use the engine through these methods.
@@ -460,7 +462,7 @@ final class LocalLock {
 		return this.engine.now();
 	}
 
-	Listeners listeners() {
+	EventDispatcher listeners() {
 		return this.engine.listeners;
 	}
 

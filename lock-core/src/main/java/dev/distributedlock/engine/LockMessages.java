@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LockMessages {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+	private static final Logger logger = LoggerFactory.getLogger(LoggingListener.NAME);
 
 	private LockMessages() {
 	}
@@ -71,12 +71,12 @@ final class LockMessages {
 	}
 
 	/** Returns the description of a section's lock for use in a sentence. */
-	static String describe(Section section) {
+	static String describe(CriticalSection section) {
 		return section.lock.policy.rejections.describe(section.request().name(), section.key());
 	}
 
 	/** Returns a section as a member of a deadlock, without its key. */
-	static Deadlock.Member member(Section section) {
+	static Deadlock.Member member(CriticalSection section) {
 		return new Deadlock.Member(section.request().name(), LockKeyDisplay.FINGERPRINT.text(section.key()),
 				section.lock.policy.instance);
 	}
@@ -87,14 +87,14 @@ final class LockMessages {
 	}
 
 	/** Returns the exception for a holder that has lost its lock. */
-	static LockLostException lostException(Section section, long now) {
+	static LockLostException lostException(CriticalSection section, long now) {
 		return new LockLostException(loss(section, now)
 				+ ". Another holder may have been active; resources that check the fencing token reject writes with "
 				+ section.token + " once they have seen a larger one.", null, section.request().name());
 	}
 
 	/** Returns the exception for a nested acquisition of a lost lock. */
-	static LockLostException notReentered(Section section, long now) {
+	static LockLostException notReentered(CriticalSection section, long now) {
 		return LockLosses.notBegun(
 				"Lock " + describe(section) + " was not acquired again by a nested call, because it was lost: "
 						+ why(section, now)
@@ -102,18 +102,18 @@ final class LockMessages {
 				section.request().name());
 	}
 
-	static LockStoreException notExtended(Section section, LockStoreException failure) {
+	static LockStoreException notExtended(CriticalSection section, LockStoreException failure) {
 		return new LockStoreException("Lock " + describe(section) + " not extended: " + failure.getMessage(), failure,
 				failure.isRetryable(), section.request().name());
 	}
 
 	/** Returns a sentence about the loss, without the final period. */
-	static String loss(Section section, long now) {
+	static String loss(CriticalSection section, long now) {
 		return "Lock " + describe(section) + " was lost after " + duration(section.heldUntilLost(now)) + ": "
 				+ why(section, now);
 	}
 
-	private static String why(Section section, long now) {
+	private static String why(CriticalSection section, long now) {
 		Reason reason = section.loss;
 		if (reason == Reason.NOT_HELD) {
 			return "the store reports that it is no longer held";
@@ -133,47 +133,47 @@ final class LockMessages {
 	}
 
 	/** Returns who acquired the section, for the end of a sentence. */
-	static String acquiredBy(Section section) {
+	static String acquiredBy(CriticalSection section) {
 		return ((section.thread() != null) ? "by " : "") + thread(section);
 	}
 
-	static String thread(Section section) {
+	static String thread(CriticalSection section) {
 		Thread thread = section.thread();
 		return (thread != null) ? "thread " + thread.getName() : "asynchronously";
 	}
 
 	/** Returns the holder of a section in the form used by stores. */
-	static LockHolder holder(Section section, String instance, long now) {
+	static LockHolder holder(CriticalSection section, String instance, long now) {
 		return new LockHolder(instance, section.token, section.heldFor(now), section.validFor(now), 0,
 				section.request().maxHolders());
 	}
 
-	static void ownerGone(Section section, Thread thread) {
-		logger.warn(LockLog.ABANDONED,
+	static void ownerGone(CriticalSection section, Thread thread) {
+		logger.warn(LoggingListener.ABANDONED,
 				"Thread '{}' has ended without releasing lock '{}': its lease is no longer renewed. "
 						+ "Next step: close leases in a finally block or with try-with-resources",
 				thread.getName(), section.request().name());
 	}
 
-	static void renewalFailed(Section section, LockStoreException failure, long now) {
-		logger.info(LockLog.RENEWAL_FAILED,
+	static void renewalFailed(CriticalSection section, LockStoreException failure, long now) {
+		logger.info(LoggingListener.RENEWAL_FAILED,
 				"Renewing lock {} failed; its lease is valid for another {}: {}. Retrying until then",
 				describe(section), duration(section.validFor(now)), failure.getMessage());
 	}
 
-	static void renewedAgain(Section section) {
-		logger.info(LockLog.RENEWED, "Lock {} is renewed again", describe(section));
+	static void renewedAgain(CriticalSection section) {
+		logger.info(LoggingListener.RENEWED, "Lock {} is renewed again", describe(section));
 	}
 
-	static void unconfirmed(Section section, LockStoreException failure) {
-		logger.info(LockLog.RELEASE_FAILED,
+	static void unconfirmed(CriticalSection section, LockStoreException failure) {
+		logger.info(LoggingListener.RELEASE_FAILED,
 				"Releasing lock {} was not confirmed. It is free when its lease ends at the latest: {}",
 				describe(section), failure.getMessage());
 	}
 
-	static void logLoss(Section section, long now) {
-		logger.warn(LockLog.LOST, "{}. Its token is {}, and it was acquired {}", loss(section, now), section.token,
-				acquiredBy(section));
+	static void logLoss(CriticalSection section, long now) {
+		logger.warn(LoggingListener.LOST, "{}. Its token is {}, and it was acquired {}", loss(section, now),
+				section.token, acquiredBy(section));
 	}
 
 }

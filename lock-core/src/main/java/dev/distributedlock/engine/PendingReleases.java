@@ -28,9 +28,9 @@ import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.engine.Admission.Kind;
-import dev.distributedlock.engine.Admission.Ticket;
-import dev.distributedlock.engine.StoreState.Command;
+import dev.distributedlock.engine.AdmissionControl.Kind;
+import dev.distributedlock.engine.AdmissionControl.Ticket;
+import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +145,7 @@ final class PendingReleases {
 		release.start(now, effects);
 		effects.add(this.engine.heartbeat::start);
 		sendCleanup(now, effects);
-		long pause = pause(now);
+		long pause = nanosUntilDue(now);
 		effects.add(() -> this.engine.heartbeat.tickWithin(pause, now));
 	}
 
@@ -183,7 +183,7 @@ final class PendingReleases {
 			now = this.engine.now();
 			event.apply(now, effects);
 			sendCleanup(now, effects);
-			pause = pause(now);
+			pause = nanosUntilDue(now);
 		}
 		try {
 			this.engine.heartbeat.tickWithin(pause, now);
@@ -209,7 +209,7 @@ final class PendingReleases {
 	}
 
 	/** Returns the time until something is due. */
-	private long pause(long now) {
+	private long nanosUntilDue(long now) {
 		long pause = this.schedule.isEmpty() ? Long.MAX_VALUE : this.schedule.first().dueAt - now;
 		if (!this.backlog.isEmpty()) {
 			for (long until : this.inFlight.values()) {
@@ -388,7 +388,7 @@ final class PendingReleases {
 
 		/** Schedules the release after the minimum hold time, or else a retry. */
 		private void awaitResponse(long now) {
-			dueAt((this.notBefore - now > 0) ? this.notBefore : now + Gateway.SILENCE);
+			dueAt((this.notBefore - now > 0) ? this.notBefore : now + StoreGateway.SILENCE);
 		}
 
 		private void dueAt(long time) {

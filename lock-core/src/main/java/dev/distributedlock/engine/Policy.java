@@ -73,11 +73,11 @@ final class Policy {
 
 	/** Returns the command for all attempts of a bid. */
 	AcquireCommand command(String owner, Waiter waiter) {
-		LockCall call = waiter.call;
+		ResolvedRequest call = waiter.call;
 		boolean waits = !call.triesOnce() && !waiter.tentative;
 		return new AcquireCommand(call.key(), owner, this.instance, call.firstLease(), waits,
-				(call.triesOnce() || call.alone()) ? 1 : this.handOver.tokens(), call.request().maxHolders(),
-				/* tokenFloor= */ 0, call.request().name());
+				(call.triesOnce() || call.bypassesLocalQueue()) ? 1 : this.handOver.tokens(),
+				call.request().maxHolders(), /* tokenFloor= */ 0, call.request().name());
 	}
 
 }

@@ -45,12 +45,12 @@ final class Reentry {
 		this.engine = engine;
 	}
 
-	@Nullable HeldLease reenter(LockCall call) {
-		Section section = held(call.request(), /* blocking= */ true);
+	@Nullable DefaultLockLease reenter(ResolvedRequest call) {
+		CriticalSection section = held(call.request(), /* blocking= */ true);
 		if (section == null) {
 			return null;
 		}
-		HeldLease nested = new HeldLease(section, call.request().name());
+		DefaultLockLease nested = new DefaultLockLease(section, call.request().name());
 		long longer = raise(section, call);
 		if (longer != 0) {
 			try {
@@ -63,12 +63,12 @@ final class Reentry {
 		return nested.attached().nest(call.holdAtLeast()) ? nested : null;
 	}
 
-	@Nullable CompletionStage<LockLease> reenterAsync(LockCall call) {
-		Section section = held(call.request(), /* blocking= */ false);
+	@Nullable CompletionStage<LockLease> reenterAsync(ResolvedRequest call) {
+		CriticalSection section = held(call.request(), /* blocking= */ false);
 		if (section == null) {
 			return null;
 		}
-		HeldLease nested = new HeldLease(section, call.request().name());
+		DefaultLockLease nested = new DefaultLockLease(section, call.request().name());
 		nested.detach();
 		long longer = raise(section, call);
 		if (!nested.nest(call.holdAtLeast())) {
@@ -87,8 +87,8 @@ final class Reentry {
 		}
 	}
 
-	private CompletionStage<LockLease> extended(HeldLease nested, Duration lease) {
-		Section section = nested.section();
+	private CompletionStage<LockLease> extended(DefaultLockLease nested, Duration lease) {
+		CriticalSection section = nested.section();
 		CompletableFuture<LockLease> result = new CompletableFuture<>();
 		nested.extendAsync(lease).whenComplete((done, failure) -> {
 			if (failure != null || !result.complete(nested)) {
@@ -103,19 +103,19 @@ final class Reentry {
 		return result;
 	}
 
-	private long raise(Section section, LockCall call) {
+	private long raise(CriticalSection section, ResolvedRequest call) {
 		long[] longer = new long[1];
 		this.engine.dispatch(section.lock, (now, effects) -> longer[0] = section.renewer.raise(call, now));
 		return longer[0];
 	}
 
-	private @Nullable Section held(LockRequest request, boolean blocking) {
+	private @Nullable CriticalSection held(LockRequest request, boolean blocking) {
 		List<LockLease> leases = CallContext.leasesOf(request.key());
-		HeldLease held = leases.isEmpty() ? null : innermostOwn(leases, blocking);
+		DefaultLockLease held = leases.isEmpty() ? null : innermostOwn(leases, blocking);
 		if (held == null) {
 			return null;
 		}
-		Section section = held.section();
+		CriticalSection section = held.section();
 		if (!section.isValid(this.engine.now())) {
 			held.expire();
 			if (section.loss != null && section.leases().stream().anyMatch(CallContext::inSection)) {
@@ -131,9 +131,9 @@ final class Reentry {
 		return section;
 	}
 
-	private @Nullable HeldLease innermostOwn(List<LockLease> leases, boolean blocking) {
+	private @Nullable DefaultLockLease innermostOwn(List<LockLease> leases, boolean blocking) {
 		for (LockLease lease : leases) {
-			if (lease instanceof HeldLease held && held.belongsTo(this.engine)
+			if (lease instanceof DefaultLockLease held && held.belongsTo(this.engine)
 					&& (blocking || CallContext.isAttached(lease))) {
 				return held;
 			}

@@ -27,7 +27,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.TooManyWaitersException;
-import dev.distributedlock.engine.Decision.Rejected;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +60,14 @@ final class Rejections {
 	 * @param thread the holding thread of this instance, {@code null} if it is not known
 	 * @param drained the caller's connection pool if waiting callers hold most of it
 	 */
-	Rejected busy(LockCall call, @Nullable LockHolder holder, @Nullable String thread, @Nullable HeldPool drained) {
+	Rejected busy(ResolvedRequest call, @Nullable LockHolder holder, @Nullable String thread,
+			@Nullable HeldPool drained) {
 		LockRequest request = call.request();
 		Duration waitTime = call.waitTime();
 		String tried = waitTime.isZero() ? "immediately" : "within " + LockMessages.duration(waitTime);
 		String pool = (drained != null) ? ". Callers that wait for locks hold more than half of the " + drained.size()
 				+ " connections of a database pool, which deadlocks if the holder needs another one. "
-				+ PoolWatch.REMEDY : "";
+				+ PoolDeadlockDetector.REMEDY : "";
 		return new Rejected(() -> {
 			LockBusyException busy = new LockBusyException(lock(request) + " not acquired " + tried + " (" + this.store
 					+ LockMessages.held(holder, thread != null) + ")" + pool, request.name(), waitTime, holder);
@@ -134,7 +135,7 @@ final class Rejections {
 		return new Rejected(() -> new LockDeadlockException(lock(request) + " not acquired because a database "
 				+ "connection pool is deadlocked: the holder waits for a connection, and all " + pool.size()
 				+ " connections belong to it or to callers that wait for it. This call is rejected so that its connection is freed. "
-				+ PoolWatch.REMEDY));
+				+ PoolDeadlockDetector.REMEDY));
 	}
 
 	UnsupportedOperationException unsupported(LockRequest request, String what) {

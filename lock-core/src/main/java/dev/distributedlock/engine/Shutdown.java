@@ -50,7 +50,7 @@ final class Shutdown {
 	 * expires.
 	 */
 
-	private static final Logger logger = LoggerFactory.getLogger(LockLog.NAME);
+	private static final Logger logger = LoggerFactory.getLogger(LoggingListener.NAME);
 
 	private static final long POLL_INTERVAL = Duration.ofMillis(20).toNanos();
 
@@ -73,8 +73,8 @@ final class Shutdown {
 	 */
 	Duration awaitHolders() {
 		long began = this.engine.now();
-		List<Section> holders = this.engine.sections();
-		waitUntil(() -> holders.stream().noneMatch(this::isUsed), Deadline.nanos(this.grace));
+		List<CriticalSection> holders = this.engine.sections();
+		waitUntil(() -> holders.stream().noneMatch(this::isUsed), TimedWaits.nanos(this.grace));
 		Duration rest = this.grace.minusNanos(this.engine.now() - began);
 		return rest.isNegative() ? Duration.ZERO : rest;
 	}
@@ -87,12 +87,12 @@ final class Shutdown {
 		try {
 			this.engine.policy.closed = true;
 			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.rejections().closed()));
-			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), Deadline.nanos(rest));
-			List<Section> used = this.engine.sections().stream().filter(this::isUsed).toList();
+			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), TimedWaits.nanos(rest));
+			List<CriticalSection> used = this.engine.sections().stream().filter(this::isUsed).toList();
 			if (!used.isEmpty()) {
 				warn(used);
 			}
-			List<Section> left = this.engine.sections();
+			List<CriticalSection> left = this.engine.sections();
 			repeatReleases();
 			left.forEach(this::takeAway);
 			waitUntil(this::isSettled, this.engine.policy.timeout);
@@ -101,13 +101,13 @@ final class Shutdown {
 			this.engine.pendingReleases.all().removeIf((release) -> release.isSettled(this.engine.now()));
 		}
 		finally {
-			this.engine.sections().forEach((section) -> section.leases().forEach(HeldLease::forgetThread));
+			this.engine.sections().forEach((section) -> section.leases().forEach(DefaultLockLease::forgetThread));
 			this.engine.heartbeat.end();
 			this.engine.listeners.await(Duration.ofNanos(this.engine.policy.timeout));
 		}
 	}
 
-	private boolean isUsed(Section section) {
+	private boolean isUsed(CriticalSection section) {
 		synchronized (section.lock) {
 			return section.isValid(this.engine.now()) && !section.isAbandoned() && !section.ownerIsGone()
 					&& !section.outlives(this.outer) && !section.isLeft(DaemonThreads::isExiting);
@@ -124,7 +124,7 @@ final class Shutdown {
 		}));
 	}
 
-	private void takeAway(Section section) {
+	private void takeAway(CriticalSection section) {
 		LocalLock lock = section.lock;
 		this.engine.dispatch(lock, (now, effects) -> {
 			if (section.outlives(this.outer)) {
@@ -145,7 +145,7 @@ final class Shutdown {
 	private boolean isSettled() {
 		return unsettled().findAny().isEmpty() && this.engine.locks.values().stream().allMatch((lock) -> {
 			synchronized (lock) {
-				return lock.asking == null && lock.releasing == null;
+				return lock.pendingBid == null && lock.releasing == null;
 			}
 		});
 	}
@@ -158,26 +158,26 @@ final class Shutdown {
 	/**
 	 * Other owners may never have held their locks, and their failures are already known.
 	 */
-	private void warnOfUnreleased(List<Section> sections) {
+	private void warnOfUnreleased(List<CriticalSection> sections) {
 		Set<String> owners = sections.stream().map((section) -> section.grant.bid.owner()).collect(Collectors.toSet());
 		unsettled().filter((release) -> owners.contains(release.owner)).findAny().ifPresent((release) -> {
 			LockStoreException failure = release.failure;
-			logger.warn(LockLog.RELEASE_FAILED,
+			logger.warn(LoggingListener.RELEASE_FAILED,
 					"Not all locks could be released; the others expire with their leases: {}",
 					(failure != null) ? failure.getMessage() : "no response");
 		});
 	}
 
-	private void warn(List<Section> used) {
+	private void warn(List<CriticalSection> used) {
 		String named = used.stream().limit(MAX_NAMED).map(this::name).collect(Collectors.joining(", "));
 		String more = (used.size() > MAX_NAMED) ? " and " + (used.size() - MAX_NAMED) + " more" : "";
-		logger.warn(LockLog.SHUTDOWN,
+		logger.warn(LoggingListener.SHUTDOWN,
 				"{} lock(s) are still held {} after the shutdown began and are now revoked: {}{}. "
 						+ "Next step: finish this work earlier, or increase the shutdown timeout",
 				used.size(), LockMessages.duration(this.grace), named, more);
 	}
 
-	private String name(Section section) {
+	private String name(CriticalSection section) {
 		Thread thread = section.thread();
 		String by = (thread != null) ? " by thread '" + thread.getName() + "'" : "";
 		return LockMessages.describe(section) + by + " for "

@@ -33,7 +33,7 @@ final class WaitLimits {
 	 * - a thread of the web server (RequestThreads);
 	 * - memory, which is all that limits asynchronous callers and virtual threads.
 	 *
-	 * Callers that hold a database connection are only counted. PoolWatch warns about them,
+	 * Callers that hold a database connection are only counted. PoolDeadlockDetector warns about them,
 	 * and resolves a deadlock of the pool.
 	 *
 	 * Callers that are granted their lock without a wait never get here.
@@ -60,7 +60,7 @@ final class WaitLimits {
 	 * @return {@code null} if the caller may wait, or else the reason why not, in which
 	 * case it is not counted
 	 */
-	@Nullable String enter(Waiter waiter, @Nullable Section holder, boolean forStore) {
+	@Nullable String enter(Waiter waiter, @Nullable CriticalSection holder, boolean forStore) {
 		String name = waiter.call.request().name();
 		Integer explicit = waiter.call.maxWaiting();
 		int max = (explicit != null) ? explicit : MAX_WAITING;
@@ -78,8 +78,8 @@ final class WaitLimits {
 		return reason;
 	}
 
-	private @Nullable String enterServer(Waiter waiter, @Nullable Section holder, boolean limited) {
-		LockCall call = waiter.call;
+	private @Nullable String enterServer(Waiter waiter, @Nullable CriticalSection holder, boolean limited) {
+		ResolvedRequest call = waiter.call;
 		RequestThreads server = serverOf(call.thread());
 		if (server == null) {
 			return null;
@@ -91,7 +91,7 @@ final class WaitLimits {
 
 	/** Counts a holder that has no shared line, so that no waiter would count it. */
 	void beginHolding(Waiter holder) {
-		RequestThreads server = holder.call.alone() ? serverOf(holder.call.thread()) : null;
+		RequestThreads server = holder.call.bypassesLocalQueue() ? serverOf(holder.call.thread()) : null;
 		if (server != null) {
 			holder.leaveServer = server.hold();
 		}

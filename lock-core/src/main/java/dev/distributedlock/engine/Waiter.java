@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A caller that wants a lock.
  */
-final class Waiter implements Gateway.Recipient {
+final class Waiter implements StoreGateway.Recipient {
 
-	final LockCall call;
+	final ResolvedRequest call;
 
 	final long startedAt;
 
@@ -50,10 +50,10 @@ final class Waiter implements Gateway.Recipient {
 	volatile @Nullable LocalLock lock;
 
 	/** The outcome of its wait, decided under the lock's monitor. */
-	volatile @Nullable Decision decision;
+	volatile @Nullable WaitOutcome decision;
 
 	/** Delivers the decision to the caller, after the monitor has been released. */
-	final CompletableFuture<Decision> outcome = new CompletableFuture<>();
+	final CompletableFuture<WaitOutcome> outcome = new CompletableFuture<>();
 
 	/** Whether its call has ended with an Error. The heartbeat then cleans up. */
 	volatile boolean abandoned;
@@ -86,11 +86,11 @@ final class Waiter implements Gateway.Recipient {
 	 */
 	volatile boolean tentative;
 
-	Waiter(LockCall call, long startedAt, long responseDeadline) {
-		this(call, startedAt, startedAt + Deadline.nanos(call.waitTime()), responseDeadline);
+	Waiter(ResolvedRequest call, long startedAt, long responseDeadline) {
+		this(call, startedAt, startedAt + TimedWaits.nanos(call.waitTime()), responseDeadline);
 	}
 
-	private Waiter(LockCall call, long startedAt, long waitsUntil, long responseDeadline) {
+	private Waiter(ResolvedRequest call, long startedAt, long waitsUntil, long responseDeadline) {
 		this.call = call;
 		this.startedAt = startedAt;
 		this.waitsUntil = waitsUntil;
@@ -100,7 +100,7 @@ final class Waiter implements Gateway.Recipient {
 	/**
 	 * Returns a waiter that only awaits the first response, regardless of its wait time.
 	 */
-	static Waiter tentative(LockCall call, long startedAt, long responseDeadline) {
+	static Waiter tentative(ResolvedRequest call, long startedAt, long responseDeadline) {
 		Waiter waiter = new Waiter(call, startedAt, startedAt, responseDeadline);
 		waiter.tentative = true;
 		waiter.stays = true;
@@ -135,7 +135,7 @@ final class Waiter implements Gateway.Recipient {
 		joined.dispatch((now, effects) -> joined.postponed(this, reason));
 	}
 
-	CompletionStage<Decision> decided() {
+	CompletionStage<WaitOutcome> decided() {
 		return this.outcome;
 	}
 

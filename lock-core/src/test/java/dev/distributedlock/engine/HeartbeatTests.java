@@ -88,8 +88,8 @@ class HeartbeatTests {
 	@ExtendWith(OutputCaptureExtension.class)
 	void holderThatIsClosingItsLeaseHasNotEnded(CapturedOutput output) {
 		DefaultLockRegistry registry = registry();
-		HeldLease lease = (HeldLease) registry.acquire(ORDER);
-		Section section = lease.section();
+		DefaultLockLease lease = (DefaultLockLease) registry.acquire(ORDER);
+		CriticalSection section = lease.section();
 		this.stepsToTheError.set(0);
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
 		section.grant.dueAt = this.time.nanos();

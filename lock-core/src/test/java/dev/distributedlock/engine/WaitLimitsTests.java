@@ -142,7 +142,8 @@ class WaitLimitsTests {
 	void byDefaultOnlyMemoryLimitsCallersOutsideOfAWebServer() {
 		LockSettings defaults = new LockSettings(LockOptions.NONE, Map.of());
 		WaitLimits limits = new WaitLimits(RequestThreads.Lookup.NONE);
-		LockCall call = LockCall.of(LockRequest.of("orders", 42), defaults.resolve("orders", LockOptions.NONE), null);
+		ResolvedRequest call = ResolvedRequest.of(LockRequest.of("orders", 42),
+				defaults.resolve("orders", LockOptions.NONE), null);
 		assertThat(IntStream.range(0, 100_001)
 			.filter((i) -> limits.enter(new Waiter(call, 0, 0), null, false) == null)
 			.count()).isEqualTo(100_000);

@@ -73,7 +73,7 @@ class ClusterSimulatorTests {
 
 	/** A simulated node has too few callers to reach the real limits. */
 	private static void simulateAdmission(long first, int histories) throws Exception {
-		ChangedEngine engine = ChangedEngine.of("Admission",
+		ChangedEngine engine = ChangedEngine.of("AdmissionControl",
 				"INITIAL_LIMIT = 128; private static final int MIN_LIMIT = 8;",
 				"INITIAL_LIMIT = 1; private static final int MIN_LIMIT = 1;");
 		for (long seed = first; seed < first + histories; seed++) {
@@ -107,7 +107,7 @@ class ClusterSimulatorTests {
 	 */
 	private static void simulateErrors(long first, int histories) throws Exception {
 		Map<String, UnaryOperator<String>> changes = new HashMap<>();
-		for (String type : List.of("LocalLock", "Bid", "Grant", "Section", "Renewer", "PendingReleases")) {
+		for (String type : List.of("LocalLock", "Bid", "Grant", "CriticalSection", "LeaseRenewer", "PendingReleases")) {
 			changes.put(type, (source) -> source.replace("effects.add(", "Faults.at(effects).add("));
 		}
 		ChangedEngine engine = ChangedEngine.of(changes);

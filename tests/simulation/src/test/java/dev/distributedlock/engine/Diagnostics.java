@@ -41,7 +41,7 @@ record Diagnostics(int sections, int lines, int watched, int pendingReleases) {
 			synchronized (lock) {
 				sections += lock.sections().size();
 				watched += (lock.section != null) ? 1 : 0;
-				lines += (lock.section != null || lock.releasing != null || !lock.line.isEmpty()) ? 1 : 0;
+				lines += (lock.section != null || lock.releasing != null || !lock.waiters.isEmpty()) ? 1 : 0;
 			}
 		}
 		return new Diagnostics(sections, lines, watched, pendingReleases);

@@ -120,7 +120,7 @@ final class HistoryChecks {
 	 */
 	void entered(OpenSection fresh) {
 		this.sections++;
-		Section section = fresh.section();
+		CriticalSection section = fresh.section();
 		int maxPasses = fresh.node().engine().policy.handOver.maxPasses();
 		if (section.token > section.grant.acquired.lastToken() || section.grant.passes > maxPasses) {
 			violation("handed over too often: " + fresh);
@@ -156,7 +156,7 @@ final class HistoryChecks {
 
 	void left(OpenSection closing) {
 		this.open.remove(closing);
-		Section section = closing.section();
+		CriticalSection section = closing.section();
 		if (closing.believes()) {
 			long until = Math.min(section.keptUntil, section.grant.validUntil);
 			this.kept.put(closing, closing.node().clusterTime(until) - 2 * MS);
@@ -263,8 +263,8 @@ final class HistoryChecks {
 	 */
 	private void punctuality(SimulatedNode node) {
 		for (LocalLock lock : node.engine().locks.values()) {
-			if (lock.pause(node.clock()) < -50 * MS) {
-				overdue("late by " + -lock.pause(node.clock()) / MS + " ms: " + lock.key);
+			if (lock.nanosUntilDue(node.clock()) < -50 * MS) {
+				overdue("late by " + -lock.nanosUntilDue(node.clock()) / MS + " ms: " + lock.key);
 			}
 		}
 	}
@@ -285,7 +285,7 @@ final class HistoryChecks {
 		for (LocalLock lock : node.engine().locks.values()) {
 			Stream<Grant> grants = Stream.concat(Stream.ofNullable(lock.releasing),
 					lock.sections().stream().map((section) -> section.grant));
-			if ((lock.asking != null && lock.asking.owner().equals(owner))
+			if ((lock.pendingBid != null && lock.pendingBid.owner().equals(owner))
 					|| grants.anyMatch((grant) -> grant.bid.owner().equals(owner))) {
 				return true;
 			}

@@ -146,8 +146,8 @@ class LocalLockInterleavingTests {
 		private static Engine engine(LockStore store) {
 			Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "one", TIMEOUT);
 			Timeline never = new Never();
-			Listeners listeners = new Listeners(List.of(), new EventQueue(never), Runnable::run);
-			Gateway gateway = new Gateway(store, "one", never, TIMEOUT, rejections, listeners);
+			EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(never), Runnable::run);
+			StoreGateway gateway = new StoreGateway(store, "one", never, TIMEOUT, rejections, listeners);
 			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), rejections, TIMEOUT.toNanos(),
 					store.traits(), (bound) -> 0, null, new WaitLimits(RequestThreads.Lookup.NONE));
 			return new Engine(policy, never, gateway, listeners, Runnable::run, () -> "o");
@@ -162,7 +162,7 @@ class LocalLockInterleavingTests {
 				.holdAtLeast(Duration.ZERO)
 				.maxHold(Duration.ZERO)
 				.build();
-			return new Waiter(LockCall.of(request, options, null), 0, TIMEOUT.toNanos());
+			return new Waiter(ResolvedRequest.of(request, options, null), 0, TIMEOUT.toNanos());
 		}
 
 		@Operation(params = "caller")
@@ -177,14 +177,14 @@ class LocalLockInterleavingTests {
 
 		@Operation(params = "caller")
 		public void close(int caller) {
-			HeldLease lease = lease(this.callers.get(caller));
+			DefaultLockLease lease = lease(this.callers.get(caller));
 			if (lease != null) {
 				lease.drop();
 			}
 		}
 
-		private static @Nullable HeldLease lease(Waiter waiter) {
-			return (waiter.outcome.getNow(null) instanceof Decision.Granted granted && !granted.lease().isClosed())
+		private static @Nullable DefaultLockLease lease(Waiter waiter) {
+			return (waiter.outcome.getNow(null) instanceof WaitOutcome.Granted granted && !granted.lease().isClosed())
 					? granted.lease() : null;
 		}
 

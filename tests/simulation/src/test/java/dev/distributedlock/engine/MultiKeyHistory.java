@@ -195,7 +195,7 @@ final class MultiKeyHistory {
 		this.successes++;
 		List<OpenSection> sections = leases.all()
 			.stream()
-			.map((lease) -> new OpenSection(node, (HeldLease) lease, this.time.now()))
+			.map((lease) -> new OpenSection(node, (DefaultLockLease) lease, this.time.now()))
 			.toList();
 		sections.forEach(this.checks::entered);
 		this.time.after(node, (1 + this.random.nextInt(10)) * MS, () -> {
@@ -225,9 +225,9 @@ final class MultiKeyHistory {
 		List<Waiter> all = new ArrayList<>(waiters);
 		node.engine().sections().forEach((section) -> all.add(section.waiter));
 		for (Waiter waiter : waiters) {
-			Bid bid = Objects.requireNonNull(waiter.lock).asking;
+			Bid bid = Objects.requireNonNull(waiter.lock).pendingBid;
 			boolean enlists = bid != null && bid.suits(waiter) && bid.command.waiting();
-			if (!waiter.waiting && !(enlists && waiter.lock.line.peekFirst() == waiter)) {
+			if (!waiter.waiting && !(enlists && waiter.lock.waiters.peekFirst() == waiter)) {
 				continue;
 			}
 			for (Waiter other : all) {

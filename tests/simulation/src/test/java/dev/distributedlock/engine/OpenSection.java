@@ -26,13 +26,13 @@ final class OpenSection {
 
 	private final int life;
 
-	private final HeldLease lease;
+	private final DefaultLockLease lease;
 
 	private final long since;
 
 	private boolean reported;
 
-	OpenSection(SimulatedNode node, HeldLease lease, long since) {
+	OpenSection(SimulatedNode node, DefaultLockLease lease, long since) {
 		this.node = node;
 		this.life = node.life();
 		this.lease = lease;
@@ -43,11 +43,11 @@ final class OpenSection {
 		return this.node;
 	}
 
-	HeldLease lease() {
+	DefaultLockLease lease() {
 		return this.lease;
 	}
 
-	Section section() {
+	CriticalSection section() {
 		return this.lease.section();
 	}
 
@@ -86,7 +86,7 @@ final class OpenSection {
 
 	@Override
 	public String toString() {
-		Section section = section();
+		CriticalSection section = section();
 		Grant grant = section.grant;
 		long now = this.node.clock();
 		return owner() + ", token " + section.token + ", at most " + maxHolders() + ", lease "

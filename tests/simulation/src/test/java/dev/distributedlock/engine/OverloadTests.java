@@ -87,14 +87,14 @@ class OverloadTests {
 
 	private final Acquirer acquirer = new Acquirer(this.engine,
 			new LockSettings(LockOptions.builder().maxWaiting(10_000).build(), Map.of()),
-			new DeadlockWatch(DeadlockDetection.OFF, this.engine), () -> null);
+			new DeadlockDetector(DeadlockDetection.OFF, this.engine), () -> null);
 
 	private int keys;
 
 	private Engine engine() {
 		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
-		Listeners listeners = new Listeners(List.of(), new EventQueue(this.time), this::soon);
-		Gateway gateway = new Gateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
+		EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(this.time), this::soon);
+		StoreGateway gateway = new StoreGateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
 		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), rejections, TIMEOUT.toNanos(),
 				gateway.traits, this.clock.random::nextLong, null, new WaitLimits(RequestThreads.Lookup.NONE));
 		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");

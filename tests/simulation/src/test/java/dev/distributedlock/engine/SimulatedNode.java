@@ -102,8 +102,8 @@ final class SimulatedNode implements Timeline {
 		this.line = new SimulatedLine(this.time, this.store, this, this.checks);
 		Duration timeout = Duration.ofNanos(SimulatedLine.TIMEOUT);
 		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "simulated", timeout);
-		Listeners listeners = new Listeners(List.of(new Ear()), new EventQueue(this), this::later);
-		Gateway gateway = new Gateway(this.line, "simulated", this, timeout, rejections, listeners);
+		EventDispatcher listeners = new EventDispatcher(List.of(new Ear()), new EventQueue(this), this::later);
+		StoreGateway gateway = new StoreGateway(this.line, "simulated", this, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
 				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
 		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
@@ -113,7 +113,7 @@ final class SimulatedNode implements Timeline {
 		this.engine = new Engine(policy, this, gateway, listeners, this::later, () -> prefix);
 		this.booting = false;
 		this.acquirer = new Acquirer(this.engine, new LockSettings(LockOptions.NONE, Map.of()),
-				new DeadlockWatch(DeadlockDetection.OFF, this.engine), () -> null);
+				new DeadlockDetector(DeadlockDetection.OFF, this.engine), () -> null);
 		return this.engine;
 	}
 
@@ -298,7 +298,7 @@ final class SimulatedNode implements Timeline {
 			}
 			call.whenComplete((lease, failure) -> {
 				if (lease != null) {
-					enter((HeldLease) lease);
+					enter((DefaultLockLease) lease);
 				}
 				else {
 					SimulatedNode.this.callers--;
@@ -332,7 +332,7 @@ final class SimulatedNode implements Timeline {
 			SimulatedNode.this.time.after(SimulatedNode.this, delay, task);
 		}
 
-		private void enter(HeldLease lease) {
+		private void enter(DefaultLockLease lease) {
 			if (this.born != SimulatedNode.this.life) {
 				return;
 			}
@@ -344,12 +344,12 @@ final class SimulatedNode implements Timeline {
 			}
 		}
 
-		private void nest(HeldLease outer) {
+		private void nest(DefaultLockLease outer) {
 			try (LockContext.Scope scope = LockContext.attach(outer)) {
 				SimulatedNode.this.acquirer.acquireAsync(this.request, null, LockTracer.NONE)
 					.whenComplete((inner, failure) -> {
 						if (inner != null) {
-							after(this.hold / 2, () -> close((HeldLease) inner));
+							after(this.hold / 2, () -> close((DefaultLockLease) inner));
 						}
 					});
 			}
@@ -361,8 +361,8 @@ final class SimulatedNode implements Timeline {
 			close(open.lease());
 		}
 
-		private void close(HeldLease lease) {
-			Section section = lease.section();
+		private void close(DefaultLockLease lease) {
+			CriticalSection section = lease.section();
 			try {
 				lease.closeAsync();
 			}

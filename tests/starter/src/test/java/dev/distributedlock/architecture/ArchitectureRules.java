@@ -183,7 +183,7 @@ final class ArchitectureRules {
 			.or(JavaClass.Predicates.type(ConnectionListener.class));
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.doNotHaveFullyQualifiedName(this.root + ".store.redis.DemotedMaster")
+			.doNotHaveFullyQualifiedName(this.root + ".store.redis.RedissonDemotedMaster")
 			.should()
 			.dependOnClassesThat(
 					JavaClass.Predicates.resideInAPackage("org.redisson..").and(DescribedPredicate.not(api)));
@@ -196,7 +196,7 @@ final class ArchitectureRules {
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".engine", "(DefaultLockRegistry|LockRegistryBuilder)"))
 			.and(publicTypes(this.root + ".store.*..",
-					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|FrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
+					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|RedissonFrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
 	}
 
 	private String[] families() {

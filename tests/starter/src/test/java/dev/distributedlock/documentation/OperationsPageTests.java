@@ -34,7 +34,7 @@ class OperationsPageTests {
 	private static final Pattern MARKER = Pattern.compile("getMarker\\(\"(.+)\"\\)");
 
 	private static final Path LOG = Path.of("../..", "lock-core", "src", "main", "java", "dev", "distributedlock",
-			"engine", "LockLog.java");
+			"engine", "LoggingListener.java");
 
 	@Test
 	void allMarkersAreDocumented() throws IOException {

@@ -30,7 +30,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore.Exchange;
-import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +44,12 @@ final class Attempts {
 
 	private final LockRows lockRows;
 
-	private final Workers workers;
+	private final ConnectionWorkers workers;
 
 	/** The attempts that no worker has started yet, by lock. */
 	private final ConcurrentMap<LockKey, List<Attempt>> queued = new ConcurrentHashMap<>();
 
-	Attempts(LockRows lockRows, Workers workers) {
+	Attempts(LockRows lockRows, ConnectionWorkers workers) {
 		this.lockRows = lockRows;
 		this.workers = workers;
 	}

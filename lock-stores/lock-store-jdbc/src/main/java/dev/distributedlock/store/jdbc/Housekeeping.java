@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +39,7 @@ final class Housekeeping {
 
 	private final Timeline timeline;
 
-	private final Workers workers;
+	private final ConnectionWorkers workers;
 
 	private final LockTable table;
 
@@ -50,7 +50,7 @@ final class Housekeeping {
 
 	private volatile boolean failed;
 
-	Housekeeping(Timeline timeline, Workers workers, LockTable table, Duration purgeAfter) {
+	Housekeeping(Timeline timeline, ConnectionWorkers workers, LockTable table, Duration purgeAfter) {
 		this.timeline = timeline;
 		this.workers = workers;
 		this.table = table;

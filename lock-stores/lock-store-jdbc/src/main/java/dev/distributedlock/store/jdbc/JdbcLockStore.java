@@ -41,8 +41,8 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreFeature;
 import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
-import dev.distributedlock.store.jdbc.Workers.Urgency;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +81,7 @@ public final class JdbcLockStore implements LockStore {
 
 	private final LockRows lockRows;
 
-	private final Workers workers;
+	private final ConnectionWorkers workers;
 
 	private final Attempts attempts;
 
@@ -110,7 +110,7 @@ public final class JdbcLockStore implements LockStore {
 	public JdbcLockStore(DataSource dataSource, JdbcLockStoreOptions options) {
 		SessionSource sessions = new SessionSource(dataSource, options.commandTimeout().plus(GRACE), this.timer);
 		this.options = options;
-		this.workers = new Workers(sessions, options.workers(), options.table(), this.timer);
+		this.workers = new ConnectionWorkers(sessions, options.workers(), options.table(), this.timer);
 		this.dialect = (options.dialect() != null) ? JdbcDialect.of(options.dialect()) : detect();
 		this.table = new LockTable(this.dialect, options.table(), options.commandTimeout());
 		this.poll = new GrantPoll(this.subscribers, this.timer, options.pollInterval(), this::receivesNoMessages,

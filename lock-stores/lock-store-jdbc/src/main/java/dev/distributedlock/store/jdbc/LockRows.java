@@ -48,12 +48,12 @@ import dev.distributedlock.store.jdbc.LockTable.Message;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.store.state.LockRecord;
-import dev.distributedlock.store.state.QuietLocks;
 import dev.distributedlock.store.state.RecordDecision;
 import dev.distributedlock.store.state.RecordDecision.Ended;
 import dev.distributedlock.store.state.RecordDecision.Granted;
 import dev.distributedlock.store.state.RecordHolder;
 import dev.distributedlock.store.state.RecordTime;
+import dev.distributedlock.store.state.WaiterLiveness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +98,7 @@ final class LockRows {
 	 * @param previous the owner whose grant ends
 	 */
 	Exchange exchange(Connection connection, String previous, long token, AcquireCommand next) throws SQLException {
-		String id = Names.id(next.key());
+		String id = NameCodec.id(next.key());
 		Outcome passed = passOn(connection, id, next.key(), previous, token, next);
 		Reading reading = passed.reading();
 		if (passed.written() && reading != null) {
@@ -156,7 +156,7 @@ final class LockRows {
 	List<Exchange> acquire(Connection connection, List<AcquireCommand> commands, boolean again) throws SQLException {
 		AcquireCommand first = commands.get(0);
 		boolean alone = commands.size() == 1 && first.maxHolders() == 1;
-		String id = Names.id(first.key());
+		String id = NameCodec.id(first.key());
 		if (alone && !again && !isContended(id)) {
 			OptionalLong token = this.table.grant(connection, first, id);
 			if (token.isPresent()) {
@@ -176,7 +176,7 @@ final class LockRows {
 	 */
 	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone, Reader reader,
 			BiFunction<LockRecord, RecordTime, List<RecordDecision>> decide) throws SQLException {
-		String id = Names.id(command.key());
+		String id = NameCodec.id(command.key());
 		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
 			Reading reading = reader.read(attempt);
@@ -219,7 +219,7 @@ final class LockRows {
 	}
 
 	private static LockRecord record(Reading reading) {
-		return QuietLocks.apply(RowCodec.record(reading.row()), reading.now());
+		return WaiterLiveness.apply(RowCodec.record(reading.row()), reading.now());
 	}
 
 	private OptionalLong makeRow(Connection connection, boolean alone, AcquireCommand command, String id)
@@ -236,7 +236,7 @@ final class LockRows {
 	}
 
 	boolean release(Connection connection, LockKey key, String owner, long token) throws SQLException {
-		String id = Names.id(key);
+		String id = NameCodec.id(key);
 		if (!isContended(id) && this.table.release(connection, id, owner, token)) {
 			return true;
 		}
@@ -269,7 +269,7 @@ final class LockRows {
 	}
 
 	private Reader reader(Connection connection, LockKey key) {
-		return (conflicts) -> this.table.read(connection, Names.id(key));
+		return (conflicts) -> this.table.read(connection, NameCodec.id(key));
 	}
 
 	/**
@@ -279,7 +279,7 @@ final class LockRows {
 	 */
 	private <T> T change(Connection connection, LockKey key, Reader reader, T missing,
 			BiFunction<LockRecord, RecordTime, T> decide, Function<T, List<Granted>> granted) throws SQLException {
-		String id = Names.id(key);
+		String id = NameCodec.id(key);
 		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
 			pauseAfter(attempt);
 			Reading reading = reader.read(attempt);
@@ -324,13 +324,13 @@ final class LockRows {
 	}
 
 	@Nullable LockHolder holder(Connection connection, LockKey key) throws SQLException {
-		Reading reading = this.table.read(connection, Names.id(key));
+		Reading reading = this.table.read(connection, NameCodec.id(key));
 		return (reading != null) ? RowCodec.record(reading.row()).holder(reading.now()) : null;
 	}
 
 	/** Reads several locks. Those without a row are omitted from the result. */
 	Map<LockKey, Observed> observe(Connection connection, Set<LockKey> keys) throws SQLException {
-		Map<String, LockKey> ids = keys.stream().collect(Collectors.toMap(Names::id, Function.identity()));
+		Map<String, LockKey> ids = keys.stream().collect(Collectors.toMap(NameCodec::id, Function.identity()));
 		Map<LockKey, Observed> observed = new HashMap<>();
 		this.table.readAll(connection, List.copyOf(ids.keySet())).forEach((id, reading) -> {
 			LockKey key = ids.get(id);
@@ -352,7 +352,7 @@ final class LockRows {
 	 * so the keys are checked again.
 	 */
 	List<StoredLock> list(Connection connection, @Nullable LockKey within, int limit) throws SQLException {
-		String name = (within != null) ? Names.name(within) : null;
+		String name = (within != null) ? NameCodec.name(within) : null;
 		long max = limit;
 		while (true) {
 			Map<String, Reading> found = this.table.list(connection, name, (int) Math.min(max, Integer.MAX_VALUE));
@@ -369,7 +369,7 @@ final class LockRows {
 	private static List<StoredLock> used(Map<String, Reading> found, @Nullable LockKey within) {
 		List<StoredLock> locks = new ArrayList<>();
 		found.forEach((name, reading) -> {
-			LockKey key = Names.key(name);
+			LockKey key = NameCodec.key(name);
 			LockRecord lock = record(reading);
 			if ((within == null || key.isWithin(within)) && !lock.isFree(reading.now())) {
 				locks.add(lock.describe(key, reading.now()));

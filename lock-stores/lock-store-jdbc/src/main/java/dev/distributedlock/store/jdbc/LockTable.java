@@ -146,7 +146,7 @@ final class LockTable {
 		statement.setString(5, id);
 		// In PostgreSQL, both statements are the same and create a missing row.
 		if (sql.equals(this.statements.grantNew)) {
-			statement.setString(6, Names.name(command.key()));
+			statement.setString(6, NameCodec.name(command.key()));
 			return 6;
 		}
 		return 5;
@@ -156,7 +156,7 @@ final class LockTable {
 	void insertFree(Connection connection, AcquireCommand command, String id) throws SQLException {
 		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.insertFree))) {
 			statement.setString(1, id);
-			statement.setString(2, Names.name(command.key()));
+			statement.setString(2, NameCodec.name(command.key()));
 			statement.executeUpdate();
 		}
 		catch (SQLException ex) {
@@ -198,7 +198,7 @@ final class LockTable {
 		long lease = RowCodec.micros(command.lease());
 		statement.setLong(1, lease);
 		statement.setLong(2, lease);
-		bindGrant(statement, 3, Names.id(command.key()), command.owner(), command.token());
+		bindGrant(statement, 3, NameCodec.id(command.key()), command.owner(), command.token());
 	}
 
 	private static void bindGrant(PreparedStatement statement, int first, String id, String owner, long token)

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 import dev.distributedlock.store.RenewCommand;
-import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 
 /**
  * Renews locks in batches, and one by one if a batch fails: a row that an operator has
@@ -37,12 +37,12 @@ final class Renewals {
 
 	private final LockRows lockRows;
 
-	private final Workers workers;
+	private final ConnectionWorkers workers;
 
 	/** The renewals that no worker has started yet, by owner. */
 	private final ConcurrentMap<String, Renewal> queued = new ConcurrentHashMap<>();
 
-	Renewals(LockRows lockRows, Workers workers) {
+	Renewals(LockRows lockRows, ConnectionWorkers workers) {
 		this.lockRows = lockRows;
 		this.workers = workers;
 	}
@@ -67,7 +67,7 @@ final class Renewals {
 				responses.add(same.response);
 			}
 			// Always in the same order, so that two instances do not deadlock.
-			fresh.sort(Comparator.comparing((renewal) -> Names.id(renewal.command.key())));
+			fresh.sort(Comparator.comparing((renewal) -> NameCodec.id(renewal.command.key())));
 			for (int from = 0; from < fresh.size(); from += MAX_SIZE) {
 				renew(fresh.subList(from, Math.min(from + MAX_SIZE, fresh.size())));
 			}

@@ -51,7 +51,7 @@ final class RowCodec {
 		List<RecordHolder> holders = new ArrayList<>(1);
 		List<RecordWaiter> waiters = new ArrayList<>(0);
 		if (row.owner() != null) {
-			holders.add(new RecordHolder(row.owner(), Names.unescape(text(row.instance())),
+			holders.add(new RecordHolder(row.owner(), NameCodec.unescape(text(row.instance())),
 					/* address= */ "", row.firstToken(), row.lastToken(), row.since(), row.until(), 1));
 		}
 		if (row.state() != null) {
@@ -65,11 +65,11 @@ final class RowCodec {
 		if (!lines[0].equals(VERSION)) {
 			throw new IllegalStateException(
 					"The state of a lock was written by another version of this library (format "
-							+ Names.escape(lines[0], 10) + ", this version reads " + VERSION + ')');
+							+ NameCodec.escape(lines[0], 10) + ", this version reads " + VERSION + ')');
 		}
 		for (int i = 1; i < lines.length; i++) {
 			String[] parts = lines[i].split(SEPARATOR, -1);
-			String instance = Names.unescape(parts[2]);
+			String instance = NameCodec.unescape(parts[2]);
 			if (parts[0].charAt(0) == HOLDER) {
 				holders.add(new RecordHolder(parts[1], instance, parts[3], number(parts[4]), number(parts[5]),
 						number(parts[6]), number(parts[7]), (int) number(parts[8])));
@@ -136,7 +136,7 @@ final class RowCodec {
 
 	/** Returns the name of an instance as it is stored. */
 	static String instance(String instance) {
-		return Names.escape(instance, MAX_INSTANCE);
+		return NameCodec.escape(instance, MAX_INSTANCE);
 	}
 
 	static long micros(Duration duration) {

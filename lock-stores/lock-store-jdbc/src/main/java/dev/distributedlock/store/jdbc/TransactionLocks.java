@@ -321,7 +321,7 @@ public final class TransactionLocks {
 	}
 
 	private long number(LockKey key) {
-		long hash = ByteBuffer.wrap(HexFormat.of().parseHex(Names.id(key))).getLong();
+		long hash = ByteBuffer.wrap(HexFormat.of().parseHex(NameCodec.id(key))).getLong();
 		return (this.dialect.locksRows()) ? Math.floorMod(hash, SLOTS) : hash;
 	}
 

@@ -60,12 +60,13 @@ class AttemptsTests {
 			}
 
 		};
-		try (Workers workers = new Workers(new SessionSource(slow, TIMEOUT, this.now::get), 1, table, this.now::get)) {
+		try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(slow, TIMEOUT, this.now::get), 1,
+				table, this.now::get)) {
 			Attempts attempts = new Attempts(
 					new LockRows(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
 			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));
-			CompletableFuture<Boolean> other = deadline()
-				.applyTo(() -> workers.call(Workers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
+			CompletableFuture<Boolean> other = deadline().applyTo(
+					() -> workers.call(ConnectionWorkers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
 			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
 			CompletableFuture<Exchange> next = deadline().applyTo(() -> acquire(attempts, "next"));
 			connected.countDown();

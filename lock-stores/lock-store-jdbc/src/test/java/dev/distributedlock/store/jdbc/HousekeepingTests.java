@@ -25,7 +25,7 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.jdbc.Workers.Urgency;
+import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 
@@ -48,8 +48,8 @@ class HousekeepingTests {
 			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
 					+ " select lpad(x,64,'0'),'orders:'||x,1,1," + usedAt + ",0," + usedAt
 					+ " from system_range(1,10000)");
-			try (Workers workers = new Workers(new SessionSource(database, TIMEOUT, this.time), 1, "locks",
-					this.time)) {
+			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
+					"locks", this.time)) {
 				LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
 				new Housekeeping(this.time, workers, table, Duration.ofDays(1)).start();
 				this.time.advance(Duration.ofHours(3), workers);
@@ -81,7 +81,7 @@ class HousekeepingTests {
 			return NO_TASK;
 		}
 
-		private void advance(Duration duration, Workers workers) {
+		private void advance(Duration duration, ConnectionWorkers workers) {
 			long end = this.now + duration.toNanos();
 			Map.Entry<Long, Runnable> next = this.tasks.firstEntry();
 			while (next != null && next.getKey() <= end) {

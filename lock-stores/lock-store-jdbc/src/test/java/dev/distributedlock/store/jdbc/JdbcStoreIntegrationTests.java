@@ -189,7 +189,7 @@ class JdbcStoreIntegrationTests {
 		acquire(store, "one");
 		await(store.acquire(
 				new AcquireCommand(shared, "reader", "instance", lease, /* waiting= */ false, 1, LockRequest.SHARED)));
-		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(shared) + "'");
+		Database.execute(pool, "update " + this.table + " set state='2' where id='" + NameCodec.id(shared) + "'");
 		List<CompletionStage<Boolean>> renewed = store
 			.renewAll(List.of(new RenewCommand(shared, "reader", LockStore.ANY_GRANT, lease),
 					new RenewCommand(KEY, "one", LockStore.ANY_GRANT, lease)));
@@ -220,7 +220,7 @@ class JdbcStoreIntegrationTests {
 						/* waiting= */ true)));
 			}
 		}
-		Database.execute(pool, "update " + this.table + " set state='2' where id='" + Names.id(unknown) + "'");
+		Database.execute(pool, "update " + this.table + " set state='2' where id='" + NameCodec.id(unknown) + "'");
 		others.forEach((key) -> await(store.release(key, "holder of " + key.value())));
 		Awaitility.await("both grants").untilAsserted(() -> assertThat(granted).containsAll(others));
 	}
@@ -238,9 +238,9 @@ class JdbcStoreIntegrationTests {
 			await(store.release(KEY, "one"));
 			assertThat(purges(store, connection, Duration.ofHours(1))).as("used just now").isFalse();
 			Database.execute(pool, "update " + this.table
-					+ " set last_token=last_token-7200000000,first_token=1 where id='" + Names.id(KEY) + "'");
+					+ " set last_token=last_token-7200000000,first_token=1 where id='" + NameCodec.id(KEY) + "'");
 			assertThat(purges(store, connection, Duration.ofHours(1))).isTrue();
-			assertThat(store.table().read(connection, Names.id(held))).isNotNull();
+			assertThat(store.table().read(connection, NameCodec.id(held))).isNotNull();
 		}
 		assertThat(acquire(store, "two")).isGreaterThan(first);
 	}
@@ -248,7 +248,7 @@ class JdbcStoreIntegrationTests {
 	/** Deletes what is unused, and returns whether the row of the lock is gone. */
 	private static boolean purges(JdbcLockStore store, Connection connection, Duration idle) throws SQLException {
 		store.table().purge(connection, idle, LockTable.BEGIN, 10);
-		return store.table().read(connection, Names.id(KEY)) == null;
+		return store.table().read(connection, NameCodec.id(KEY)) == null;
 	}
 
 	@Test

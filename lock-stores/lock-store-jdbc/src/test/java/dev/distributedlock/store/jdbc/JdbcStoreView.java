@@ -53,7 +53,7 @@ final class JdbcStoreView implements StoreView {
 	@Override
 	public Optional<Duration> remaining(LockKey key) {
 		try (Connection connection = this.dataSource.getConnection()) {
-			Reading reading = this.locks.read(connection, Names.id(key));
+			Reading reading = this.locks.read(connection, NameCodec.id(key));
 			return (reading != null)
 					? RowCodec.record(reading.row())
 						.holders()

@@ -53,7 +53,7 @@ class LockTableTests {
 		LockTable table = new LockTable(JdbcDialect.SQLSERVER, "locks", LEASE);
 		AcquireCommand command = new AcquireCommand(LockKey.of("orders", 42), "owner", "instance", LEASE, false);
 		assertThatExceptionOfType(SQLException.class)
-			.isThrownBy(() -> table.grant(connection, command, Names.id(command.key())))
+			.isThrownBy(() -> table.grant(connection, command, NameCodec.id(command.key())))
 			.withMessageContaining("log is full");
 	}
 

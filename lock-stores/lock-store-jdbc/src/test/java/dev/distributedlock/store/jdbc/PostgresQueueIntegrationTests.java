@@ -72,7 +72,7 @@ class PostgresQueueIntegrationTests {
 
 	private static final LockKey KEY = LockKey.of("orders", "50% größer");
 
-	private static final String ID = Names.id(KEY);
+	private static final String ID = NameCodec.id(KEY);
 
 	private static final long SECOND = 1_000_000;
 
@@ -487,7 +487,7 @@ class PostgresQueueIntegrationTests {
 	}
 
 	/** Begins the second piece of work before the first one is committed. */
-	private <T> T behind(Workers.Work<?> first, Workers.Work<T> second) throws Exception {
+	private <T> T behind(ConnectionWorkers.Work<?> first, ConnectionWorkers.Work<T> second) throws Exception {
 		try (Connection ahead = this.pool.getConnection(); Connection blocked = this.pool.getConnection()) {
 			ahead.setAutoCommit(false);
 			first.run(ahead);

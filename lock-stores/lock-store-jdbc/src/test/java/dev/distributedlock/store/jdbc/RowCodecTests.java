@@ -101,15 +101,15 @@ class RowCodecTests {
 
 	@Test
 	void namesAreShortenedBetweenCharacters() {
-		String name = Names.escape("\uD83D\uDD12".repeat(100), 255);
+		String name = NameCodec.escape("\uD83D\uDD12".repeat(100), 255);
 		assertThat(name).hasSize(252);
-		assertThat(Names.unescape(name)).isEqualTo("\uD83D\uDD12".repeat(21));
-		assertThat(Names.unescape(Names.escape(ODD, 255))).isEqualTo(ODD);
+		assertThat(NameCodec.unescape(name)).isEqualTo("\uD83D\uDD12".repeat(21));
+		assertThat(NameCodec.unescape(NameCodec.escape(ODD, 255))).isEqualTo(ODD);
 	}
 
 	@Test
 	void keysThatADatabaseMightTreatAsEqualHaveDifferentIds() {
-		assertThat(List.of("a", "A", "a ", "ä", "a\u0308").stream().map(LockKey::of).map(Names::id))
+		assertThat(List.of("a", "A", "a ", "ä", "a\u0308").stream().map(LockKey::of).map(NameCodec::id))
 			.doesNotHaveDuplicates()
 			.allMatch((id) -> id.matches("[0-9a-f]{64}"));
 	}

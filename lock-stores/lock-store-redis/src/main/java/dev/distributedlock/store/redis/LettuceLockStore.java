@@ -137,7 +137,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	}
 
 	private static RedisTransport transport(RedisClient client, RedisURI uri, RedisKeys keys) {
-		SentinelWatch sentinels = uri.getSentinels().isEmpty() ? null : new SentinelWatch(client, uri);
+		LettuceSentinelWatch sentinels = uri.getSentinels().isEmpty() ? null : new LettuceSentinelWatch(client, uri);
 		Supplier<CompletionStage<RedisURI>> master = (sentinels != null) ? sentinels::master
 				: () -> CompletableFuture.completedStage(uri);
 		LettuceTransport<StatefulRedisConnection<String, String>> transport = new LettuceTransport<>(

@@ -72,13 +72,13 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	/** The connections that have not responded since a command timed out. */
 	private final Set<C> suspects = ConcurrentHashMap.newKeySet();
 
-	private final LazyConnection<C> commands;
+	private final LettuceLazyConnection<C> commands;
 
-	private final LazyConnection<C> renewals;
+	private final LettuceLazyConnection<C> renewals;
 
 	private final Function<C, RedisClusterAsyncCommands<String, String>> async;
 
-	private final LazyConnection<StatefulRedisPubSubConnection<String, String>> messages;
+	private final LettuceLazyConnection<StatefulRedisPubSubConnection<String, String>> messages;
 
 	private final GrantListeners listeners = new GrantListeners(/* replicated= */ false);
 
@@ -92,7 +92,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	private volatile boolean metReplica;
 
-	private volatile @Nullable SentinelWatch sentinels;
+	private volatile @Nullable LettuceSentinelWatch sentinels;
 
 	/**
 	 * Creates a transport; does not connect.
@@ -107,10 +107,10 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 			Function<C, RedisClusterAsyncCommands<String, String>> async,
 			Supplier<? extends CompletionStage<? extends StatefulRedisPubSubConnection<String, String>>> connectMessages,
 			RedisKeys keys, boolean cluster, boolean countsAllListeners) {
-		this.commands = new LazyConnection<>(connect, this::resubscribe);
-		this.renewals = new LazyConnection<>(connect);
+		this.commands = new LettuceLazyConnection<>(connect, this::resubscribe);
+		this.renewals = new LettuceLazyConnection<>(connect);
 		this.async = async;
-		this.messages = new LazyConnection<>(() -> connectMessages.get().thenCompose(this::listen));
+		this.messages = new LettuceLazyConnection<>(() -> connectMessages.get().thenCompose(this::listen));
 		this.channel = keys.channel(UUID.randomUUID().toString());
 		this.cluster = cluster;
 		this.countsAllListeners = countsAllListeners;
@@ -120,17 +120,17 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	 * Replaces all connections whenever the master changes, and closes the watch with
 	 * this transport. The new subscription wakes the waiters and resends recent releases.
 	 */
-	void follow(SentinelWatch sentinels) {
+	void follow(LettuceSentinelWatch sentinels) {
 		this.sentinels = sentinels;
 		sentinels.onChange(() -> {
-			List.of(this.commands, this.renewals, this.messages).forEach(LazyConnection::drop);
+			List.of(this.commands, this.renewals, this.messages).forEach(LettuceLazyConnection::drop);
 			ensure();
 		});
 	}
 
 	@Override
 	public void send(ScriptCall call) {
-		LazyConnection<C> way = way(call);
+		LettuceLazyConnection<C> way = way(call);
 		if (way == this.renewals) {
 			// A holder listens as well, and may send nothing else for hours.
 			ensure();
@@ -151,7 +151,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		});
 	}
 
-	private LazyConnection<C> way(ScriptCall call) {
+	private LettuceLazyConnection<C> way(ScriptCall call) {
 		return (call.script() == LockScript.RENEW) ? this.renewals : this.commands;
 	}
 
@@ -219,14 +219,14 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	/** In a cluster, a connection leads to all nodes. */
-	private boolean leave(LazyConnection<C> way, C connection) {
+	private boolean leave(LettuceLazyConnection<C> way, C connection) {
 		return !this.cluster && way.drop(connection);
 	}
 
 	@Override
 	public void reconnect(String key) {
 		if (!this.cluster) {
-			List.of(this.commands, this.renewals).forEach(LazyConnection::drop);
+			List.of(this.commands, this.renewals).forEach(LettuceLazyConnection::drop);
 		}
 	}
 
@@ -353,7 +353,7 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 		this.listeners.clear();
 		CompletableFuture<Void> closed = CompletableFuture.allOf(this.messages.close().toCompletableFuture(),
 				this.commands.close().toCompletableFuture(), this.renewals.close().toCompletableFuture());
-		SentinelWatch watch = this.sentinels;
+		LettuceSentinelWatch watch = this.sentinels;
 		return (watch != null) ? CompletableFuture.allOf(closed, watch.close().toCompletableFuture()) : closed;
 	}
 

@@ -97,7 +97,7 @@ public final class RedissonApi {
 	 * Replaces the name mapper, also in the server configuration, which takes precedence.
 	 * @param mapper the new mapper
 	 */
-	public void setNameMapper(FrozenNameMapper mapper) {
+	public void setNameMapper(RedissonFrozenNameMapper mapper) {
 		if (!mapperOf(this.servers).isDirect()) {
 			invoke(method(BaseConfig.class, "setNameMapper", RedissonNameMapper.TYPE), this.servers,
 					RedissonNameMapper.DIRECT.target());

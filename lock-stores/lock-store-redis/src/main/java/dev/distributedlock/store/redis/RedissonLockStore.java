@@ -117,7 +117,7 @@ public final class RedissonLockStore extends RedisLockStore {
 	 * @param key a key of that command
 	 */
 	public static void leaveReplica(RedissonClient client, String key) {
-		DemotedMaster.leave(client, key);
+		RedissonDemotedMaster.leave(client, key);
 	}
 
 }

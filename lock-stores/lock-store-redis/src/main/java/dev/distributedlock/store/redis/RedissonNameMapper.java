@@ -40,7 +40,7 @@ record RedissonNameMapper(Object target) {
 
 	private static final Method MAP = RedissonApi.method(TYPE, "map", String.class);
 
-	static RedissonNameMapper of(FrozenNameMapper frozen) {
+	static RedissonNameMapper of(RedissonFrozenNameMapper frozen) {
 		return frozen.map("").isEmpty() ? DIRECT : new RedissonNameMapper(
 				Proxy.newProxyInstance(TYPE.getClassLoader(), new Class<?>[] { TYPE }, new Frozen(frozen)));
 	}
@@ -64,7 +64,7 @@ record RedissonNameMapper(Object target) {
 		return this.target.getClass().getName();
 	}
 
-	private record Frozen(FrozenNameMapper mapper) implements InvocationHandler {
+	private record Frozen(RedissonFrozenNameMapper mapper) implements InvocationHandler {
 
 		@Override
 		public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {

@@ -55,19 +55,19 @@ final class RedissonTransport implements RedisTransport {
 
 	private final boolean single;
 
-	private final NameMapping mapping;
+	private final RedissonNameMapping mapping;
 
 	private final RedissonNameMapper mapper;
 
-	private final LazyConnector contact;
+	private final RedissonLazyConnector contact;
 
 	private final RScript scripts;
 
-	private final ReplicatedScripts replicated;
+	private final RedissonReplicatedScripts replicated;
 
 	private final GrantListeners listeners;
 
-	private final GrantChannel grants;
+	private final RedissonGrantChannel grants;
 
 	private final RKeys names;
 
@@ -75,16 +75,16 @@ final class RedissonTransport implements RedisTransport {
 	 * Redisson's asynchronous scan ends too early, at the first step without a match.
 	 */
 	private final BlockingCalls searches = new BlockingCalls("distributed-lock-redis-search", 1, MAX_SEARCHES,
-			(ex) -> RedisFailure.of(LockScript.DESCRIBE.action(), ex));
+			(ex) -> RedissonFailure.of(LockScript.DESCRIBE.action(), ex));
 
 	/** The limit of a client with only one master. */
-	private final InFlightLimit limit = newLimit();
+	private final RedissonInFlightLimit limit = newLimit();
 
 	/**
 	 * The limit for each master of a cluster. Redisson discards masters that have left
 	 * the cluster.
 	 */
-	private final Map<Object, InFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<Object, RedissonInFlightLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private volatile boolean metReplica;
 
@@ -92,13 +92,13 @@ final class RedissonTransport implements RedisTransport {
 		this.client = client;
 		this.cluster = client.getConfig().isClusterConfig();
 		this.single = client.getConfig().isSingleConfig();
-		this.mapping = new NameMapping(client, keys);
+		this.mapping = new RedissonNameMapping(client, keys);
 		this.mapper = RedissonApi.nameMapper(client.getConfig());
-		this.contact = new LazyConnector(client);
+		this.contact = new RedissonLazyConnector(client);
 		this.scripts = client.getScript(OptionalOptions.defaults().codec(StringCodec.INSTANCE).retryAttempts(0));
-		this.replicated = new ReplicatedScripts(client, this.mapping, replicas);
+		this.replicated = new RedissonReplicatedScripts(client, this.mapping, replicas);
 		this.listeners = new GrantListeners(replicas > 0);
-		this.grants = this.mapping.call(() -> new GrantChannel(client, this.contact,
+		this.grants = this.mapping.call(() -> new RedissonGrantChannel(client, this.contact,
 				keys.channel(UUID.randomUUID().toString()), this.listeners));
 		this.names = client.getKeys(KeysOptions.defaults().retryAttempts(0));
 	}
@@ -119,19 +119,19 @@ final class RedissonTransport implements RedisTransport {
 		});
 	}
 
-	private InFlightLimit limit(ScriptCall call) {
-		return (this.cluster && !call.keys().isEmpty())
-				? this.limits.computeIfAbsent(DemotedMaster.masterOf(this.client, this.mapper, call.keys().get(0)),
-						(master) -> newLimit())
+	private RedissonInFlightLimit limit(ScriptCall call) {
+		return (this.cluster && !call.keys().isEmpty()) ? this.limits.computeIfAbsent(
+				RedissonDemotedMaster.masterOf(this.client, this.mapper, call.keys().get(0)), (master) -> newLimit())
 				: this.limit;
 	}
 
-	private InFlightLimit newLimit() {
-		return new InFlightLimit((call) -> run(call, /* bySha1= */ true), this::poolHasWaiters, Ticker.system());
+	private RedissonInFlightLimit newLimit() {
+		return new RedissonInFlightLimit((call) -> run(call, /* bySha1= */ true), this::poolHasWaiters,
+				Ticker.system());
 	}
 
 	private boolean poolHasWaiters(ScriptCall call) {
-		return DemotedMaster.smallPoolHasWaiters(this.client, this.mapper,
+		return RedissonDemotedMaster.smallPoolHasWaiters(this.client, this.mapper,
 				call.keys().isEmpty() ? "" : call.keys().get(0));
 	}
 
@@ -149,7 +149,7 @@ final class RedissonTransport implements RedisTransport {
 			if (ex == null) {
 				onResponse(call, value);
 			}
-			else if (alone && bySha1 && RedisFailure.isNoScript(ex)) {
+			else if (alone && bySha1 && RedissonFailure.isNoScript(ex)) {
 				run(call, /* bySha1= */ false);
 			}
 			else {
@@ -178,21 +178,21 @@ final class RedissonTransport implements RedisTransport {
 	}
 
 	private void failed(ScriptCall call, Throwable ex) {
-		if (RedisFailure.isReadOnly(ex)) {
+		if (RedissonFailure.isReadOnly(ex)) {
 			leaveReplica(call);
 		}
-		call.response().fail(RedisFailure.of(call.script().action(), ex));
+		call.response().fail(RedissonFailure.of(call.script().action(), ex));
 	}
 
 	private void leaveReplica(ScriptCall call) {
 		this.metReplica = true;
-		DemotedMaster.leave(this.client, call.keys().get(0));
+		RedissonDemotedMaster.leave(this.client, call.keys().get(0));
 	}
 
 	@Override
 	public void reconnect(String key) {
 		if (!this.cluster) {
-			DemotedMaster.leave(this.client, key);
+			RedissonDemotedMaster.leave(this.client, key);
 		}
 	}
 

@@ -32,8 +32,8 @@ class RedisErrorsTests {
 	void masterThatIsDemotedWhileItWaitsForReplicasIsRetryable() {
 		RedisException failure = new RedisException("UNBLOCKED force unblock from blocking operation, "
 				+ "instance state changed (master -> replica?). channel: [id: 0x1] command: (WAIT), params: [1, 1000]");
-		assertThat(RedisFailure.isReadOnly(failure)).isTrue();
-		assertThat(RedisFailure.of("acquire a lock", failure).isRetryable()).isTrue();
+		assertThat(RedissonFailure.isReadOnly(failure)).isTrue();
+		assertThat(RedissonFailure.of("acquire a lock", failure).isRetryable()).isTrue();
 	}
 
 	@Test
@@ -41,20 +41,20 @@ class RedisErrorsTests {
 		String text = "OOM command not allowed when used memory > 'maxmemory'. script: db8d8f63, on @user_script:14.";
 		String message = "Redis could not acquire a lock: OOM command not allowed when used memory > 'maxmemory'. "
 				+ "Next step: the server's memory is full: raise 'maxmemory' or remove other data";
-		assertThat(RedisFailure.of("acquire a lock", new RedisException(text))).hasMessage(message);
+		assertThat(RedissonFailure.of("acquire a lock", new RedisException(text))).hasMessage(message);
 		assertThat(LettuceFailure.of("acquire a lock", new RedisCommandExecutionException(text))).hasMessage(message);
-		assertThat(RedisFailure.of("acquire a lock", new RedisOutOfMemoryException(text.substring(4))))
+		assertThat(RedissonFailure.of("acquire a lock", new RedisOutOfMemoryException(text.substring(4))))
 			.hasMessage(message);
 	}
 
 	/** Redisson reports this for connections to a replaced master. */
 	@Test
 	void onlyShutdownOfTheWholeClientIsNotRetryable() {
-		assertThat(RedisFailure.of("acquire a lock",
+		assertThat(RedissonFailure.of("acquire a lock",
 				new RedissonShutdownException("Redis client 10.0.0.1/10.0.0.1:6379 is shutdown")))
 			.hasMessageContaining("no connection")
 			.matches((ex) -> ex.isRetryable());
-		assertThat(RedisFailure.of("acquire a lock", new RedissonShutdownException("Redisson is shutdown")))
+		assertThat(RedissonFailure.of("acquire a lock", new RedissonShutdownException("Redisson is shutdown")))
 			.hasMessageContaining("the Redisson client has been shut down")
 			.matches((ex) -> !ex.isRetryable());
 	}
@@ -63,7 +63,7 @@ class RedisErrorsTests {
 	void serverWithoutRoomForAnotherConnectionIsRetryable() {
 		RedisException failure = new RedisException(
 				"ERR max number of clients reached. channel: [id: 0x1] command: (PING), params: []");
-		assertThat(RedisFailure.of("acquire a lock", failure)).hasMessageContaining("MAXCLIENTS")
+		assertThat(RedissonFailure.of("acquire a lock", failure)).hasMessageContaining("MAXCLIENTS")
 			.hasMessageNotContaining("PING")
 			.matches((ex) -> ex.isRetryable());
 	}

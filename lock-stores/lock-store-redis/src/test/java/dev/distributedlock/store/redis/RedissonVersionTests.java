@@ -52,7 +52,7 @@ class RedissonVersionTests {
 	@Test
 	void commandThatFailsToLinkDoesNotBlameTheServer() {
 		Throwable failure = from(RedissonTransport.class.getName(), new NoSuchFieldError("LIST"));
-		assertThat(RedisFailure.of("acquire a lock", failure))
+		assertThat(RedissonFailure.of("acquire a lock", failure))
 			.hasMessageContainingAll("Redisson " + RedissonVersion.current(), "NoSuchFieldError: LIST", "Next step")
 			.hasMessageNotContaining("Redis could not");
 	}

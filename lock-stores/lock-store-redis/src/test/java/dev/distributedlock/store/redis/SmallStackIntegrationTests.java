@@ -80,7 +80,8 @@ class SmallStackIntegrationTests {
 			LockStore store = new RedissonLockStore(client, "small-stack", 0, RecoveryOptions.DISABLED);
 			// Commands are held back until the first contact has been made.
 			store.shorten(LockKey.of("first"), "owner", Duration.ofMinutes(1)).toCompletableFuture().join();
-			MasterSlaveEntry master = (MasterSlaveEntry) DemotedMaster.masterOf(client, RedissonNameMapper.DIRECT, "");
+			MasterSlaveEntry master = (MasterSlaveEntry) RedissonDemotedMaster.masterOf(client,
+					RedissonNameMapper.DIRECT, "");
 			master.getEntry()
 				.getConnectionsHolder()
 				.getAllConnections()

@@ -93,7 +93,7 @@ final class OwnTickets {
 	/**
 	 * Notes which owners appear in the record. Their admission has removed their tickets.
 	 */
-	void admitted(SeenRecord seen) {
+	void admitted(RecordSnapshot seen) {
 		for (String owner : seen.owners()) {
 			Entry entry = this.entries.get(owner);
 			if (entry != null) {

@@ -32,10 +32,10 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore.Subscription;
+import dev.distributedlock.store.record.RecordSnapshot.Now;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
-import dev.distributedlock.store.record.SeenRecord.Now;
 import dev.distributedlock.store.record.WaitingRoom.Change;
 import dev.distributedlock.store.record.WaitingRoom.View;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
@@ -51,7 +51,7 @@ import dev.distributedlock.store.record.WaitingRoom.Visit;
  * @param clocks compares the wall clock with those of other instances
  */
 record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
-		WallClocks clocks) implements Executor {
+		ClockSkewDetector clocks) implements Executor {
 
 	@Override
 	public void execute(Runnable task) {

@@ -75,7 +75,7 @@ public class RecordLockStore implements LockStore {
 
 	private final StoreListeners listeners;
 
-	private final KnownLocks locks;
+	private final LockCache locks;
 
 	/** Identifies this instance in the queue of a lock. */
 	private final String address = Long.toHexString(ThreadLocalRandom.current().nextLong());
@@ -113,9 +113,9 @@ public class RecordLockStore implements LockStore {
 					StoreFeature.ADMINISTRATION, StoreFeature.PROBE)
 			.commandTimeout(timeout)
 			.build();
-		this.calls = new RecordCalls(store, timeout, timeline, wall, new WallClocks());
+		this.calls = new RecordCalls(store, timeout, timeline, wall, new ClockSkewDetector());
 		this.listeners = new StoreListeners(timeline);
-		this.locks = new KnownLocks(this.address, this.calls, tokens, this.listeners);
+		this.locks = new LockCache(this.address, this.calls, tokens, this.listeners);
 	}
 
 	@Override

@@ -216,7 +216,7 @@ public interface RecordStore extends AutoCloseable {
 		 * empty for a removal
 		 */
 		public List<String> holders() {
-			return (this.next != null) ? SeenRecord.holdingInstances(this.next) : List.of();
+			return (this.next != null) ? RecordSnapshot.holdingInstances(this.next) : List.of();
 		}
 
 	}

@@ -26,10 +26,10 @@ import java.util.function.Consumer;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.record.RecordCommand.Kind;
+import dev.distributedlock.store.record.RecordSnapshot.Now;
 import dev.distributedlock.store.record.RecordStore.Outcome;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
-import dev.distributedlock.store.record.SeenRecord.Now;
 import dev.distributedlock.store.record.Tickets.Division;
 import dev.distributedlock.store.record.WaitingRoom.Change;
 import dev.distributedlock.store.record.WaitingRoom.Visit;
@@ -66,12 +66,12 @@ final class RecordWriter {
 
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
 
-	final Contention contention;
+	final WriteBackoff contention;
 
 	/** The name of the lock in the last attempt. */
 	String name = "";
 
-	private SeenRecord seen = SeenRecord.NONE;
+	private RecordSnapshot seen = RecordSnapshot.NONE;
 
 	private boolean busy;
 
@@ -86,7 +86,7 @@ final class RecordWriter {
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
-	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, Contention contention,
+	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff contention,
 			Consumer<LockRecord> listener) {
 		this.key = key;
 		this.calls = calls;
@@ -106,7 +106,7 @@ final class RecordWriter {
 		return this.seen.stored().exists();
 	}
 
-	SeenRecord seen() {
+	RecordSnapshot seen() {
 		return this.seen;
 	}
 
@@ -116,7 +116,7 @@ final class RecordWriter {
 	 */
 	void wasAbsentAt(long micros) {
 		if (!knowsRecord()) {
-			this.seen = SeenRecord.absentAt(micros);
+			this.seen = RecordSnapshot.absentAt(micros);
 		}
 	}
 
@@ -151,8 +151,8 @@ final class RecordWriter {
 	}
 
 	/** Remembers a value unless a later one is known. */
-	private SeenRecord remember(Stored stored) {
-		SeenRecord shown = this.seen.then(stored, this.calls.now(), this.calls.clocks());
+	private RecordSnapshot remember(Stored stored) {
+		RecordSnapshot shown = this.seen.then(stored, this.calls.now(), this.calls.clocks());
 		if (!stored.exists() || stored.version() >= this.seen.stored().version()) {
 			this.seen = shown;
 		}
@@ -205,7 +205,7 @@ final class RecordWriter {
 
 		/** Decides the commands. Returns what to write, {@code null} for nothing. */
 		@Nullable Swap decide() {
-			SeenRecord seen = RecordWriter.this.seen;
+			RecordSnapshot seen = RecordWriter.this.seen;
 			Now now = RecordWriter.this.calls.now();
 			LockRecord lock = RecordWriter.this.tickets
 				.extend(RecordWriter.this.readers.expand(seen.lock(now.micros())), seen, now.micros());
@@ -315,7 +315,7 @@ final class RecordWriter {
 			RecordWriter.this.tickets.onResponse(this.change, outcome.written(), micros());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
-				SeenRecord written = remember(outcome.stored());
+				RecordSnapshot written = remember(outcome.stored());
 				RecordWriter.this.readers.retain(written.owners());
 				RecordWriter.this.tickets.observe(written, /* current= */ true);
 				confirm(outcome.stored());
@@ -337,7 +337,7 @@ final class RecordWriter {
 
 		/** Ends the round if its commands change neither the record nor a ticket. */
 		private boolean endIfUnchanged() {
-			SeenRecord seen = RecordWriter.this.seen;
+			RecordSnapshot seen = RecordWriter.this.seen;
 			RecordWriter.this.tickets.observe(seen, /* current= */ true);
 			boolean ends = decide() == null
 					&& RecordWriter.this.tickets.visit(seen, /* writes= */ false, micros()) == null;
@@ -368,7 +368,7 @@ final class RecordWriter {
 
 		/** A few rejected writes are normal: the last known record is often stale. */
 		private String describeTimeout() {
-			return (this.rejections >= Contention.EAGER_WRITES) ? "Other instances kept changing the lock"
+			return (this.rejections >= WriteBackoff.EAGER_WRITES) ? "Other instances kept changing the lock"
 					: "The store is too slow: its last response took "
 							+ TimeUnit.NANOSECONDS.toMillis(nanos() - this.sentAt) + "ms, and the command did not "
 							+ "complete within " + RecordWriter.this.calls.timeout().toMillis() + "ms";

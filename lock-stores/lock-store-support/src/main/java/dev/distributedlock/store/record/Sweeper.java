@@ -31,9 +31,9 @@ import java.util.function.Supplier;
 import dev.distributedlock.InvalidLockKeyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.store.record.RecordSnapshot.Now;
 import dev.distributedlock.store.record.RecordStore.Stored;
 import dev.distributedlock.store.record.RecordStore.Swap;
-import dev.distributedlock.store.record.SeenRecord.Now;
 
 /**
  * Observes the records of other instances in the background, and removes those of dead
@@ -50,7 +50,7 @@ final class Sweeper {
 	 * is all that it does in a store that cannot be listed cheaply.
 	 *
 	 * A record is removed by one conditional write of the version that was observed, and is
-	 * not re-evaluated if it has changed. See SeenRecord.isAbandoned for the rule.
+	 * not re-evaluated if it has changed. See RecordSnapshot.isAbandoned for the rule.
 	 */
 
 	static final long PERIOD = TimeUnit.SECONDS.toNanos(5);
@@ -65,7 +65,7 @@ final class Sweeper {
 
 	private final RecordCalls calls;
 
-	private final Function<LockKey, KnownLock> locks;
+	private final Function<LockKey, CachedLock> locks;
 
 	private final Queue<Supplier<CompletionStage<?>>> steps = new ArrayDeque<>();
 
@@ -87,19 +87,19 @@ final class Sweeper {
 
 	private boolean complete;
 
-	Sweeper(RecordCalls calls, Function<LockKey, KnownLock> locks) {
+	Sweeper(RecordCalls calls, Function<LockKey, CachedLock> locks) {
 		this.calls = calls;
 		this.locks = locks;
 	}
 
 	/** Returns whether evicting a lock would restart the timing of its leases. */
-	boolean needs(KnownLock lock) {
+	boolean needs(CachedLock lock) {
 		return (lock.listedInPass >= this.pass - 1 || lock.isFollowed())
 				&& !lock.writer.seen().isOnlyKept(this.calls.now());
 	}
 
 	/** Runs once per {@link #PERIOD}. */
-	void sweep(Collection<KnownLock> known) {
+	void sweep(Collection<CachedLock> known) {
 		if (this.busy) {
 			return;
 		}
@@ -150,7 +150,7 @@ final class Sweeper {
 
 	private void observe(String text, Stored stored) {
 		try {
-			KnownLock lock = this.locks.apply(LockKey.parse(text));
+			CachedLock lock = this.locks.apply(LockKey.parse(text));
 			if (this.complete && !this.listed.contains(text)) {
 				lock.writer.wasAbsentAt(this.listedAt);
 			}
@@ -176,16 +176,16 @@ final class Sweeper {
 	}
 
 	/** A record that stays the same is read less and less often. */
-	private static boolean isToBeRead(KnownLock lock, Now now) {
+	private static boolean isToBeRead(CachedLock lock, Now now) {
 		if (!lock.isFollowed()) {
 			return false;
 		}
-		SeenRecord seen = lock.writer.seen();
+		RecordSnapshot seen = lock.writer.seen();
 		long pause = Math.max(TimeUnit.NANOSECONDS.toMicros(PERIOD), seen.unchangedFor()) / 2;
 		return !seen.isOnlyKept(now) && (now.micros() - seen.readAt() >= pause || lock.writer.removal() != null);
 	}
 
-	private CompletionStage<?> read(KnownLock lock) {
+	private CompletionStage<?> read(CachedLock lock) {
 		// The listing may have shown it since.
 		if (!isToBeRead(lock, this.calls.now())) {
 			return CompletableFuture.completedStage(lock);
@@ -196,7 +196,7 @@ final class Sweeper {
 		});
 	}
 
-	private CompletionStage<?> remove(KnownLock lock) {
+	private CompletionStage<?> remove(CachedLock lock) {
 		Swap removal = lock.writer.removal();
 		if (removal == null) {
 			return CompletableFuture.completedStage(lock);
@@ -204,7 +204,7 @@ final class Sweeper {
 		return this.calls.send((store) -> store.swap(removal)).thenAccept((outcome) -> observe(lock, outcome.stored()));
 	}
 
-	private static void observe(KnownLock lock, Stored stored) {
+	private static void observe(CachedLock lock, Stored stored) {
 		try {
 			lock.writer.observe(stored);
 		}

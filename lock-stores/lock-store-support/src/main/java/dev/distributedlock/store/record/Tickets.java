@@ -136,7 +136,7 @@ final class Tickets {
 	}
 
 	/** Forgets the first tickets if their admission would not be reported here. */
-	void endRound(SeenRecord seen) {
+	void endRound(RecordSnapshot seen) {
 		if (isOpen(seen) && !notified(seen.lock()).contains(this.address)) {
 			forgetView();
 		}
@@ -147,7 +147,7 @@ final class Tickets {
 	 * @param current whether it is the response to a request, and not a possibly stale
 	 * notification
 	 */
-	void observe(SeenRecord seen, boolean current) {
+	void observe(RecordSnapshot seen, boolean current) {
 		if (current && !isOpen(seen)) {
 			forgetView();
 			this.own.closed();
@@ -158,7 +158,7 @@ final class Tickets {
 		}
 	}
 
-	private boolean isOpen(SeenRecord seen) {
+	private boolean isOpen(RecordSnapshot seen) {
 		return this.supported && seen.hasOpenRoom();
 	}
 
@@ -171,7 +171,7 @@ final class Tickets {
 	 * Returns the lock to make decisions on, with the known tickets appended to its
 	 * queue.
 	 */
-	LockRecord extend(LockRecord lock, SeenRecord seen, long now) {
+	LockRecord extend(LockRecord lock, RecordSnapshot seen, long now) {
 		this.viewNeeded = false;
 		this.own.forgetAbandoned(now);
 		rememberVersion(seen, now);
@@ -189,13 +189,13 @@ final class Tickets {
 		return new LockRecord(lock.holders(), queue.values(), lock.lastToken());
 	}
 
-	private void rememberVersion(SeenRecord seen, long now) {
+	private void rememberVersion(RecordSnapshot seen, long now) {
 		if (!isOpen(seen) || seen.isQuiet(now)) {
 			this.versions.clear();
 			return;
 		}
 		this.versions.put(now, seen.stored().version());
-		Long oldest = this.versions.floorKey(now - SeenRecord.ASKED_WITHIN);
+		Long oldest = this.versions.floorKey(now - RecordSnapshot.ASKED_WITHIN);
 		if (oldest != null) {
 			this.versions.headMap(oldest).clear();
 		}
@@ -205,9 +205,9 @@ final class Tickets {
 	 * Returns a version after which each live instance has written a ticket, if a lease
 	 * has expired; otherwise 0. A short lease expires before all of them have done so.
 	 */
-	private long versionOfLiveTickets(SeenRecord seen, long now) {
+	private long versionOfLiveTickets(RecordSnapshot seen, long now) {
 		long version = seen.versionOfExpiredLease(now);
-		Map.Entry<Long, Long> earlier = this.versions.floorEntry(now - SeenRecord.ASKED_WITHIN);
+		Map.Entry<Long, Long> earlier = this.versions.floorEntry(now - RecordSnapshot.ASKED_WITHIN);
 		boolean expired = seen.lock().holders().stream().anyMatch((holder) -> holder.isOver(now));
 		return (version == 0 && expired && earlier != null) ? earlier.getValue() : version;
 	}
@@ -217,7 +217,7 @@ final class Tickets {
 	}
 
 	/** Divides a lock that was {@linkplain #extend extended} between record and room. */
-	Division divide(LockRecord lock, SeenRecord seen) {
+	Division divide(LockRecord lock, RecordSnapshot seen) {
 		if (!this.supported) {
 			return new Division(lock, /* open= */ false, Change.NONE);
 		}
@@ -279,7 +279,7 @@ final class Tickets {
 	}
 
 	/** Returns whether a round is needed although there is no command. */
-	boolean needsRound(SeenRecord seen) {
+	boolean needsRound(RecordSnapshot seen) {
 		return isOpen(seen) && (this.own.hasObsolete() || this.own.isAnyMissing(seen.owners()) || isLookaheadDue(seen));
 	}
 
@@ -287,7 +287,7 @@ final class Tickets {
 	 * Returns whether this instance needs to read more tickets to admit with its next
 	 * release.
 	 */
-	private boolean isLookaheadDue(SeenRecord seen) {
+	private boolean isLookaheadDue(RecordSnapshot seen) {
 		LockRecord lock = seen.lock();
 		if (lock.lastToken() == this.readFor) {
 			return false;
@@ -305,7 +305,7 @@ final class Tickets {
 	 * @param writes whether the last decision changes the record
 	 * @return the visit, {@code null} for none
 	 */
-	@Nullable Visit visit(SeenRecord seen, boolean writes, long now) {
+	@Nullable Visit visit(RecordSnapshot seen, boolean writes, long now) {
 		if (!isOpen(seen) && !this.own.hasObsolete()) {
 			return null;
 		}
@@ -325,7 +325,7 @@ final class Tickets {
 	}
 
 	/** Records that a visit is about to be sent. */
-	void sending(Visit visit, SeenRecord seen) {
+	void sending(Visit visit, RecordSnapshot seen) {
 		this.own.sending(visit.written().keySet());
 		if (visit.limit() > 0) {
 			this.readFor = seen.lock().lastToken();
@@ -341,7 +341,7 @@ final class Tickets {
 	 * Processes the result of a visit.
 	 * @param seen the record in the view
 	 */
-	void visited(Visit visit, View view, SeenRecord seen, long now) {
+	void visited(Visit visit, View view, RecordSnapshot seen, long now) {
 		Set<String> named = seen.owners();
 		// A ticket that was written after its admission is a duplicate.
 		this.own.admitted(seen);

@@ -34,8 +34,8 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Sweeper} and {@link WallClocks}: a dead holder costs one lease, and a
- * wrong clock ends no lock that its instance did not ask for.
+ * Tests for {@link Sweeper} and {@link ClockSkewDetector}: a dead holder costs one lease,
+ * and a wrong clock ends no lock that its instance did not ask for.
  */
 class SweeperTests {
 

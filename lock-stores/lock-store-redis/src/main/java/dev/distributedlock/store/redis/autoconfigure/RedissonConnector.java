@@ -25,11 +25,11 @@ import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.LockClient;
-import dev.distributedlock.store.redis.FrozenNameMapper;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.ManagedStore.Marker;
 import dev.distributedlock.store.redis.RecoveryOptions;
 import dev.distributedlock.store.redis.RedissonApi;
+import dev.distributedlock.store.redis.RedissonFrozenNameMapper;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
@@ -91,29 +91,29 @@ final class RedissonConnector {
 		}
 		RedissonVersion.check();
 		return new ApplicationRedisson(client, name,
-				new LockRedissonConfig(config, this.properties, this.commandTimeout));
+				new RedissonLockConfig(config, this.properties, this.commandTimeout));
 	}
 
 	LockRedisClient connect(ApplicationRedisson source, Origin origin) {
-		FrozenNameMapper names;
+		RedissonFrozenNameMapper names;
 		try {
-			names = checkingProperties(() -> FrozenNameMapper.of(source.config(), this.keyPrefix));
+			names = checkingProperties(() -> RedissonFrozenNameMapper.of(source.config(), this.keyPrefix));
 		}
 		catch (IllegalStateException ex) {
 			throw RedisDiagnosis.nameMapper(source, ex);
 		}
 		source.config().api().setNameMapper(names);
 		String added = names.map("*");
-		return connect(new RedisTarget(source.config(), source.address() + " of the " + source.name()
+		return connect(new RedissonTarget(source.config(), source.address() + " of the " + source.name()
 				+ (added.equals("*") ? "" : ", keys mapped to '" + added + "'")), origin);
 	}
 
 	LockRedisClient connect(RedisLocation location, Origin origin) {
 		RedissonVersion.check();
-		return connect(new RedisTargetFactory(location, this.properties, this.commandTimeout).create(), origin);
+		return connect(new RedissonTargetFactory(location, this.properties, this.commandTimeout).create(), origin);
 	}
 
-	private LockRedisClient connect(RedisTarget target, Origin origin) {
+	private LockRedisClient connect(RedissonTarget target, Origin origin) {
 		AtomicBoolean restarted = new AtomicBoolean();
 		Supplier<RedissonClient> clients = () -> {
 			try {
@@ -143,7 +143,7 @@ final class RedissonConnector {
 	 * @param config a copy of its configuration for the locks
 	 */
 	record ApplicationRedisson(RedissonClient client, String name,
-			LockRedissonConfig config) implements ApplicationClient {
+			RedissonLockConfig config) implements ApplicationClient {
 
 		@Override
 		public String address() {

@@ -1,0 +1,343 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockListener;
+import dev.distributedlock.LockListener.Origin;
+import dev.distributedlock.LockListener.Outcome;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One holder's use of a lock, with its own token and the leases of nested calls. Ends
+ * when all of them are closed.
+ */
+final class CriticalSection {
+
+	final LocalLock lock;
+
+	final Grant grant;
+
+	final Waiter waiter;
+
+	final long token;
+
+	final long since;
+
+	final Origin origin;
+
+	final DefaultLockLease first;
+
+	final LeaseRenewer renewer;
+
+	/** Completes when the store has responded to the release, or no release is needed. */
+	final CompletableFuture<Outcome> released = new CompletableFuture<>();
+
+	// These three are guarded by the monitor of this object.
+	private List<LossListener> lossListeners = List.of();
+
+	private boolean lossPublished;
+
+	private boolean endPublished;
+
+	private volatile List<DefaultLockLease> leases;
+
+	/** Whether its caller has received it. */
+	volatile boolean delivered;
+
+	volatile boolean over;
+
+	/** Whether a caller is closing it and will notify listeners of its end. */
+	volatile boolean closing;
+
+	volatile @Nullable Reason loss;
+
+	private volatile long lostAt;
+
+	private volatile @Nullable Outcome outcome;
+
+	/** The end of its minimum hold time. */
+	volatile long keptUntil;
+
+	CriticalSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now) {
+		this.lock = lock;
+		this.grant = grant;
+		this.waiter = waiter;
+		this.token = grant.takeToken();
+		this.since = now;
+		this.origin = origin;
+		this.keptUntil = now + waiter.call.holdAtLeast().toNanos();
+		this.first = new DefaultLockLease(this, waiter.call.request().name());
+		this.leases = List.of(this.first);
+		this.renewer = new LeaseRenewer(this, grant, waiter.call, now);
+	}
+
+	LockKey key() {
+		return this.lock.key;
+	}
+
+	LockRequest request() {
+		return this.waiter.call.request();
+	}
+
+	@Nullable Thread thread() {
+		return this.waiter.call.thread();
+	}
+
+	/** Returns whether a request cannot be granted before this section has ended. */
+	boolean excludes(LockRequest wanted) {
+		return key().equals(wanted.key()) && (request().maxHolders() == 1 || wanted.maxHolders() == 1)
+				&& isValid(this.lock.now());
+	}
+
+	List<DefaultLockLease> leases() {
+		return this.leases;
+	}
+
+	boolean allClosed() {
+		// Fast path: most sections have one lease, and every release and heartbeat calls
+		// this.
+		return this.first.isClosed()
+				&& (this.leases.size() == 1 || this.leases.stream().allMatch(DefaultLockLease::isClosed));
+	}
+
+	boolean isAbandoned() {
+		return this.waiter.abandoned || allClosed();
+	}
+
+	/** Returns whether all threads that should close it have ended. */
+	boolean ownerIsGone() {
+		return isLeft((thread) -> !thread.isAlive());
+	}
+
+	/** Returns whether all threads that should close it are gone. */
+	boolean isLeft(Predicate<Thread> gone) {
+		return thread() != null && this.leases.stream().allMatch((lease) -> {
+			Thread holder = (lease == this.first) ? thread() : lease.acquirer();
+			return lease.isClosed() || (!lease.isUnbound() && holder != null && gone.test(holder));
+		});
+	}
+
+	/**
+	 * Returns whether it can end only after the thread that runs under the given leases
+	 * continues.
+	 */
+	boolean outlives(List<LockLease> outer) {
+		return this.leases.stream().anyMatch(outer::contains) && this.leases.stream()
+			.allMatch((lease) -> lease.isClosed() || !lease.isUnbound() || outer.contains(lease));
+	}
+
+	boolean isValid(long now) {
+		return this.loss == null && !this.over && !this.grant.isExpired(now);
+	}
+
+	long remaining(long now) {
+		return this.grant.validUntil - now;
+	}
+
+	Duration validFor(long now) {
+		return Duration.ofNanos(Math.max(0, remaining(now)));
+	}
+
+	Duration heldFor(long now) {
+		return Duration.ofNanos(now - this.since);
+	}
+
+	/** Returns how long it was held until it was lost, or until now. */
+	Duration heldUntilLost(long now) {
+		return heldFor((this.loss != null) ? this.lostAt : now);
+	}
+
+	/** Adds the lease of a nested call, unless all others are closed. */
+	boolean nest(DefaultLockLease lease, long until) {
+		if (this.over || allClosed()) {
+			return false;
+		}
+		List<DefaultLockLease> all = new ArrayList<>(this.leases);
+		all.removeIf((known) -> known != this.first && known.isClosed());
+		all.add(lease);
+		this.leases = List.copyOf(all);
+		lease.keptBefore = this.keptUntil;
+		this.keptUntil = Math.max(this.keptUntil, until);
+		return true;
+	}
+
+	/**
+	 * Cancels the minimum hold time of an unused lease, unless a later lease needs it.
+	 */
+	void unused(DefaultLockLease lease, long now) {
+		if (this.leases.get(this.leases.size() - 1) == lease) {
+			this.keptUntil = (lease == this.first) ? now : lease.keptBefore;
+		}
+	}
+
+	/** Asks the store to keep the lock for at least the given time from now. */
+	CompletableFuture<Void> extend(Duration time) {
+		long lease = time.toNanos();
+		long sentAt = this.lock.now();
+		synchronized (this.lock) {
+			this.grant.requested(lease);
+		}
+		CompletableFuture<Void> responded = new CompletableFuture<>();
+		this.lock.sendExtension(this.grant, time, (held, failure) -> {
+			this.lock.dispatch((now, effects) -> {
+				if (Boolean.FALSE.equals(held)) {
+					this.lock.lose(this.grant, Reason.NOT_HELD, now, effects);
+				}
+				else if (held != null && this.lock.section == this) {
+					this.grant.confirmed(sentAt, lease, now);
+				}
+			});
+			var ignored = (failure != null) ? responded.completeExceptionally(failure) : responded.complete(null);
+		});
+		return responded;
+	}
+
+	/** Records its loss, and publishes it unless a caller is about to do so. */
+	void lose(Reason reason, long now, Queue<Runnable> effects) {
+		this.lostAt = now;
+		this.loss = reason;
+		effects.add(() -> {
+			if (!this.closing) {
+				publishLoss(/* here= */ false);
+			}
+		});
+	}
+
+	/** Records how it has ended. Only the first call has an effect. */
+	void conclude(Outcome outcome, Queue<Runnable> effects) {
+		if (this.outcome == null) {
+			this.outcome = outcome;
+			effects.add(() -> {
+				// The caller that is closing it continues as soon as the future
+				// completes.
+				boolean published = this.closing;
+				this.released.complete(outcome);
+				if (!published) {
+					publishEnd(/* here= */ false);
+				}
+			});
+		}
+	}
+
+	/** Publishes an event to all listeners, if the caller has received this section. */
+	void publish(Consumer<LockListener> event, Queue<Runnable> effects) {
+		if (this.delivered) {
+			effects.add(() -> report(/* here= */ false, () -> this.lock.listeners().publishHere(event)));
+		}
+	}
+
+	/** Runs a logging task on the event thread. */
+	void logLater(Runnable line) {
+		this.lock.listeners().later(line);
+	}
+
+	Engine engine() {
+		return this.lock.engine();
+	}
+
+	private void report(boolean here, Runnable report) {
+		if (here) {
+			this.lock.listeners().reportHere(this.waiter, report);
+		}
+		else {
+			this.lock.listeners().report(this.waiter, report);
+		}
+	}
+
+	private @Nullable LockLostEvent lossEvent() {
+		Reason reason = this.loss;
+		return (reason != null) ? new LockLostEvent(request().name(), key(), this.token, reason) : null;
+	}
+
+	void onLost(DefaultLockLease lease, Consumer<LockLostEvent> listener) {
+		synchronized (this) {
+			if (this.lossListeners.isEmpty()) {
+				this.lossListeners = new ArrayList<>(1);
+			}
+			this.lossListeners.add(new LossListener(lease, listener));
+		}
+		publishLoss(/* here= */ true);
+	}
+
+	/**
+	 * Publishes the loss once: to the holder and, if the section was delivered, to all
+	 * listeners.
+	 * @param here whether the current thread is a caller's, which may wait for listeners
+	 */
+	void publishLoss(boolean here) {
+		LockLostEvent event = lossEvent();
+		if (event == null) {
+			return;
+		}
+		EventDispatcher listeners = this.lock.listeners();
+		List<LossListener> pendingEvents;
+		boolean publishToAll;
+		synchronized (this) {
+			pendingEvents = this.lossListeners;
+			this.lossListeners = List.of();
+			publishToAll = this.delivered && !this.lossPublished;
+			this.lossPublished |= publishToAll;
+		}
+		pendingEvents.forEach((listener) -> listeners.publishLoss(listener, event));
+		if (publishToAll) {
+			long now = this.lock.now();
+			report(here, () -> {
+				LockMessages.logLoss(this, now);
+				listeners.publishHere((listener) -> listener.lost(event));
+			});
+		}
+	}
+
+	/**
+	 * Notifies all listeners that the section has ended, after publishing its loss, if
+	 * any.
+	 */
+	void publishEnd(boolean here) {
+		// From now on, the engine publishes a loss that a later response reveals.
+		this.closing = false;
+		publishLoss(here);
+		Outcome outcome = this.outcome;
+		if (outcome != null && this.delivered && markEndPublished()) {
+			Duration held = heldFor(this.lock.now());
+			EventDispatcher listeners = this.lock.listeners();
+			report(here, () -> listeners.publishHere((listener) -> listener.ended(this.first, held, outcome)));
+		}
+	}
+
+	private synchronized boolean markEndPublished() {
+		boolean first = !this.endPublished;
+		this.endPublished = true;
+		return first;
+	}
+
+	/** A loss listener of one of the leases. */
+	record LossListener(DefaultLockLease lease, Consumer<LockLostEvent> listener) {
+	}
+
+}

@@ -1,0 +1,181 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.Deadlock;
+import dev.distributedlock.DeadlockDetection;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.store.StoreFeature;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Detects and reports callers that wait for each other's locks. Deadlocks within one
+ * registry are detected without the store, and others by a
+ * {@link DistributedDeadlockDetector}. The engine does not depend on this class.
+ */
+final class DeadlockDetector {
+
+	/*-
+	 * Only a new wait can close a cycle. So each caller that holds locks and has waited
+	 * for DELAY searches once: it follows the holders of the lock that it wants, then
+	 * the holders of the locks that they want, and so on. The last caller of a cycle
+	 * finds it, and no other does.
+	 *
+	 * A wait that has ended never resumes, and a lost lock is never regained. All waits
+	 * that a search finds therefore existed at the same time when it began.
+	 *
+	 * The cross-instance search sends commands for each long wait, so it runs only if the
+	 * application has asked for deadlocks to be resolved (decision 18).
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(LoggingListener.NAME);
+
+	private static final long DELAY = TimeUnit.SECONDS.toNanos(2);
+
+	private static final int REMEMBERED = 20;
+
+	private final DeadlockDetection mode;
+
+	private final Engine engine;
+
+	/** The callers that hold locks and have waited for a long time. */
+	private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
+
+	private final DistributedDeadlockDetector search;
+
+	/** The latest deadlocks, newest first. Guarded by its own monitor. */
+	private final Deque<Found> latest = new ArrayDeque<>();
+
+	DeadlockDetector(DeadlockDetection mode, Engine engine) {
+		this.mode = mode;
+		this.engine = engine;
+		this.search = new DistributedDeadlockDetector(engine,
+				(victim, cycle) -> report(victim, cycle, cycle.stream().map(LockMessages::describe)));
+	}
+
+	/** Watches a caller that holds the given leases, until its wait has ended. */
+	void watch(Waiter waiter, HeldLeases held) {
+		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
+			waiter.decided().thenRun(this.engine.time.after(DELAY, () -> check(new Wait(waiter, sections(held)))));
+			if (this.mode == DeadlockDetection.FAIL && this.engine.traits().has(StoreFeature.HOLDER)) {
+				waiter.decided()
+					.thenRun(this.engine.time.after(DistributedDeadlockDetector.DELAY,
+							() -> this.search.add(waiter, sections(held))));
+			}
+		}
+	}
+
+	List<Deadlock> latest() {
+		synchronized (this.latest) {
+			long now = this.engine.now();
+			return this.latest.stream()
+				.map((found) -> new Deadlock(Duration.ofNanos(now - found.at), found.cycle))
+				.toList();
+		}
+	}
+
+	/** Removes the notes of waits that a shutdown has ended. */
+	void close() {
+		this.search.removeEnded();
+	}
+
+	private List<CriticalSection> sections(HeldLeases held) {
+		List<CriticalSection> sections = new ArrayList<>();
+		for (LockLease lease : held.list()) {
+			if (lease instanceof DefaultLockLease own && own.belongsTo(this.engine)) {
+				sections.add(own.section());
+			}
+		}
+		return sections;
+	}
+
+	private void check(Wait wait) {
+		this.waits.add(wait);
+		wait.waiter.decided().thenRun(() -> this.waits.remove(wait));
+		List<CriticalSection> cycle = new ArrayList<>();
+		// Parallel calls under one lock may wait for that lock without deadlocking
+		// holders, so a cycle needs two different holders.
+		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
+			report(wait.waiter, cycle.stream().map(LockMessages::member).toList(),
+					cycle.stream()
+						.map((section) -> LockMessages.describe(section) + ", acquired "
+								+ LockMessages.acquiredBy(section) + " in " + this.engine.policy.instance));
+		}
+	}
+
+	/**
+	 * Returns whether one caller waits for another, and collects the locks along the
+	 * path.
+	 */
+	private boolean leadsTo(Wait from, Wait goal, Set<Wait> seen, List<CriticalSection> way) {
+		for (Wait next : this.waits) {
+			for (CriticalSection section : next.held) {
+				if (next.waiter != from.waiter && next.waiter.isInLine() && section.excludes(from.waiter.call.request())
+						&& (next.waiter == goal.waiter || (seen.add(next) && leadsTo(next, goal, seen, way)))) {
+					way.add(0, section);
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	private void report(Waiter last, List<Deadlock.Member> cycle, Stream<String> descriptions) {
+		Deadlock deadlock = new Deadlock(Duration.ZERO, cycle);
+		synchronized (this.latest) {
+			this.latest.addFirst(new Found(this.engine.now(), cycle));
+			if (this.latest.size() > REMEMBERED) {
+				this.latest.removeLast();
+			}
+		}
+		String callers = descriptions
+			.collect(Collectors.joining("; ", "the holder of each of these locks waits for the next one: ", ""));
+		boolean fails = this.mode == DeadlockDetection.FAIL;
+		EventDispatcher listeners = this.engine.listeners;
+		listeners.later(() -> logger.warn(LoggingListener.DEADLOCK,
+				"Deadlock: {}. {}. Next step: acquire these locks in the same order everywhere, or together", callers,
+				fails ? "The last holder's call fails" : "They stay blocked until one of them times out"));
+		LockRequest request = last.call.request();
+		listeners.publish((listener) -> listener.deadlocked(request, deadlock));
+		if (fails) {
+			this.engine.leave(last, this.engine.rejections().deadlock(request, callers));
+		}
+	}
+
+	private record Found(long at, List<Deadlock.Member> cycle) {
+
+	}
+
+	/** A caller that waits for a lock while it holds others. */
+	private record Wait(Waiter waiter, List<CriticalSection> held) {
+	}
+
+}

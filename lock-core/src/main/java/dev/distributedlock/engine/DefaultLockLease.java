@@ -1,0 +1,397 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.engine;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostEvent;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.StaleTokenException;
+import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.internal.concurrent.Timeline;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lease of one acquisition, which is part of a {@link CriticalSection}.
+ */
+final class DefaultLockLease implements LockLease, LeaseHooks {
+
+	private static final LockContext.Scope NONE = () -> {
+	};
+
+	private final Engine engine;
+
+	private final CriticalSection section;
+
+	private final String name;
+
+	private volatile boolean closed;
+
+	private volatile boolean unbound;
+
+	private volatile LockContext.Scope scope = NONE;
+
+	/** The thread that holds it re-entrantly. */
+	private volatile @Nullable Thread acquirer;
+
+	/** The end of the minimum hold time before this lease raised it. */
+	long keptBefore;
+
+	DefaultLockLease(CriticalSection section, String name) {
+		this.engine = section.engine();
+		this.section = section;
+		this.name = name;
+	}
+
+	CriticalSection section() {
+		return this.section;
+	}
+
+	boolean belongsTo(Engine owner) {
+		return this.engine == owner;
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	boolean isUnbound() {
+		return this.unbound;
+	}
+
+	@Nullable Thread acquirer() {
+		return this.acquirer;
+	}
+
+	/** Makes this the innermost lease of the current thread until it is closed. */
+	DefaultLockLease attached() {
+		this.acquirer = Thread.currentThread();
+		this.scope = CallContext.acquired(this);
+		if (isClosed()) {
+			// A listener closed it as soon as it was acquired.
+			endScope();
+		}
+		return this;
+	}
+
+	/** Ends re-entrancy for a thread that acquired the lease manually. */
+	void forgetThread() {
+		if (this.acquirer != null && !CallContext.isSection(this.scope)) {
+			endScope();
+		}
+	}
+
+	private void endScope() {
+		this.acquirer = null;
+		this.scope.close();
+	}
+
+	@Override
+	public LockLease detach() {
+		if (!isClosed()) {
+			endScope();
+			this.unbound = true;
+		}
+		return this;
+	}
+
+	@Override
+	public Runnable retain() {
+		DefaultLockLease nested = new DefaultLockLease(this.section, this.name);
+		nested.unbound = true;
+		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
+	}
+
+	/** Adds this lease to its section, unless the section has just ended. */
+	boolean nest(Duration holdAtLeast) {
+		boolean nested = false;
+		try {
+			synchronized (this.section.lock) {
+				nested = this.section.nest(this, this.engine.now() + holdAtLeast.toNanos());
+			}
+			return nested;
+		}
+		finally {
+			if (!nested) {
+				this.closed = true;
+				endScope();
+			}
+		}
+	}
+
+	@Override
+	public LockKey key() {
+		return this.section.key();
+	}
+
+	@Override
+	public String name() {
+		return this.name;
+	}
+
+	@Override
+	public long token() {
+		return this.section.token;
+	}
+
+	@Override
+	public Map<String, String> mdc() {
+		LockKeyDisplay keys = this.engine.policy.mdc;
+		return (keys != null)
+				? Map.of("lock.name", this.name, "lock.key", keys.text(key()), "lock.token", Long.toString(token()))
+				: Map.of();
+	}
+
+	@Override
+	public boolean isValid() {
+		return !isClosed() && this.section.isValid(this.engine.now());
+	}
+
+	@Override
+	public void ensureValid() {
+		ensureOpen();
+		requireKept();
+	}
+
+	private void ensureOpen() {
+		if (isClosed()) {
+			throw new IllegalStateException("The lease of lock " + described() + " is closed");
+		}
+	}
+
+	private void requireKept() {
+		if (!this.section.isValid(this.engine.now())) {
+			expire();
+			throw LockMessages.lostException(this.section, this.engine.now());
+		}
+	}
+
+	void expire() {
+		this.engine.dispatch(this.section.lock, (now, effects) -> this.section.lock.expire(this.section, now, effects));
+	}
+
+	@Override
+	public Duration remaining() {
+		return isValid() ? this.section.validFor(this.engine.now()) : Duration.ZERO;
+	}
+
+	@Override
+	public void extend(Duration leaseTime) {
+		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
+		// LockOptions checks the bounds.
+		LockOptions.builder().leaseTime(leaseTime).build();
+		Duration longest = this.engine.traits().maxLease();
+		if (leaseTime.compareTo(longest) > 0) {
+			throw this.engine.rejections().leaseTooLong(leaseTime, longest);
+		}
+		ensureValid();
+		extendNow(leaseTime);
+	}
+
+	/**
+	 * Extends the lock to at least the given time from now, and waits for the response.
+	 */
+	void extendNow(Duration lease) {
+		CompletableFuture<Void> extended = this.section.extend(lease);
+		if (!TimedWaits.await(extended, this.engine.policy.timeout, this.engine.time)) {
+			throw LockMessages.notExtended(this.section, this.engine.gateway.timedOut(Command.RENEW));
+		}
+		try {
+			extended.join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof LockStoreException failure)
+					? LockMessages.notExtended(this.section, failure) : ex;
+		}
+		requireKept();
+	}
+
+	/** Does the same as {@link #extendNow} without blocking. */
+	CompletionStage<Void> extendAsync(Duration lease) {
+		CompletableFuture<Void> extended = this.section.extend(lease);
+		Runnable timer = this.engine.time.after(this.engine.policy.timeout,
+				() -> extended.completeExceptionally(this.engine.gateway.timedOut(Command.RENEW)));
+		return extended.handleAsync((done, failure) -> {
+			timer.run();
+			if (failure instanceof LockStoreException known) {
+				throw LockMessages.notExtended(this.section, known);
+			}
+			requireKept();
+			return null;
+		}, this.engine.callers);
+	}
+
+	@Override
+	public void holdAtLeast(Duration time) {
+		boolean longer = remaining().compareTo(time) < 0;
+		synchronized (this.section.lock) {
+			this.section.keptUntil = Math.max(this.section.keptUntil, this.engine.now() + time.toNanos());
+		}
+		if (longer) {
+			extend(time);
+		}
+	}
+
+	@Override
+	public void onLost(Consumer<LockLostEvent> listener) {
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		ensureOpen();
+		this.section.onLost(this, listener);
+	}
+
+	@Override
+	public void staleWrite(StaleTokenException rejection) {
+		this.engine.listeners.publishHere((listener) -> listener.staleWrite(this, rejection));
+	}
+
+	@Override
+	public void close() {
+		close(/* used= */ true);
+	}
+
+	@Override
+	public void releaseUnused() {
+		close(/* used= */ false);
+	}
+
+	// An AtomicBoolean links its call site on first use. After a stack overflow there is
+	// no stack left for that, and a nested lease that stays open would hold the lock
+	// forever.
+	private synchronized boolean markClosed() {
+		boolean open = !this.closed;
+		this.closed = true;
+		return open;
+	}
+
+	private void close(boolean used) {
+		if (markClosed()) {
+			if (end(used)) {
+				if (!awaitRelease() && this.section.grant.paused) {
+					awaitRelease();
+				}
+				this.section.publishEnd(/* here= */ true);
+			}
+			if (this.section.loss != null) {
+				throw LockMessages.lostException(this.section, this.engine.now());
+			}
+		}
+	}
+
+	private boolean awaitRelease() {
+		if (!TimedWaits.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
+			this.engine.dispatch(this.section.lock, this.section.grant::releaseTimedOut);
+		}
+		return this.section.released.isDone();
+	}
+
+	@Override
+	public CompletionStage<Void> closeAsync() {
+		return closeAsync(/* used= */ true);
+	}
+
+	@Override
+	public CompletionStage<Void> releaseUnusedAsync() {
+		return closeAsync(/* used= */ false);
+	}
+
+	private CompletionStage<Void> closeAsync(boolean used) {
+		if (!markClosed()) {
+			return CompletableFuture.completedFuture(null);
+		}
+		// Subsequent code on this thread no longer runs under the lock.
+		CallContext.detach(this);
+		boolean last = end(used);
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		if (last && !this.section.released.isDone()) {
+			// Listeners may block, so the thread that delivers the response must not call
+			// them.
+			this.section.released.thenRunAsync(() -> complete(result, last), this.engine.releasers)
+				.exceptionally((failure) -> {
+					result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
+					return null;
+				});
+		}
+		else {
+			complete(result, last);
+		}
+		return result;
+	}
+
+	private void complete(CompletableFuture<Void> result, boolean last) {
+		if (last) {
+			this.section.publishEnd(/* here= */ true);
+		}
+		if (this.section.loss != null) {
+			result.completeExceptionally(LockMessages.lostException(this.section, this.engine.now()));
+		}
+		result.complete(null);
+	}
+
+	/** Closes it for a caller that does not wait for the outcome. */
+	void drop() {
+		var ignored = closeAsync();
+	}
+
+	/** Returns whether this was the last lease of its section, which then ends. */
+	private boolean end(boolean used) {
+		Thread holder = this.acquirer;
+		endScope();
+		if (holder != null && holder != Thread.currentThread()) {
+			this.engine.listeners.publishHere(
+					(listener) -> listener.closedElsewhere(this, holder.getName(), Thread.currentThread().getName()));
+		}
+		LocalLock lock = this.section.lock;
+		boolean[] last = new boolean[1];
+		this.engine.dispatch(lock, (now, effects) -> {
+			if (!used) {
+				this.section.unused(this, now);
+			}
+			last[0] = this.section.allClosed();
+			if (last[0]) {
+				this.section.closing = true;
+				lock.closed(this.section, now, effects);
+			}
+			else {
+				lock.expire(this.section, now, effects);
+			}
+		});
+		return last[0];
+	}
+
+	private String described() {
+		return this.engine.rejections().describe(this.name, key());
+	}
+
+	@Override
+	public String toString() {
+		return "LockLease[" + described() + ", token " + token() + ", "
+				+ (isClosed() ? "closed" : isValid() ? "held" : "lost") + "]";
+	}
+
+}

@@ -1,0 +1,254 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.record;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import dev.distributedlock.InvalidLockKeyException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.concurrent.TimerThread;
+import dev.distributedlock.store.StoreListeners;
+import dev.distributedlock.store.record.RecordStore.Outcome;
+import dev.distributedlock.store.record.RecordStore.Stored;
+import dev.distributedlock.store.record.RecordStore.Swap;
+import dev.distributedlock.store.record.RecordWriter.Round;
+import dev.distributedlock.store.state.LockRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks that this instance has recently used or seen, and the operations that involve
+ * several of them. Thread-safe: its methods continue on the thread of the
+ * {@link RecordCalls}.
+ */
+final class LockCache {
+
+	/** A lock is evicted when it has not been used for one to two of these periods. */
+	private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** Limits the unused locks that are remembered for the {@link Sweeper}. */
+	private static final int MAX_OBSERVED = 10_000;
+
+	/** Consul's limit of operations per transaction, the lowest of all servers. */
+	private static final int WRITTEN_TOGETHER = 64;
+
+	private static final int STREAKS_OF_FREE_LOCKS = 1_000;
+
+	private final Map<LockKey, CachedLock> locks = new HashMap<>();
+
+	/**
+	 * The locks that were released most recently, oldest first. A caller that reacquires
+	 * a lock immediately after releasing it must leave gaps for other instances, too.
+	 */
+	private final Map<LockKey, WriteBackoff> freed = new LinkedHashMap<>();
+
+	private final AtomicBoolean closed = new AtomicBoolean();
+
+	private final String address;
+
+	private final RecordCalls calls;
+
+	private final RecordTokens tokens;
+
+	private final StoreListeners listeners;
+
+	private final Sweeper sweeper;
+
+	private final List<Runnable> timers;
+
+	LockCache(String address, RecordCalls calls, RecordTokens tokens, StoreListeners listeners) {
+		this.address = address;
+		this.calls = calls;
+		this.tokens = tokens;
+		this.listeners = listeners;
+		this.sweeper = new Sweeper(calls, this::get);
+		this.timers = List.of(calls.timeline().every(Sweeper.PERIOD, () -> this.sweeper.sweep(this.locks.values())),
+				calls.timeline().every(FORGET_NANOS, this::forgetUnused));
+	}
+
+	<T> CompletionStage<T> whileOpen(Supplier<CompletionStage<T>> call) {
+		return CompletableFuture.completedStage(call)
+			.thenComposeAsync((open) -> this.closed.get() ? CompletableFuture.failedStage(closed()) : open.get(),
+					this.calls);
+	}
+
+	private static LockStoreException closed() {
+		return LockStoreException.retryable("The store was closed");
+	}
+
+	/** Runs a call on a lock, and evicts the lock afterwards if it is free. */
+	<T> CompletionStage<T> use(LockKey key, Function<CachedLock, CompletionStage<T>> call) {
+		return whileOpen(() -> {
+			CachedLock lock = get(key);
+			return call.apply(lock).whenComplete((response, failure) -> forgetIfFree(key, lock));
+		});
+	}
+
+	private CachedLock get(LockKey key) {
+		CachedLock lock = this.locks.computeIfAbsent(key, (unknown) -> new CachedLock(key, this.address, this.calls,
+				this.tokens, Objects.requireNonNullElseGet(this.freed.remove(key), WriteBackoff::new), this.listeners));
+		lock.recent = true;
+		return lock;
+	}
+
+	private void forgetIfFree(LockKey key, CachedLock lock) {
+		if (this.closed.get()) {
+			// A denial that was in flight has started the watch.
+			lock.endWatch();
+		}
+		if (lock.isIdle() && !lock.writer.knowsRecord() && this.locks.remove(key, lock)) {
+			this.freed.put(key, lock.writer.contention);
+			if (this.freed.size() > STREAKS_OF_FREE_LOCKS) {
+				this.freed.remove(this.freed.keySet().iterator().next());
+			}
+		}
+	}
+
+	/** Sends commands for different locks, with few requests. */
+	void sendTogether(List<Map.Entry<LockKey, RecordCommand<?>>> commands) {
+		this.calls.execute(() -> {
+			if (this.closed.get()) {
+				commands.forEach((command) -> command.getValue().fail(closed()));
+				return;
+			}
+			List<Round> rounds = new ArrayList<>();
+			List<Swap> swaps = new ArrayList<>();
+			for (Map.Entry<LockKey, RecordCommand<?>> command : commands) {
+				Round round = get(command.getKey()).writer.add(command.getValue());
+				// One contended lock would make the whole request fail.
+				Swap swap = (round != null && round.isUncontested()) ? round.decide() : null;
+				if (round != null && swap != null && swap.next() != null && round.isPlainWrite()) {
+					rounds.add(round);
+					swaps.add(swap);
+				}
+				else if (round != null) {
+					round.begin();
+				}
+			}
+			for (int from = 0; from < rounds.size(); from += WRITTEN_TOGETHER) {
+				int to = Math.min(rounds.size(), from + WRITTEN_TOGETHER);
+				writeTogether(rounds.subList(from, to), swaps.subList(from, to));
+			}
+		});
+	}
+
+	private void writeTogether(List<Round> rounds, List<Swap> swaps) {
+		CompletionStage<List<Stored>> response = this.calls.send((store) -> store.swapAll(swaps));
+		for (int i = 0; i < rounds.size(); i++) {
+			Round round = rounds.get(i);
+			int place = i;
+			round.await(response, (written) -> {
+				if (written.isEmpty()) {
+					round.send();
+				}
+				else {
+					round.onResponse(new Outcome(true, written.get(place)));
+				}
+			});
+		}
+	}
+
+	CompletionStage<LockRecord> read(LockKey key) {
+		return whileOpen(() -> this.calls.send((store) -> store.read(key)).thenApply((stored) -> observe(key, stored)));
+	}
+
+	private LockRecord observe(LockKey key, Stored stored) {
+		CachedLock lock = get(key);
+		LockRecord shown = lock.writer.observe(stored);
+		forgetIfFree(key, lock);
+		return shown;
+	}
+
+	CompletionStage<List<StoredLock>> list(@Nullable LockKey within, int limit) {
+		return whileOpen(() -> values(within, limit).thenApply((values) -> {
+			long now = this.calls.now().micros();
+			return observe(values).entrySet()
+				.stream()
+				.filter((lock) -> !lock.getValue().isFree(now))
+				.limit(limit)
+				.map((lock) -> lock.getValue().describe(lock.getKey(), now))
+				.toList();
+		}));
+	}
+
+	private CompletionStage<Map<String, Stored>> values(@Nullable LockKey within, int limit) {
+		if (within == null) {
+			return this.calls.send((store) -> store.list("", limit));
+		}
+		// A plain prefix match is not enough: 'orders2' also starts with 'orders'.
+		return this.calls.send((store) -> store.list(within.value() + ':', limit))
+			.thenCombine(this.calls.send((store) -> store.read(within)), (longer, itself) -> {
+				Map<String, Stored> all = new HashMap<>(longer);
+				all.put(within.value(), itself);
+				return all;
+			});
+	}
+
+	private Map<LockKey, LockRecord> observe(Map<String, Stored> values) {
+		Map<LockKey, LockRecord> found = new HashMap<>();
+		values.forEach((text, stored) -> {
+			try {
+				LockKey key = LockKey.parse(text);
+				found.put(key, observe(key, stored));
+			}
+			catch (LockStoreException | InvalidLockKeyException ex) {
+				// A value written by another program or version must not hide the other
+				// locks.
+			}
+		});
+		return found;
+	}
+
+	private void forgetUnused() {
+		int observed = 0;
+		for (Iterator<CachedLock> all = this.locks.values().iterator(); all.hasNext();) {
+			CachedLock lock = all.next();
+			if (lock.isIdle() && !lock.recent && (!this.sweeper.needs(lock) || ++observed > MAX_OBSERVED)) {
+				all.remove();
+			}
+			lock.recent = false;
+		}
+	}
+
+	void close() {
+		if (this.closed.compareAndSet(false, true)) {
+			this.timers.forEach(Runnable::run);
+			this.calls.execute(() -> {
+				this.sweeper.close();
+				this.locks.values().forEach(CachedLock::endWatch);
+				this.calls.store().close();
+			});
+			// Not closed, because in-flight calls still need their responses.
+			if (this.calls.timeline() instanceof TimerThread thread) {
+				thread.retire();
+			}
+		}
+	}
+
+}
