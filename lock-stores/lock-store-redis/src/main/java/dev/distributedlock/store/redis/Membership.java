@@ -265,6 +265,11 @@ final class Membership {
 					&& ((thrown != null) ? RedisErrors.isRetryable(thrown) : this.last.recovering);
 			this.polling |= polls;
 		}
+		if (failure != null && RedisErrors.isShutDown(failure)) {
+			// The end of this exchange lets the instance leave. That would resend these
+			// calls, which would join again and fail in the same way, without end.
+			resumeWaiting(failure);
+		}
 		ended.complete(true);
 		if (polls) {
 			this.recovery.after((failure != null) ? RETRY_NANOS : POLL_NANOS, this::poll);

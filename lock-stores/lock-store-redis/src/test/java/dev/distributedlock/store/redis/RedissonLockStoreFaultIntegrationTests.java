@@ -474,10 +474,13 @@ class RedissonLockStoreFaultIntegrationTests {
 	void clientThatWasShutDownIsNotRetryable() throws Exception {
 		RedissonClient closed = Clients.connect(this.server);
 		closed.shutdown(0, 2, TimeUnit.SECONDS);
-		RedissonLockStore own = new RedissonLockStore(closed, "lock");
-		assertThat(failure(own.renew(KEY, "a", LockStore.ANY_GRANT, LEASE)))
-			.returns(false, LockStoreException::isRetryable)
-			.hasMessageContaining("shut down");
+		// The first heartbeat may fail before or after the command begins to wait for it.
+		for (int i = 0; i < 2000; i++) {
+			RedissonLockStore own = new RedissonLockStore(closed, "lock");
+			assertThat(failure(own.renew(KEY, "a", LockStore.ANY_GRANT, LEASE)))
+				.returns(false, LockStoreException::isRetryable)
+				.hasMessageContaining("shut down");
+		}
 	}
 
 	private RedissonClient userWith(String keys, String channels, String change) {
