@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ import dev.distributedlock.internal.call.DecoratedCalls;
 import dev.distributedlock.internal.call.HeldLeases;
 import dev.distributedlock.internal.call.LockBatches;
 import dev.distributedlock.internal.call.LockSequence;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.store.StoreFeature;
@@ -49,9 +51,21 @@ import org.jspecify.annotations.Nullable;
  */
 final class Acquirer implements LockBatches.Factory {
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final AdmissionControl admission;
+
+	private final Timeline time;
+
+	private final long commandTimeout;
+
+	private final StoreTraits traits;
 
 	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
+
+	private final Executor callers;
 
 	private final LockSettings settings;
 
@@ -63,14 +77,22 @@ final class Acquirer implements LockBatches.Factory {
 
 	private final Supplier<@Nullable HeldPool> pools;
 
-	private final AdaptiveBatchSize budget = new AdaptiveBatchSize();
+	private final AdaptiveBatchSize batchSize = new AdaptiveBatchSize();
 
-	Acquirer(Engine engine, LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
-		this.engine = engine;
-		this.rejections = engine.rejections();
+	Acquirer(LockTable locks, AdmissionControl admission, Timeline time, long commandTimeout, StoreTraits traits,
+			Rejections rejections, EventDispatcher listeners, Executor callers, LockSettings settings,
+			DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> pools) {
+		this.locks = locks;
+		this.admission = admission;
+		this.time = time;
+		this.commandTimeout = commandTimeout;
+		this.traits = traits;
+		this.rejections = rejections;
+		this.listeners = listeners;
+		this.callers = callers;
 		this.settings = settings;
-		this.clock = engine::now;
-		this.reentry = new Reentry(engine);
+		this.clock = time::nanos;
+		this.reentry = new Reentry(locks, time, rejections);
 		this.deadlocks = deadlocks;
 		this.pools = pools;
 	}
@@ -89,7 +111,7 @@ final class Acquirer implements LockBatches.Factory {
 
 	private DefaultLockLease acquire(ResolvedRequest call) {
 		DefaultLockLease lease = null;
-		long start = this.engine.now();
+		long start = this.time.nanos();
 		while (lease == null) {
 			Waiter waiter = waiter(call, start);
 			try {
@@ -119,13 +141,17 @@ final class Acquirer implements LockBatches.Factory {
 			return CompletableFuture.failedFuture(ex);
 		}
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
-		acquire(waiter(call, this.engine.now()), CallContext.heldWhileWaiting(), result);
+		acquire(waiter(call, this.time.nanos()), CallContext.heldWhileWaiting(), result);
 		return result;
 	}
 
 	@Override
 	public LockBatches create(LockSequence sequence, Predicate<LockKey> held) {
-		return new BatchPlanner(this.engine, this, this.budget, sequence, held);
+		return new BatchPlanner(this.locks, this.admission, this::newBatch, this, this.batchSize, sequence, held);
+	}
+
+	private Batch newBatch(List<ResolvedRequest> calls) {
+		return new Batch(this.locks, this.time, this.commandTimeout, this.rejections, this.callers, this, calls);
 	}
 
 	private void acquire(Waiter waiter, HeldLeases held, CompletableFuture<LockLease> result) {
@@ -133,14 +159,13 @@ final class Acquirer implements LockBatches.Factory {
 			join(waiter);
 			// The caller may complete the future itself, cancel it, or let it time out.
 			CompletionStage<LockLease> stage = result;
-			stage.whenComplete(
-					(lease, failure) -> this.engine.leave(waiter, this.rejections.interrupted(waiter.call.request())));
+			stage.whenComplete((lease, failure) -> waiter.leave(this.rejections.interrupted(waiter.request())));
 			if (waiter.isInLine()) {
 				waiter.decided().thenRun(leaveInTime(waiter));
 			}
 			this.deadlocks.watch(waiter, held);
 			waiter.decided()
-				.thenApplyAsync((outcome) -> report(waiter, outcome), this.engine.callers)
+				.thenApplyAsync((outcome) -> report(waiter, outcome), this.callers)
 				.whenComplete((lease, failure) -> end(waiter, lease, failure, held, result));
 		}
 		catch (Throwable ex) {
@@ -151,8 +176,8 @@ final class Acquirer implements LockBatches.Factory {
 
 	/** A waiter is asked again if it stays for the store's first response. */
 	private Runnable leaveInTime(Waiter waiter) {
-		return this.engine.time.after(waiter.untilLeaving(this.engine.now()), () -> {
-			this.engine.leave(waiter, null);
+		return this.time.after(waiter.untilLeaving(this.time.nanos()), () -> {
+			waiter.leave(null);
 			if (waiter.isInLine()) {
 				waiter.decided().thenRun(leaveInTime(waiter));
 			}
@@ -174,20 +199,20 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	private Waiter waiter(ResolvedRequest call, long startedAt) {
-		return new Waiter(call, startedAt, startedAt + this.engine.policy.timeout);
+		return new Waiter(call, startedAt, startedAt + this.commandTimeout);
 	}
 
 	private void join(Waiter waiter) {
-		this.engine.join(waiter);
+		this.locks.join(waiter);
 		if (waiter.waiting) {
-			this.engine.listeners.publishWait(waiter);
+			this.listeners.publishWait(waiter);
 		}
 	}
 
 	private WaitOutcome await(Waiter waiter) {
 
 		if (Thread.currentThread().isInterrupted()) {
-			return this.rejections.interrupted(waiter.call.request());
+			return this.rejections.interrupted(waiter.request());
 		}
 		waiter.pool = heldPool();
 		join(waiter);
@@ -196,15 +221,14 @@ final class Acquirer implements LockBatches.Factory {
 		}
 		Runnable resume = (waiter.waiting) ? ContinuationThreads.stepAside() : null;
 		try {
-			while (waiter.isInLine()
-					&& !this.engine.time.await(waiter.outcome, waiter.untilLeaving(this.engine.now()))) {
+			while (waiter.isInLine() && !this.time.await(waiter.outcome, waiter.untilLeaving(this.time.nanos()))) {
 				// The waiter may stay for the store's first response.
-				this.engine.leave(waiter, null);
+				waiter.leave(null);
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			this.engine.leave(waiter, this.rejections.interrupted(waiter.call.request()));
+			waiter.leave(this.rejections.interrupted(waiter.request()));
 		}
 		finally {
 			if (resume != null) {
@@ -220,21 +244,21 @@ final class Acquirer implements LockBatches.Factory {
 	 * time to acquire the lock again.
 	 */
 	private @Nullable DefaultLockLease report(Waiter waiter, WaitOutcome outcome) {
-		LockRequest request = waiter.call.request();
-		EventDispatcher listeners = this.engine.listeners;
+		LockRequest request = waiter.request();
 		// If listeners have not been notified of the wait yet, they never will be.
-		if (waiter.waiting && !waiter.waitPublished.compareAndSet(false, true)) {
-			listeners.reportHere(waiter, () -> listeners.publishHere((listener) -> listener.waitEnded(request)));
+		if (waiter.waiting && !waiter.markWaitPublished()) {
+			this.listeners.reportHere(waiter,
+					() -> this.listeners.publishHere((listener) -> listener.waitEnded(request)));
 		}
 		if (outcome instanceof Rejected rejected) {
 			throw notAcquired(waiter, rejected.exception().get());
 		}
 		DefaultLockLease lease = ((Granted) outcome).lease();
-		if (deliver(lease, waiter.waited(this.engine.now()))) {
+		if (deliver(lease, waiter.waited(this.time.nanos()))) {
 			return lease;
 		}
 		lease.drop();
-		if (waiter.isTimeUp(this.engine.now())) {
+		if (waiter.isTimeUp(this.time.nanos())) {
 			throw notAcquired(waiter, this.rejections.expired(request));
 		}
 		return null;
@@ -247,7 +271,7 @@ final class Acquirer implements LockBatches.Factory {
 		}
 		CriticalSection section = lease.section();
 		section.delivered = true;
-		this.engine.listeners.publishHere((listener) -> listener.acquired(lease, waited, section.origin));
+		this.listeners.publishHere((listener) -> listener.acquired(lease, waited, section.origin));
 		// It may have been lost before it was delivered.
 		section.publishLoss(/* here= */ true);
 		return true;
@@ -255,13 +279,13 @@ final class Acquirer implements LockBatches.Factory {
 
 	/** Notifies listeners that a call has failed, and returns the failure. */
 	DistributedLockException notAcquired(Waiter waiter, DistributedLockException failure) {
-		LockRequest request = waiter.call.request();
-		Duration waited = waiter.waited(this.engine.now());
+		LockRequest request = waiter.request();
+		Duration waited = waiter.waited(this.time.nanos());
 		// Resolve the configured wait time, so that listeners can recognize a call that
 		// did not wait.
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		LockRequest complete = request.waitTime(Objects.requireNonNull(options.waitTime()));
-		this.engine.listeners.publishHere((listener) -> listener.notAcquired(complete, failure, waited));
+		this.listeners.publishHere((listener) -> listener.notAcquired(complete, failure, waited));
 		return failure;
 	}
 
@@ -277,17 +301,17 @@ final class Acquirer implements LockBatches.Factory {
 		LockOptions options = this.settings.resolve(request.name(), request.options());
 		ResolvedRequest call = ResolvedRequest.of(request, (limit != null) ? options.withWaitLimit(limit) : options,
 				thread);
-		StoreTraits traits = this.engine.traits();
 		StoreFeature sharing = (request.maxHolders() == LockRequest.SHARED) ? StoreFeature.SHARED
 				: StoreFeature.PERMITS;
-		if (request.maxHolders() > 1 && !traits.has(sharing)) {
+		if (request.maxHolders() > 1 && !this.traits.has(sharing)) {
 			throw this.rejections.unsupported(request, "allows several holders");
 		}
-		if (request.fair() && !traits.has(StoreFeature.QUEUE)) {
+		if (request.fair() && !this.traits.has(StoreFeature.QUEUE)) {
 			throw this.rejections.unsupported(request, "is fair");
 		}
-		if (call.leaseTime().compareTo(traits.minLease()) < 0 || call.firstLease().compareTo(traits.maxLease()) > 0) {
-			throw this.rejections.leaseOutOfRange(request, call.firstLease(), traits);
+		if (call.leaseTime().compareTo(this.traits.minLease()) < 0
+				|| call.firstLease().compareTo(this.traits.maxLease()) > 0) {
+			throw this.rejections.leaseOutOfRange(request, call.firstLease(), this.traits);
 		}
 		return call;
 	}

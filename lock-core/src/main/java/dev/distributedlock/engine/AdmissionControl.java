@@ -57,6 +57,8 @@ final class AdmissionControl {
 
 	private final Queue<Ticket> retries = new ArrayDeque<>();
 
+	private final Heartbeat heartbeat;
+
 	private final long timeout;
 
 	private final long target;
@@ -95,7 +97,8 @@ final class AdmissionControl {
 	 * Creates an admission control with nothing in flight.
 	 * @param timeout the command timeout, in nanoseconds
 	 */
-	AdmissionControl(long timeout, long now) {
+	AdmissionControl(Heartbeat heartbeat, long timeout, long now) {
+		this.heartbeat = heartbeat;
 		this.timeout = timeout;
 		this.target = Math.min(timeout / 4, MAX_TARGET);
 		this.writtenOffAt = now;
@@ -109,7 +112,7 @@ final class AdmissionControl {
 	 * Admits a command, or queues it until its {@link Turn}.
 	 * @return whether it may be sent now
 	 */
-	synchronized boolean enter(Ticket ticket, long now) {
+	synchronized boolean enter(Ticket ticket, long now, Queue<Runnable> effects) {
 		if (this.waiting == 0 && this.inFlight < this.limit) {
 			if (this.inFlight == 0) {
 				this.aliveAt = now;
@@ -127,6 +130,7 @@ final class AdmissionControl {
 		if (this.waiting++ == 0) {
 			this.queuedAt = now;
 		}
+		effects.add(() -> scheduleDueWork(now));
 		return false;
 	}
 
@@ -261,8 +265,13 @@ final class AdmissionControl {
 		}
 	}
 
+	/** Requests a heartbeat for the queued commands. Called with no monitor held. */
+	void scheduleDueWork(long now) {
+		this.heartbeat.tickWithin(nanosUntilDue(now), now);
+	}
+
 	/** Returns the time until something is {@linkplain #runDueWork due}. */
-	synchronized long nanosUntilDue(long now) {
+	private synchronized long nanosUntilDue(long now) {
 		return (this.waiting == 0) ? Long.MAX_VALUE
 				: this.target - Math.min(now - this.aliveAt, now - this.writtenOffAt);
 	}

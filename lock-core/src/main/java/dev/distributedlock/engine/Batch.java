@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockLease;
@@ -27,6 +28,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.call.CommandGroup;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,15 @@ final class Batch {
 
 	private static final CompletionStage<Object> DONE = CompletableFuture.completedFuture(true);
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final Timeline time;
+
+	private final long commandTimeout;
+
+	private final Rejections rejections;
+
+	private final Executor callers;
 
 	private final Acquirer acquirer;
 
@@ -63,12 +73,17 @@ final class Batch {
 	/** The number of leases that the caller has received. */
 	private int delivered;
 
-	Batch(Engine engine, Acquirer acquirer, List<ResolvedRequest> calls) {
-		this.engine = engine;
+	Batch(LockTable locks, Timeline time, long commandTimeout, Rejections rejections, Executor callers,
+			Acquirer acquirer, List<ResolvedRequest> calls) {
+		this.locks = locks;
+		this.time = time;
+		this.commandTimeout = commandTimeout;
+		this.rejections = rejections;
+		this.callers = callers;
 		this.acquirer = acquirer;
 		this.calls = calls;
 		this.waiters = new ArrayList<>(calls.size());
-		this.start = engine.now();
+		this.start = time.nanos();
 	}
 
 	/** Acquires the locks for the current thread, and adds their leases to a list. */
@@ -76,7 +91,7 @@ final class Batch {
 		try {
 			CompletableFuture<?> ended = CommandGroup.send(() -> send(this.acquirer.heldPool()));
 			try {
-				if (!this.engine.time.await(ended, timeLeft())) {
+				if (!this.time.await(ended, timeLeft())) {
 					giveUp();
 				}
 			}
@@ -84,11 +99,11 @@ final class Batch {
 				Thread.currentThread().interrupt();
 				cancel();
 			}
-			TimedWaits.await(ended, this.engine.policy.timeout, this.engine.time);
+			TimedWaits.await(ended, this.commandTimeout, this.time);
 			deliver(leases);
 		}
 		finally {
-			giveBackRest();
+			releaseRest();
 		}
 	}
 
@@ -103,7 +118,7 @@ final class Batch {
 			Consumer<@Nullable Throwable> effects) {
 		try {
 			CompletableFuture<?> ended = CommandGroup.send(() -> send(/* pool= */ null));
-			Runnable timer = this.engine.time.after(timeLeft(), this::giveUp);
+			Runnable timer = this.time.after(timeLeft(), this::giveUp);
 			call.whenComplete((result, failure) -> cancel());
 			// Leases are delivered only once the action that passes them on is in place.
 			CompletableFuture<Object> ready = new CompletableFuture<>();
@@ -112,9 +127,9 @@ final class Batch {
 				timer.run();
 				deliver(leases);
 				last.run();
-			}, this.engine.callers).whenComplete((done, failure) -> {
+			}, this.callers).whenComplete((done, failure) -> {
 				try {
-					giveBackRest();
+					releaseRest();
 				}
 				finally {
 					effects.accept(failure);
@@ -123,7 +138,7 @@ final class Batch {
 			ready.complete(true);
 		}
 		catch (Throwable ex) {
-			giveBackRest();
+			releaseRest();
 			throw ex;
 		}
 	}
@@ -135,10 +150,10 @@ final class Batch {
 		List<CompletableFuture<?>> ends = new ArrayList<>(this.calls.size());
 		CompletionStage<Boolean> kept = CompletableFuture.completedFuture(true);
 		for (ResolvedRequest call : this.calls) {
-			Waiter waiter = Waiter.tentative(call, this.start, this.start + this.engine.policy.timeout);
+			Waiter waiter = Waiter.tentative(call, this.start, this.start + this.commandTimeout);
 			waiter.pool = pool;
 			this.waiters.add(waiter);
-			this.engine.join(waiter);
+			this.locks.join(waiter);
 			kept = kept.thenCombine(waiter.decided(), (earlier, decision) -> earlier && confirm(decision));
 			ends.add(kept.thenCompose((keeps) -> keeps ? DONE : releaseUnused(waiter)).toCompletableFuture());
 			// The store's client may block, or may respond immediately.
@@ -150,7 +165,7 @@ final class Batch {
 	}
 
 	private long timeLeft() {
-		return this.start + this.engine.policy.timeout - this.engine.now();
+		return this.start + this.commandTimeout - this.time.nanos();
 	}
 
 	private static boolean confirm(WaitOutcome decision) {
@@ -163,44 +178,44 @@ final class Batch {
 			return DONE;
 		}
 		CriticalSection section = granted.lease().section();
-		this.engine.dispatch(section.lock, (now, effects) -> section.lock.releaseUnused(section, now, effects));
+		LocalLock lock = section.lock;
+		lock.dispatch((now, effects) -> lock.releaseUnused(section, now, effects));
 		return section.released.thenApply(Objects::requireNonNull);
 	}
 
 	/** Stops waiting for the responses that have not arrived. */
 	private void giveUp() {
-		this.waiters.forEach((waiter) -> this.engine.leave(waiter, null));
+		this.waiters.forEach((waiter) -> waiter.leave(null));
 		// After a pause of the JVM, they stay for another command timeout.
 		if (this.waiters.stream().anyMatch(Waiter::isInLine)) {
-			this.engine.time.after(this.engine.policy.timeout, this::giveUp);
+			this.time.after(this.commandTimeout, this::giveUp);
 		}
 	}
 
 	/** Stops waiting because the caller was interrupted or has canceled its future. */
 	private void cancel() {
-		Rejections rejections = this.engine.rejections();
-		this.waiters.forEach((waiter) -> this.engine.leave(waiter, rejections.interrupted(waiter.call.request())));
+		this.waiters.forEach((waiter) -> waiter.leave(this.rejections.interrupted(waiter.request())));
 	}
 
 	/** Passes the confirmed locks to the caller, up to the first one that has expired. */
 	private void deliver(List<LockLease> leases) {
 		for (Waiter waiter : this.waiters) {
 			if (waiter.tentative || !(waiter.decision instanceof Granted granted)
-					|| !this.acquirer.deliver(granted.lease(), waiter.waited(this.engine.now()))) {
+					|| !this.acquirer.deliver(granted.lease(), waiter.waited(this.time.nanos()))) {
 				return;
 			}
-			leases.add((waiter.call.thread() != null) ? granted.lease().attached() : granted.lease());
+			leases.add((waiter.thread() != null) ? granted.lease().attached() : granted.lease());
 			this.delivered++;
 		}
 	}
 
-	private void giveBackRest() {
+	private void releaseRest() {
 		// If an Error ends the second loop, the next heartbeat releases the locks.
 		for (int i = this.delivered; i < this.waiters.size(); i++) {
 			this.waiters.get(i).abandoned = true;
 		}
 		for (int i = this.delivered; i < this.waiters.size(); i++) {
-			this.engine.leave(this.waiters.get(i), null);
+			this.waiters.get(i).leave(null);
 			var ignored = releaseUnused(this.waiters.get(i));
 		}
 	}

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import dev.distributedlock.LockKey;
@@ -51,11 +52,15 @@ final class BatchPlanner implements LockBatches {
 
 	private static final int REPETITIONS = 2;
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final AdmissionControl admission;
+
+	private final Function<List<ResolvedRequest>, Batch> batches;
 
 	private final Acquirer acquirer;
 
-	private final AdaptiveBatchSize budget;
+	private final AdaptiveBatchSize batchSize;
 
 	private final LockSequence sequence;
 
@@ -67,11 +72,13 @@ final class BatchPlanner implements LockBatches {
 	/** The number of retries for that lock. */
 	private int repeated;
 
-	BatchPlanner(Engine engine, Acquirer acquirer, AdaptiveBatchSize budget, LockSequence sequence,
-			Predicate<LockKey> held) {
-		this.engine = engine;
+	BatchPlanner(LockTable locks, AdmissionControl admission, Function<List<ResolvedRequest>, Batch> batches,
+			Acquirer acquirer, AdaptiveBatchSize batchSize, LockSequence sequence, Predicate<LockKey> held) {
+		this.locks = locks;
+		this.admission = admission;
+		this.batches = batches;
 		this.acquirer = acquirer;
-		this.budget = budget;
+		this.batchSize = batchSize;
 		this.sequence = sequence;
 		this.held = held;
 	}
@@ -107,17 +114,17 @@ final class BatchPlanner implements LockBatches {
 		if (from != this.rejectedAt) {
 			this.repeated = 0;
 			// Attempts that wait for admission would only delay those of other callers.
-			int size = Math.min(this.budget.size(next.name()), this.engine.admission.availablePermits());
+			int size = Math.min(this.batchSize.size(next.name()), this.admission.availablePermits());
 			List<ResolvedRequest> calls = calls(from, size, thread);
 			if (calls.size() > 1 && (from > 0 || calls.stream().noneMatch(ResolvedRequest::triesOnce))) {
-				return new Batch(this.engine, this.acquirer, calls);
+				return this.batches.apply(calls);
 			}
 		}
 		else if (from > 0 && left(next).isZero() && this.repeated++ < REPETITIONS && isUnused(next.key())) {
-			return new Batch(this.engine, this.acquirer, List.of(this.acquirer.call(next, Duration.ZERO, thread)));
+			return this.batches.apply(List.of(this.acquirer.call(next, Duration.ZERO, thread)));
 		}
 		this.rejectedAt = -1;
-		this.budget.record(next.name(), 1, 0);
+		this.batchSize.record(next.name(), 1, 0);
 		return null;
 	}
 
@@ -134,8 +141,7 @@ final class BatchPlanner implements LockBatches {
 	}
 
 	private boolean isUnused(LockKey key) {
-		LocalLock lock = this.engine.locks.get(key);
-		return (lock == null || !lock.isWanted()) && !this.held.test(key);
+		return !this.locks.isWanted(key) && !this.held.test(key);
 	}
 
 	private Duration left(LockRequest request) {
@@ -144,7 +150,7 @@ final class BatchPlanner implements LockBatches {
 
 	private void ended(Batch batch, int from, int to) {
 		int wasted = batch.sent() - (to - from);
-		this.budget.record(this.sequence.requests().get(from).name(), to - from, wasted);
+		this.batchSize.record(this.sequence.requests().get(from).name(), to - from, wasted);
 		this.rejectedAt = (wasted > 0) ? to : -1;
 		if (wasted > 0) {
 			batch.throwIfFailed(left(this.sequence.requests().get(to)).isZero());

@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.util.Queue;
 
 import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
@@ -45,6 +46,22 @@ final class Bid implements AdmissionControl.Turn {
 	 * Only the response to the latest attempt counts, because a lease is measured from
 	 * the moment at which its own attempt was sent.
 	 */
+
+	private final LockFactory factory;
+
+	private final Policy policy;
+
+	private final AdmissionControl admission;
+
+	private final CommandSender sender;
+
+	private final StoreGateway gateway;
+
+	private final PendingReleases pendingReleases;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
 
 	final LocalLock lock;
 
@@ -101,12 +118,26 @@ final class Bid implements AdmissionControl.Turn {
 
 	private @Nullable Grant grant;
 
-	Bid(LocalLock lock, String owner, Waiter creator, long now) {
+	Bid(LocalLock lock, String owner, Waiter creator, long now, LockFactory factory, Policy policy,
+			AdmissionControl admission, CommandSender sender, StoreGateway gateway, PendingReleases pendingReleases,
+			Rejections rejections, EventDispatcher listeners) {
+		this.factory = factory;
+		this.policy = policy;
+		this.admission = admission;
+		this.sender = sender;
+		this.gateway = gateway;
+		this.pendingReleases = pendingReleases;
+		this.rejections = rejections;
+		this.listeners = listeners;
 		this.lock = lock;
-		this.command = lock.policy.command(owner, creator);
+		this.command = policy.command(owner, creator);
 		this.startedAt = now;
 		this.creator = creator;
 		this.maxLease = this.command.lease().toNanos();
+	}
+
+	LockKey key() {
+		return this.command.key();
 	}
 
 	String owner() {
@@ -152,13 +183,13 @@ final class Bid implements AdmissionControl.Turn {
 		}
 		// A caller may wait for a slow response, but must not block the callers behind
 		// it.
-		return current.sentAt + (current.waiter.isInLine() ? StoreGateway.SILENCE : this.lock.policy.timeout) - now;
+		return current.sentAt + (current.waiter.isInLine() ? StoreGateway.SILENCE : this.policy.timeout) - now;
 	}
 
 	/** Sends the next attempt as soon as it is admitted. */
 	void ask(Waiter waiter, long now, Queue<Runnable> effects) {
 		Ticket ticket = new Ticket((this.lastFailure != null) ? Kind.RETRY : Kind.ATTEMPT, this);
-		if (this.lock.admit(ticket, now, effects)) {
+		if (this.admission.enter(ticket, now, effects)) {
 			send(waiter, ticket, now, effects);
 		}
 		else {
@@ -173,7 +204,7 @@ final class Bid implements AdmissionControl.Turn {
 
 	private void send(Waiter waiter, Ticket ticket, long now, Queue<Runnable> effects) {
 		Attempt next = attempt(waiter, now);
-		effects.add(() -> this.lock.sendAttempt(next, ticket));
+		effects.add(() -> this.sender.acquire(next, ticket));
 	}
 
 	@Override
@@ -184,11 +215,11 @@ final class Bid implements AdmissionControl.Turn {
 	/** Sends a queued attempt, unless its response would come too late for the caller. */
 	private void sendQueued(Ticket ticket, boolean admitted, long now, Queue<Runnable> effects) {
 		Waiter caller = (this.lock.pendingBid == this && this.queued == ticket) ? caller() : null;
-		if (caller != null && admitted && caller.timeForResponse(now) > this.lock.expectedResponseTime(now)) {
+		if (caller != null && admitted && caller.timeForResponse(now) > this.admission.timeForResponse(now)) {
 			send(caller, ticket, now, effects);
 			return;
 		}
-		this.lock.leaveAdmission(ticket, now, effects);
+		this.admission.leave(ticket, now, effects);
 		if (caller == null) {
 			return;
 		}
@@ -199,10 +230,9 @@ final class Bid implements AdmissionControl.Turn {
 			this.dueAt = now + caller.remainingWait(now) + Backoff.MIN_NANOS;
 			return;
 		}
-		Rejections rejections = this.lock.policy.rejections;
-		LockStoreException failure = admitted ? rejections.overloaded() : rejections.noResponse();
+		LockStoreException failure = admitted ? this.rejections.overloaded() : this.rejections.noResponse();
 		this.lastFailure = failure;
-		effects.add(() -> this.lock.commandFailed(Command.ACQUIRE, failure));
+		effects.add(() -> this.gateway.failed(Command.ACQUIRE, failure));
 		retry(backoff().afterFailure(), now, effects);
 	}
 
@@ -210,7 +240,7 @@ final class Bid implements AdmissionControl.Turn {
 	Attempt attempt(Waiter waiter, long now) {
 		Attempt next = new Attempt(this, waiter, now);
 		this.unanswered |= this.attempt != null;
-		this.stored |= this.lock.policy.queues && this.command.waiting();
+		this.stored |= this.policy.queues && this.command.waiting();
 		this.attempt = next;
 		this.queued = null;
 		this.signalled = false;
@@ -238,8 +268,8 @@ final class Bid implements AdmissionControl.Turn {
 			this.attempt = null;
 			this.lastFailure = failure;
 			if (result instanceof Acquired acquired) {
-				acquired(new Grant(this, acquired, attempted.sentAt, this.command.lease().toNanos(), now), now,
-						effects);
+				acquired(this.factory.newGrant(this, acquired, attempted.sentAt, this.command.lease().toNanos(), now),
+						now, effects);
 			}
 			else if (result instanceof Denied denial) {
 				this.denied = true;
@@ -257,15 +287,15 @@ final class Bid implements AdmissionControl.Turn {
 
 	private Backoff backoff() {
 		if (this.backoff == null) {
-			this.backoff = this.lock.policy.backoff();
+			this.backoff = this.policy.backoff();
 		}
 		return this.backoff;
 	}
 
 	/** Returns the caller to which a response applies. */
 	private @Nullable Waiter caller() {
-		Waiter first = this.lock.waiters.peekFirst();
-		return (first != null && suits(first) && !this.lock.policy.closed) ? first : null;
+		Waiter first = this.lock.nextHolder();
+		return (first != null && suits(first)) ? first : null;
 	}
 
 	private void acquired(Grant granted, long now, Queue<Runnable> effects) {
@@ -316,8 +346,7 @@ final class Bid implements AdmissionControl.Turn {
 		boolean waited = caller.waiting;
 		this.lock.beginWaiting(caller, now, effects);
 		if (caller.waiting && !waited) {
-			EventDispatcher listeners = this.lock.listeners();
-			effects.add(() -> listeners.report(caller, () -> listeners.publishWait(caller)));
+			effects.add(() -> this.listeners.report(caller, () -> this.listeners.publishWait(caller)));
 		}
 	}
 
@@ -347,7 +376,7 @@ final class Bid implements AdmissionControl.Turn {
 		Long since = message.since();
 		boolean later = this.denied && message.acquired().token() > this.deniedToken;
 		boolean proved = later || (since != null && (!this.denied || since - this.deniedAt > 0));
-		Grant granted = new Grant(this, message.acquired(), (since != null) ? since : this.deniedAt,
+		Grant granted = this.factory.newGrant(this, message.acquired(), (since != null) ? since : this.deniedAt,
 				message.lease().toNanos(), now);
 		Waiter caller = caller();
 		if (proved && !this.ended && caller != null && this.lock.releasing == null
@@ -370,7 +399,7 @@ final class Bid implements AdmissionControl.Turn {
 
 	/** Releases whatever the store holds for the owner, in the background. */
 	void releaseLater(long now, Queue<Runnable> effects) {
-		this.lock.releaseLater(this, now, effects);
+		this.pendingReleases.add(this, now, effects);
 	}
 
 	/**

@@ -31,6 +31,9 @@ import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.internal.concurrent.Timeline;
+import dev.distributedlock.store.CommandDeadline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,16 @@ import org.jspecify.annotations.Nullable;
  * when all of them are closed.
  */
 final class CriticalSection {
+
+	private final LockFactory factory;
+
+	private final Timeline time;
+
+	private final StoreGateway gateway;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
 
 	final LocalLock lock;
 
@@ -84,7 +97,13 @@ final class CriticalSection {
 	/** The end of its minimum hold time. */
 	volatile long keptUntil;
 
-	CriticalSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now) {
+	CriticalSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now, LockFactory factory,
+			Timeline time, StoreGateway gateway, Rejections rejections, EventDispatcher listeners) {
+		this.factory = factory;
+		this.time = time;
+		this.gateway = gateway;
+		this.rejections = rejections;
+		this.listeners = listeners;
 		this.lock = lock;
 		this.grant = grant;
 		this.waiter = waiter;
@@ -92,7 +111,7 @@ final class CriticalSection {
 		this.since = now;
 		this.origin = origin;
 		this.keptUntil = now + waiter.call.holdAtLeast().toNanos();
-		this.first = new DefaultLockLease(this, waiter.call.request().name());
+		this.first = factory.newLease(this, waiter.request().name());
 		this.leases = List.of(this.first);
 		this.renewer = new LeaseRenewer(this, grant, waiter.call, now);
 	}
@@ -102,17 +121,31 @@ final class CriticalSection {
 	}
 
 	LockRequest request() {
-		return this.waiter.call.request();
+		return this.waiter.request();
 	}
 
 	@Nullable Thread thread() {
-		return this.waiter.call.thread();
+		return this.waiter.thread();
+	}
+
+	String owner() {
+		return this.grant.owner();
+	}
+
+	/** Returns whether it belongs to a {@link Batch} that may still release it. */
+	boolean isTentative() {
+		return this.waiter.tentative;
+	}
+
+	/** Returns the description of its lock for use in a sentence. */
+	String describe() {
+		return this.rejections.describe(request().name(), key());
 	}
 
 	/** Returns whether a request cannot be granted before this section has ended. */
 	boolean excludes(LockRequest wanted) {
 		return key().equals(wanted.key()) && (request().maxHolders() == 1 || wanted.maxHolders() == 1)
-				&& isValid(this.lock.now());
+				&& isValid(this.time.nanos());
 	}
 
 	List<DefaultLockLease> leases() {
@@ -173,6 +206,11 @@ final class CriticalSection {
 		return heldFor((this.loss != null) ? this.lostAt : now);
 	}
 
+	/** Creates a lease, which keeps the section open only once it is nested. */
+	DefaultLockLease newLease(String name) {
+		return this.factory.newLease(this, name);
+	}
+
 	/** Adds the lease of a nested call, unless all others are closed. */
 	boolean nest(DefaultLockLease lease, long until) {
 		if (this.over || allClosed()) {
@@ -188,6 +226,16 @@ final class CriticalSection {
 	}
 
 	/**
+	 * Raises its options to those of a nested call.
+	 * @return the lease to request now, or 0 for none
+	 */
+	long raise(ResolvedRequest nested) {
+		long[] longer = new long[1];
+		this.lock.dispatch((now, effects) -> longer[0] = this.renewer.raise(nested, now));
+		return longer[0];
+	}
+
+	/**
 	 * Cancels the minimum hold time of an unused lease, unless a later lease needs it.
 	 */
 	void unused(DefaultLockLease lease, long now) {
@@ -197,24 +245,26 @@ final class CriticalSection {
 	}
 
 	/** Asks the store to keep the lock for at least the given time from now. */
-	CompletableFuture<Void> extend(Duration time) {
-		long lease = time.toNanos();
-		long sentAt = this.lock.now();
+	CompletableFuture<Void> extend(Duration leaseTime) {
+		long lease = leaseTime.toNanos();
+		long sentAt = this.time.nanos();
 		synchronized (this.lock) {
 			this.grant.requested(lease);
 		}
 		CompletableFuture<Void> responded = new CompletableFuture<>();
-		this.lock.sendExtension(this.grant, time, (held, failure) -> {
-			this.lock.dispatch((now, effects) -> {
-				if (Boolean.FALSE.equals(held)) {
-					this.lock.lose(this.grant, Reason.NOT_HELD, now, effects);
-				}
-				else if (held != null && this.lock.section == this) {
-					this.grant.confirmed(sentAt, lease, now);
-				}
-			});
-			var ignored = (failure != null) ? responded.completeExceptionally(failure) : responded.complete(null);
-		});
+		this.gateway.send(Command.RENEW, CommandDeadline.NONE,
+				(store) -> store.renew(key(), owner(), this.grant.firstToken(), leaseTime), (held, failure) -> {
+					this.lock.dispatch((now, effects) -> {
+						if (Boolean.FALSE.equals(held)) {
+							this.lock.lose(this.grant, Reason.NOT_HELD, now, effects);
+						}
+						else if (held != null && this.lock.section == this) {
+							this.grant.confirmed(sentAt, lease, now);
+						}
+					});
+					var ignored = (failure != null) ? responded.completeExceptionally(failure)
+							: responded.complete(null);
+				});
 		return responded;
 	}
 
@@ -248,25 +298,21 @@ final class CriticalSection {
 	/** Publishes an event to all listeners, if the caller has received this section. */
 	void publish(Consumer<LockListener> event, Queue<Runnable> effects) {
 		if (this.delivered) {
-			effects.add(() -> report(/* here= */ false, () -> this.lock.listeners().publishHere(event)));
+			effects.add(() -> report(/* here= */ false, () -> this.listeners.publishHere(event)));
 		}
 	}
 
 	/** Runs a logging task on the event thread. */
 	void logLater(Runnable line) {
-		this.lock.listeners().later(line);
-	}
-
-	Engine engine() {
-		return this.lock.engine();
+		this.listeners.later(line);
 	}
 
 	private void report(boolean here, Runnable report) {
 		if (here) {
-			this.lock.listeners().reportHere(this.waiter, report);
+			this.listeners.reportHere(this.waiter, report);
 		}
 		else {
-			this.lock.listeners().report(this.waiter, report);
+			this.listeners.report(this.waiter, report);
 		}
 	}
 
@@ -295,7 +341,6 @@ final class CriticalSection {
 		if (event == null) {
 			return;
 		}
-		EventDispatcher listeners = this.lock.listeners();
 		List<LossListener> pendingEvents;
 		boolean publishToAll;
 		synchronized (this) {
@@ -304,12 +349,12 @@ final class CriticalSection {
 			publishToAll = this.delivered && !this.lossPublished;
 			this.lossPublished |= publishToAll;
 		}
-		pendingEvents.forEach((listener) -> listeners.publishLoss(listener, event));
+		pendingEvents.forEach((listener) -> this.listeners.publishLoss(listener, event));
 		if (publishToAll) {
-			long now = this.lock.now();
+			long now = this.time.nanos();
 			report(here, () -> {
 				LockMessages.logLoss(this, now);
-				listeners.publishHere((listener) -> listener.lost(event));
+				this.listeners.publishHere((listener) -> listener.lost(event));
 			});
 		}
 	}
@@ -324,9 +369,8 @@ final class CriticalSection {
 		publishLoss(here);
 		Outcome outcome = this.outcome;
 		if (outcome != null && this.delivered && markEndPublished()) {
-			Duration held = heldFor(this.lock.now());
-			EventDispatcher listeners = this.lock.listeners();
-			report(here, () -> listeners.publishHere((listener) -> listener.ended(this.first, held, outcome)));
+			Duration held = heldFor(this.time.nanos());
+			report(here, () -> this.listeners.publishHere((listener) -> listener.ended(this.first, held, outcome)));
 		}
 	}
 

@@ -32,7 +32,9 @@ import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.HeldLeases;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.StoreFeature;
+import dev.distributedlock.store.StoreTraits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,38 +66,54 @@ final class DeadlockDetector {
 
 	private final DeadlockDetection mode;
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final Timeline time;
+
+	private final StoreTraits traits;
+
+	private final String instance;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
 
 	/** The callers that hold locks and have waited for a long time. */
 	private final Set<Wait> waits = ConcurrentHashMap.newKeySet();
 
-	private final DistributedDeadlockDetector search;
+	private final DistributedDeadlockDetector distributed;
 
 	/** The latest deadlocks, newest first. Guarded by its own monitor. */
 	private final Deque<Found> latest = new ArrayDeque<>();
 
-	DeadlockDetector(DeadlockDetection mode, Engine engine) {
+	DeadlockDetector(DeadlockDetection mode, LockTable locks, Timeline time, StoreTraits traits, String instance,
+			Rejections rejections, EventDispatcher listeners, WaitForGraph graph, OwnerIds owners) {
 		this.mode = mode;
-		this.engine = engine;
-		this.search = new DistributedDeadlockDetector(engine,
+		this.locks = locks;
+		this.time = time;
+		this.traits = traits;
+		this.instance = instance;
+		this.rejections = rejections;
+		this.listeners = listeners;
+		this.distributed = new DistributedDeadlockDetector(graph, owners, time, instance,
 				(victim, cycle) -> report(victim, cycle, cycle.stream().map(LockMessages::describe)));
 	}
 
 	/** Watches a caller that holds the given leases, until its wait has ended. */
 	void watch(Waiter waiter, HeldLeases held) {
 		if (held != HeldLeases.NONE && this.mode != DeadlockDetection.OFF && waiter.isInLine()) {
-			waiter.decided().thenRun(this.engine.time.after(DELAY, () -> check(new Wait(waiter, sections(held)))));
-			if (this.mode == DeadlockDetection.FAIL && this.engine.traits().has(StoreFeature.HOLDER)) {
+			waiter.decided().thenRun(this.time.after(DELAY, () -> check(new Wait(waiter, sections(held)))));
+			if (this.mode == DeadlockDetection.FAIL && this.traits.has(StoreFeature.HOLDER)) {
 				waiter.decided()
-					.thenRun(this.engine.time.after(DistributedDeadlockDetector.DELAY,
-							() -> this.search.add(waiter, sections(held))));
+					.thenRun(this.time.after(DistributedDeadlockDetector.DELAY,
+							() -> this.distributed.add(waiter, sections(held))));
 			}
 		}
 	}
 
 	List<Deadlock> latest() {
 		synchronized (this.latest) {
-			long now = this.engine.now();
+			long now = this.time.nanos();
 			return this.latest.stream()
 				.map((found) -> new Deadlock(Duration.ofNanos(now - found.at), found.cycle))
 				.toList();
@@ -104,13 +122,13 @@ final class DeadlockDetector {
 
 	/** Removes the notes of waits that a shutdown has ended. */
 	void close() {
-		this.search.removeEnded();
+		this.distributed.removeEnded();
 	}
 
 	private List<CriticalSection> sections(HeldLeases held) {
 		List<CriticalSection> sections = new ArrayList<>();
 		for (LockLease lease : held.list()) {
-			if (lease instanceof DefaultLockLease own && own.belongsTo(this.engine)) {
+			if (lease instanceof DefaultLockLease own && own.belongsTo(this.locks)) {
 				sections.add(own.section());
 			}
 		}
@@ -124,10 +142,10 @@ final class DeadlockDetector {
 		// Parallel calls under one lock may wait for that lock without deadlocking
 		// holders, so a cycle needs two different holders.
 		if (leadsTo(wait, wait, new HashSet<>(), cycle) && Set.copyOf(cycle).size() > 1) {
-			report(wait.waiter, cycle.stream().map(LockMessages::member).toList(),
+			report(wait.waiter, cycle.stream().map((section) -> LockMessages.member(section, this.instance)).toList(),
 					cycle.stream()
-						.map((section) -> LockMessages.describe(section) + ", acquired "
-								+ LockMessages.acquiredBy(section) + " in " + this.engine.policy.instance));
+						.map((section) -> section.describe() + ", acquired " + LockMessages.acquiredBy(section) + " in "
+								+ this.instance));
 		}
 	}
 
@@ -138,7 +156,7 @@ final class DeadlockDetector {
 	private boolean leadsTo(Wait from, Wait goal, Set<Wait> seen, List<CriticalSection> way) {
 		for (Wait next : this.waits) {
 			for (CriticalSection section : next.held) {
-				if (next.waiter != from.waiter && next.waiter.isInLine() && section.excludes(from.waiter.call.request())
+				if (next.waiter != from.waiter && next.waiter.isInLine() && section.excludes(from.waiter.request())
 						&& (next.waiter == goal.waiter || (seen.add(next) && leadsTo(next, goal, seen, way)))) {
 					way.add(0, section);
 					return true;
@@ -151,7 +169,7 @@ final class DeadlockDetector {
 	private void report(Waiter last, List<Deadlock.Member> cycle, Stream<String> descriptions) {
 		Deadlock deadlock = new Deadlock(Duration.ZERO, cycle);
 		synchronized (this.latest) {
-			this.latest.addFirst(new Found(this.engine.now(), cycle));
+			this.latest.addFirst(new Found(this.time.nanos(), cycle));
 			if (this.latest.size() > REMEMBERED) {
 				this.latest.removeLast();
 			}
@@ -159,14 +177,13 @@ final class DeadlockDetector {
 		String callers = descriptions
 			.collect(Collectors.joining("; ", "the holder of each of these locks waits for the next one: ", ""));
 		boolean fails = this.mode == DeadlockDetection.FAIL;
-		EventDispatcher listeners = this.engine.listeners;
-		listeners.later(() -> logger.warn(LoggingListener.DEADLOCK,
+		this.listeners.later(() -> logger.warn(LoggingListener.DEADLOCK,
 				"Deadlock: {}. {}. Next step: acquire these locks in the same order everywhere, or together", callers,
 				fails ? "The last holder's call fails" : "They stay blocked until one of them times out"));
-		LockRequest request = last.call.request();
-		listeners.publish((listener) -> listener.deadlocked(request, deadlock));
+		LockRequest request = last.request();
+		this.listeners.publish((listener) -> listener.deadlocked(request, deadlock));
 		if (fails) {
-			this.engine.leave(last, this.engine.rejections().deadlock(request, callers));
+			last.leave(this.rejections.deadlock(request, callers));
 		}
 	}
 

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockContext;
@@ -45,7 +46,21 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	private static final LockContext.Scope NONE = () -> {
 	};
 
-	private final Engine engine;
+	private final Policy policy;
+
+	private final Timeline time;
+
+	private final StoreGateway gateway;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
+
+	private final Executor callers;
+
+	private final Executor releasers;
+
+	private final LocalLock lock;
 
 	private final CriticalSection section;
 
@@ -63,8 +78,16 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	/** The end of the minimum hold time before this lease raised it. */
 	long keptBefore;
 
-	DefaultLockLease(CriticalSection section, String name) {
-		this.engine = section.engine();
+	DefaultLockLease(CriticalSection section, String name, Policy policy, Timeline time, StoreGateway gateway,
+			Rejections rejections, EventDispatcher listeners, Executor callers, Executor releasers) {
+		this.policy = policy;
+		this.time = time;
+		this.gateway = gateway;
+		this.rejections = rejections;
+		this.listeners = listeners;
+		this.callers = callers;
+		this.releasers = releasers;
+		this.lock = section.lock;
 		this.section = section;
 		this.name = name;
 	}
@@ -73,8 +96,8 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		return this.section;
 	}
 
-	boolean belongsTo(Engine owner) {
-		return this.engine == owner;
+	boolean belongsTo(LockTable locks) {
+		return this.lock.belongsTo(locks);
 	}
 
 	boolean isClosed() {
@@ -123,7 +146,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	@Override
 	public Runnable retain() {
-		DefaultLockLease nested = new DefaultLockLease(this.section, this.name);
+		DefaultLockLease nested = this.section.newLease(this.name);
 		nested.unbound = true;
 		return nested.nest(Duration.ZERO) ? nested::drop : Timeline.NO_TASK;
 	}
@@ -132,8 +155,8 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	boolean nest(Duration holdAtLeast) {
 		boolean nested = false;
 		try {
-			synchronized (this.section.lock) {
-				nested = this.section.nest(this, this.engine.now() + holdAtLeast.toNanos());
+			synchronized (this.lock) {
+				nested = this.section.nest(this, this.time.nanos() + holdAtLeast.toNanos());
 			}
 			return nested;
 		}
@@ -162,7 +185,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	@Override
 	public Map<String, String> mdc() {
-		LockKeyDisplay keys = this.engine.policy.mdc;
+		LockKeyDisplay keys = this.policy.mdc;
 		return (keys != null)
 				? Map.of("lock.name", this.name, "lock.key", keys.text(key()), "lock.token", Long.toString(token()))
 				: Map.of();
@@ -170,7 +193,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	@Override
 	public boolean isValid() {
-		return !isClosed() && this.section.isValid(this.engine.now());
+		return !isClosed() && this.section.isValid(this.time.nanos());
 	}
 
 	@Override
@@ -186,19 +209,19 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	}
 
 	private void requireKept() {
-		if (!this.section.isValid(this.engine.now())) {
+		if (!this.section.isValid(this.time.nanos())) {
 			expire();
-			throw LockMessages.lostException(this.section, this.engine.now());
+			throw LockMessages.lostException(this.section, this.time.nanos());
 		}
 	}
 
 	void expire() {
-		this.engine.dispatch(this.section.lock, (now, effects) -> this.section.lock.expire(this.section, now, effects));
+		this.lock.dispatch((now, effects) -> this.lock.expire(this.section, now, effects));
 	}
 
 	@Override
 	public Duration remaining() {
-		return isValid() ? this.section.validFor(this.engine.now()) : Duration.ZERO;
+		return isValid() ? this.section.validFor(this.time.nanos()) : Duration.ZERO;
 	}
 
 	@Override
@@ -206,9 +229,9 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
 		// LockOptions checks the bounds.
 		LockOptions.builder().leaseTime(leaseTime).build();
-		Duration longest = this.engine.traits().maxLease();
+		Duration longest = this.gateway.traits().maxLease();
 		if (leaseTime.compareTo(longest) > 0) {
-			throw this.engine.rejections().leaseTooLong(leaseTime, longest);
+			throw this.rejections.leaseTooLong(leaseTime, longest);
 		}
 		ensureValid();
 		extendNow(leaseTime);
@@ -219,8 +242,8 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	 */
 	void extendNow(Duration lease) {
 		CompletableFuture<Void> extended = this.section.extend(lease);
-		if (!TimedWaits.await(extended, this.engine.policy.timeout, this.engine.time)) {
-			throw LockMessages.notExtended(this.section, this.engine.gateway.timedOut(Command.RENEW));
+		if (!TimedWaits.await(extended, this.policy.timeout, this.time)) {
+			throw LockMessages.notExtended(this.section, this.gateway.timedOut(Command.RENEW));
 		}
 		try {
 			extended.join();
@@ -235,8 +258,8 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	/** Does the same as {@link #extendNow} without blocking. */
 	CompletionStage<Void> extendAsync(Duration lease) {
 		CompletableFuture<Void> extended = this.section.extend(lease);
-		Runnable timer = this.engine.time.after(this.engine.policy.timeout,
-				() -> extended.completeExceptionally(this.engine.gateway.timedOut(Command.RENEW)));
+		Runnable timer = this.time.after(this.policy.timeout,
+				() -> extended.completeExceptionally(this.gateway.timedOut(Command.RENEW)));
 		return extended.handleAsync((done, failure) -> {
 			timer.run();
 			if (failure instanceof LockStoreException known) {
@@ -244,14 +267,14 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			}
 			requireKept();
 			return null;
-		}, this.engine.callers);
+		}, this.callers);
 	}
 
 	@Override
 	public void holdAtLeast(Duration time) {
 		boolean longer = remaining().compareTo(time) < 0;
-		synchronized (this.section.lock) {
-			this.section.keptUntil = Math.max(this.section.keptUntil, this.engine.now() + time.toNanos());
+		synchronized (this.lock) {
+			this.section.keptUntil = Math.max(this.section.keptUntil, this.time.nanos() + time.toNanos());
 		}
 		if (longer) {
 			extend(time);
@@ -267,7 +290,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	@Override
 	public void staleWrite(StaleTokenException rejection) {
-		this.engine.listeners.publishHere((listener) -> listener.staleWrite(this, rejection));
+		this.listeners.publishHere((listener) -> listener.staleWrite(this, rejection));
 	}
 
 	@Override
@@ -298,14 +321,14 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 				this.section.publishEnd(/* here= */ true);
 			}
 			if (this.section.loss != null) {
-				throw LockMessages.lostException(this.section, this.engine.now());
+				throw LockMessages.lostException(this.section, this.time.nanos());
 			}
 		}
 	}
 
 	private boolean awaitRelease() {
-		if (!TimedWaits.await(this.section.released, this.engine.policy.timeout, this.engine.time)) {
-			this.engine.dispatch(this.section.lock, this.section.grant::releaseTimedOut);
+		if (!TimedWaits.await(this.section.released, this.policy.timeout, this.time)) {
+			this.lock.dispatch(this.section.grant::releaseTimedOut);
 		}
 		return this.section.released.isDone();
 	}
@@ -331,7 +354,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		if (last && !this.section.released.isDone()) {
 			// Listeners may block, so the thread that delivers the response must not call
 			// them.
-			this.section.released.thenRunAsync(() -> complete(result, last), this.engine.releasers)
+			this.section.released.thenRunAsync(() -> complete(result, last), this.releasers)
 				.exceptionally((failure) -> {
 					result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
 					return null;
@@ -348,7 +371,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			this.section.publishEnd(/* here= */ true);
 		}
 		if (this.section.loss != null) {
-			result.completeExceptionally(LockMessages.lostException(this.section, this.engine.now()));
+			result.completeExceptionally(LockMessages.lostException(this.section, this.time.nanos()));
 		}
 		result.complete(null);
 	}
@@ -363,29 +386,28 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 		Thread holder = this.acquirer;
 		endScope();
 		if (holder != null && holder != Thread.currentThread()) {
-			this.engine.listeners.publishHere(
+			this.listeners.publishHere(
 					(listener) -> listener.closedElsewhere(this, holder.getName(), Thread.currentThread().getName()));
 		}
-		LocalLock lock = this.section.lock;
 		boolean[] last = new boolean[1];
-		this.engine.dispatch(lock, (now, effects) -> {
+		this.lock.dispatch((now, effects) -> {
 			if (!used) {
 				this.section.unused(this, now);
 			}
 			last[0] = this.section.allClosed();
 			if (last[0]) {
 				this.section.closing = true;
-				lock.closed(this.section, now, effects);
+				this.lock.closed(this.section, now, effects);
 			}
 			else {
-				lock.expire(this.section, now, effects);
+				this.lock.expire(this.section, now, effects);
 			}
 		});
 		return last[0];
 	}
 
 	private String described() {
-		return this.engine.rejections().describe(this.name, key());
+		return this.rejections.describe(this.name, key());
 	}
 
 	@Override

@@ -56,11 +56,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	/*-
 	 * The path of a call: Acquirer looks for a lease of the call to re-enter (Reentry).
 	 * If there is none, a Waiter joins the line of its LocalLock, which makes one Bid at
-	 * the store (Engine, StoreGateway). The Grant comes from the store or from the previous
-	 * holder, and starts a CriticalSection, whose first lease (DefaultLockLease) the caller gets.
-	 * Heartbeat sends the renewals that the section's LeaseRenewer requests. Closing the last
-	 * lease ends the section. A call with several locks first tries them together
-	 * (BatchPlanner, Batch).
+	 * the store (CommandSender, StoreGateway). The Grant comes from the store or from the
+	 * previous holder, and starts a CriticalSection, whose first lease (DefaultLockLease)
+	 * the caller gets. LockMaintenance sends the renewals that the section's LeaseRenewer
+	 * requests. Closing the last lease ends the section. A call with several locks first
+	 * tries them together (BatchPlanner, Batch).
 	 *
 	 * Everything that happens to a lock is an event under its monitor; the resulting
 	 * effects are performed afterwards. A blocking caller only waits for the outcome.
@@ -74,7 +74,15 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	/** Runs listeners and log appenders, so that no other thread waits for them. */
 	private final TimerThread eventThread = new TimerThread("distributed-lock-events");
 
+	private final Timeline time;
+
+	private final String storeName;
+
+	private final StoreGateway gateway;
+
 	private final Engine engine;
+
+	private final LockTable locks;
 
 	private final Acquirer acquirer;
 
@@ -95,7 +103,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		this.shutdownTimeout = builder.shutdownTimeout;
 		this.shutdownTimeLeft = builder.shutdownTimeout;
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
-		Timeline time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
+		this.storeName = builder.storeName;
+		this.time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
 		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout);
 		// These threads run application code, which may block or wait for another lock.
@@ -104,16 +113,18 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		Stream<LockListener> all = Stream.concat(Stream.of(new LoggingListener(builder.keys)),
 				builder.listeners.stream());
 		EventDispatcher listeners = new EventDispatcher(all.toList(),
-				new EventQueue((time == this.timer) ? this.eventThread : time), threads);
-		StoreGateway gateway = new StoreGateway(builder.store, builder.storeName, time, timeout, rejections, listeners);
+				new EventQueue((this.time == this.timer) ? this.eventThread : this.time), threads);
+		this.gateway = new StoreGateway(builder.store, builder.storeName, this.time, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(builder.maxPasses, builder.maxPassTime, builder.asynchronousRelease);
-		Policy policy = new Policy(builder.instance, handOver, rejections, TimedWaits.nanos(timeout), gateway.traits,
-				Backoff.RANDOM, builder.mdc ? builder.keys : null, new WaitLimits(builder.requestThreads));
+		Policy policy = new Policy(builder.instance, handOver, TimedWaits.nanos(timeout), this.gateway.traits(),
+				Backoff.RANDOM, builder.mdc ? builder.keys : null);
 		// Two queues, so that a release never waits behind the work of new holders.
-		this.engine = new Engine(policy, time, gateway, listeners, ContinuationThreads.limited(threads),
-				ContinuationThreads.limited(threads), () -> UUID.randomUUID().toString().replace("-", ""));
-		this.deadlocks = new DeadlockDetector(builder.deadlockDetection, this.engine);
-		this.acquirer = new Acquirer(this.engine, this.settings, this.deadlocks, builder.heldPools);
+		this.engine = new Engine(policy, this.time, this.gateway, rejections, new WaitLimits(builder.requestThreads),
+				listeners, ContinuationThreads.limited(threads), ContinuationThreads.limited(threads),
+				() -> UUID.randomUUID().toString().replace("-", ""));
+		this.locks = this.engine.locks();
+		this.deadlocks = this.engine.newDeadlockDetector(builder.deadlockDetection);
+		this.acquirer = this.engine.newAcquirer(this.settings, this.deadlocks, builder.heldPools);
 	}
 
 	/**
@@ -160,7 +171,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public LockSequence sequence(List<LockRequest> requests) {
 		boolean oneSpan = this.tracer != LockTracer.NONE && requests.size() > 1;
 		return new LockSequence(oneSpan ? new Untraced(this.acquirer) : this, requests)
-			.limitedBy(this.settings, this.engine::now)
+			.limitedBy(this.settings, this.time::nanos)
 			.batchedBy(this.acquirer)
 			.tracedBy(oneSpan ? this.tracer : LockTracer.NONE);
 	}
@@ -172,8 +183,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public List<Held> held() {
-		long now = this.engine.now();
-		return this.engine.sections().stream().filter((section) -> !section.waiter.tentative).map((section) -> {
+		long now = this.time.nanos();
+		return this.locks.sections().stream().filter((section) -> !section.isTentative()).map((section) -> {
 			Duration remaining = section.validFor(now);
 			State state = (section.loss != null || remaining.isZero()) ? State.LOST
 					: section.grant.suspect ? State.SUSPECT : State.HELD;
@@ -184,11 +195,11 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public List<Waiting> waiting() {
-		long now = this.engine.now();
-		return this.engine.waiters()
+		long now = this.time.nanos();
+		return this.locks.waiters()
 			.stream()
 			.filter((waiter) -> waiter.waiting)
-			.map((waiter) -> new Waiting(waiter.call.request().name(), waiter.call.key(), name(waiter.call.thread()),
+			.map((waiter) -> new Waiting(waiter.request().name(), waiter.key(), name(waiter.thread()),
 					waiter.waited(now)))
 			.sorted(Comparator.comparing(Waiting::waitingFor).reversed())
 			.toList();
@@ -205,19 +216,19 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	@Override
 	public Optional<LockHolder> findHolder(LockKey key) {
-		return (this.engine.traits().has(StoreFeature.HOLDER) && !WaitForGraph.isNote(key))
-				? this.engine.gateway.ask(null, (store) -> store.holder(key)) : Optional.empty();
+		return (this.gateway.supports(StoreFeature.HOLDER) && !WaitForGraph.isNote(key))
+				? this.gateway.ask(null, (store) -> store.holder(key)) : Optional.empty();
 	}
 
 	@Override
 	public Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
-		return Map.of(this.engine.gateway.name, this.engine.gateway.ask(StoreFeature.ADMINISTRATION,
-				(store) -> WaitForGraph.locksOf(store, within, limit)));
+		return Map.of(this.storeName,
+				this.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> WaitForGraph.locksOf(store, within, limit)));
 	}
 
 	@Override
 	public boolean revokeGrant(LockKey key, long token) {
-		return this.engine.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> store.revoke(key, token));
+		return this.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> store.revoke(key, token));
 	}
 
 	/**
@@ -239,7 +250,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	public void close() {
 		if (this.closing.compareAndSet(false, true)) {
 			try {
-				new Shutdown(this.engine, this.shutdownTimeout).run(this.shutdownTimeLeft);
+				this.engine.newShutdown(this.shutdownTimeout).run(this.shutdownTimeLeft);
 				this.deadlocks.close();
 			}
 			finally {
@@ -257,7 +268,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	 */
 	@Internal
 	public void awaitHolders() {
-		this.shutdownTimeLeft = new Shutdown(this.engine, this.shutdownTimeLeft).awaitHolders();
+		this.shutdownTimeLeft = this.engine.newShutdown(this.shutdownTimeLeft).awaitHolders();
 	}
 
 	Engine engine() {

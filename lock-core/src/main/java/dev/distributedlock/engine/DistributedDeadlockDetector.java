@@ -29,6 +29,7 @@ import java.util.function.BiConsumer;
 import dev.distributedlock.Deadlock;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,9 +72,13 @@ final class DistributedDeadlockDetector {
 
 	private static final int COMMANDS = 64;
 
-	private final Engine engine;
+	private final WaitForGraph graph;
 
-	private final WaitForGraph store;
+	private final OwnerIds owners;
+
+	private final Timeline time;
+
+	private final String instance;
 
 	private final BiConsumer<Waiter, List<Deadlock.Member>> found;
 
@@ -86,9 +91,12 @@ final class DistributedDeadlockDetector {
 	 * @param found receives the victim of a deadlock and its cycle, and must end that
 	 * wait
 	 */
-	DistributedDeadlockDetector(Engine engine, BiConsumer<Waiter, List<Deadlock.Member>> found) {
-		this.engine = engine;
-		this.store = new WaitForGraph(engine);
+	DistributedDeadlockDetector(WaitForGraph graph, OwnerIds owners, Timeline time, String instance,
+			BiConsumer<Waiter, List<Deadlock.Member>> found) {
+		this.graph = graph;
+		this.owners = owners;
+		this.time = time;
+		this.instance = instance;
 		this.found = found;
 	}
 
@@ -113,7 +121,7 @@ final class DistributedDeadlockDetector {
 
 	private void plan(long delay) {
 		if (!this.planned && !this.waits.isEmpty()) {
-			this.engine.time.after(delay, this::round);
+			this.time.after(delay, this::round);
 			this.planned = true;
 		}
 	}
@@ -121,12 +129,12 @@ final class DistributedDeadlockDetector {
 	private synchronized void round() {
 		this.planned = false;
 		try {
-			long now = this.engine.now();
+			long now = this.time.nanos();
 			this.waits.forEach((wait) -> wait.conclude(now));
 			removeEnded();
-			this.store.renew(now);
+			this.graph.renew(now);
 			int inFlight = this.waits.stream().mapToInt((wait) -> wait.commands).sum();
-			this.store.forgetReadings(now, MAX_PAUSE);
+			this.graph.forgetReadings(now, MAX_PAUSE);
 			this.waits.sort(Comparator.comparingLong((wait) -> wait.dueAt - now));
 			for (Wait wait : this.waits) {
 				if (inFlight < COMMANDS && wait.search == null && wait.dueAt - now <= 0) {
@@ -137,7 +145,7 @@ final class DistributedDeadlockDetector {
 		}
 		finally {
 			if (this.waits.isEmpty()) {
-				this.store.forgetAllReadings();
+				this.graph.forgetAllReadings();
 			}
 			plan(ROUND);
 		}
@@ -182,7 +190,7 @@ final class DistributedDeadlockDetector {
 
 		private final Waiter waiter;
 
-		private final String id = DistributedDeadlockDetector.this.engine.nextOwner();
+		private final String id = DistributedDeadlockDetector.this.owners.next();
 
 		private final String wanted;
 
@@ -191,7 +199,7 @@ final class DistributedDeadlockDetector {
 		/** The locks that it holds, by the digests of their keys. */
 		private final Map<String, Held> held = new LinkedHashMap<>();
 
-		private long dueAt = DistributedDeadlockDetector.this.engine.now();
+		private long dueAt = DistributedDeadlockDetector.this.time.nanos();
 
 		private long pause = ROUND;
 
@@ -208,7 +216,7 @@ final class DistributedDeadlockDetector {
 		private WaitForGraph.@Nullable Entry confirmation;
 
 		Wait(Waiter waiter, List<CriticalSection> sections) {
-			LockRequest request = waiter.call.request();
+			LockRequest request = waiter.request();
 			this.waiter = waiter;
 			this.wanted = LockKey.digest(request.key());
 			this.wantsAlone = request.maxHolders() == 1;
@@ -222,8 +230,8 @@ final class DistributedDeadlockDetector {
 
 		private Held hold(String digest, CriticalSection section) {
 			WaitForEdge note = new WaitForEdge(this.id, section.request().maxHolders() == 1, this.wantsAlone,
-					this.wanted, LockMessages.member(section));
-			return new Held(section, DistributedDeadlockDetector.this.store.create(digest, note.text()));
+					this.wanted, LockMessages.member(section, DistributedDeadlockDetector.this.instance));
+			return new Held(section, DistributedDeadlockDetector.this.graph.create(digest, note.text()));
 		}
 
 		void startSearch(long now) {
@@ -248,7 +256,7 @@ final class DistributedDeadlockDetector {
 		}
 
 		private CompletableFuture<Cycle> follow(String lock, boolean alone, List<WaitForEdge> way) {
-			return DistributedDeadlockDetector.this.store.read(lock).thenCompose((text) -> {
+			return DistributedDeadlockDetector.this.graph.read(lock).thenCompose((text) -> {
 				WaitForEdge note = text.map(WaitForEdge::parse).orElse(null);
 				if (note == null || !(alone || note.holdsAlone()) || way.size() == LIMIT
 						|| way.stream().anyMatch((earlier) -> earlier.id().equals(note.id()))) {
@@ -263,7 +271,7 @@ final class DistributedDeadlockDetector {
 
 		private CompletableFuture<Cycle> readConfirmations(Cycle cycle) {
 			// DeadlockDetector reports the cycles within this instance.
-			if (cycle.notes.stream().allMatch((note) -> DistributedDeadlockDetector.this.engine.isOwn(note.id()))) {
+			if (cycle.notes.stream().allMatch((note) -> DistributedDeadlockDetector.this.owners.isOwn(note.id()))) {
 				return CompletableFuture.completedFuture(Cycle.NONE);
 			}
 			if (!isVictimOf(cycle)) {
@@ -271,7 +279,7 @@ final class DistributedDeadlockDetector {
 			}
 			CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
 			for (WaitForEdge other : cycle.notes.subList(0, cycle.notes.size() - 1)) {
-				all = all.thenCombine(DistributedDeadlockDetector.this.store.read(cycle.confirmationBy(other.id())),
+				all = all.thenCombine(DistributedDeadlockDetector.this.graph.read(cycle.confirmationBy(other.id())),
 						(soFar, text) -> soFar && text.isPresent());
 			}
 			return all.thenApply((confirmed) -> new Cycle(cycle.notes, confirmed));
@@ -309,14 +317,14 @@ final class DistributedDeadlockDetector {
 		private boolean isStillPartOf(Cycle cycle) {
 			Held lock = this.held.get(cycle.heldByCaller());
 			return this.waiter.isInLine() && lock != null
-					&& lock.section.isValid(DistributedDeadlockDetector.this.engine.now());
+					&& lock.section.isValid(DistributedDeadlockDetector.this.time.nanos());
 		}
 
 		private void confirm(String digest, long now) {
 			if (!digest.equals(this.confirmedDigest)) {
 				removeConfirmation();
 				this.confirmedDigest = digest;
-				this.confirmation = DistributedDeadlockDetector.this.store.create(digest, this.id);
+				this.confirmation = DistributedDeadlockDetector.this.graph.create(digest, this.id);
 			}
 			var ignored = Objects.requireNonNull(this.confirmation).write(now);
 		}

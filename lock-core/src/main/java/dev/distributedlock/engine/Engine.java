@@ -15,312 +15,171 @@
  */
 package dev.distributedlock.engine;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import dev.distributedlock.DeadlockDetection;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.engine.AdmissionControl.Ticket;
-import dev.distributedlock.engine.Bid.Attempt;
-import dev.distributedlock.engine.OutageTracker.Command;
-import dev.distributedlock.engine.WaitOutcome.Rejected;
+import dev.distributedlock.LockListener.Origin;
+import dev.distributedlock.LockSettings;
+import dev.distributedlock.engine.PendingReleases.Release;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
-import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.StoreFeature;
-import dev.distributedlock.store.StoreTraits;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Manages the locks that this JVM waits for or holds. Dispatches their events, and then
- * sends the resulting commands to the store.
+ * Assembles the parts of one registry, and passes each of them its collaborators. No part
+ * refers to this class.
  */
-final class Engine {
+final class Engine implements LockFactory {
 
-	private static final Logger logger = LoggerFactory.getLogger(Engine.class);
+	private final Policy policy;
 
-	final ConcurrentHashMap<Object, LocalLock> locks = new ConcurrentHashMap<>();
+	private final Timeline time;
 
-	final Policy policy;
+	private final StoreGateway gateway;
 
-	final StoreGateway gateway;
+	private final Rejections rejections;
 
-	final EventDispatcher listeners;
+	private final WaitLimits waitLimits;
 
-	/**
-	 * Runs the continuations of non-blocking callers that have acquired a lock, or failed
-	 * to.
-	 */
-	final Executor callers;
+	private final EventDispatcher listeners;
 
-	/** Runs the continuations of non-blocking callers that have released a lock. */
-	final Executor releasers;
+	private final Executor callers;
 
-	final PendingReleases pendingReleases = new PendingReleases(this);
+	private final Executor releasers;
 
-	final StoreEventHandler messages = new StoreEventHandler(this);
+	private final OwnerIds owners;
 
-	final AdmissionControl admission;
+	private final Heartbeat heartbeat;
 
-	final Heartbeat heartbeat;
+	private final LockTable locks;
 
-	final Timeline time;
+	private final EffectRunner runner;
 
-	private final Supplier<String> instanceIds;
+	private final AdmissionControl admission;
 
-	private final ConcurrentHashMap<HeldPool, PoolDeadlockDetector> pools = new ConcurrentHashMap<>();
+	private final PendingReleases pendingReleases;
 
-	/**
-	 * Created lazily, because several instances may be restored from the same JVM image.
-	 */
-	private final AtomicReference<@Nullable String> ownerPrefix = new AtomicReference<>();
+	private final CommandSender sender;
 
-	private final AtomicLong ownerNumbers = new AtomicLong();
+	private final LockMaintenance maintenance;
+
+	private final Map<HeldPool, PoolDeadlockDetector> pools = new ConcurrentHashMap<>();
+
+	private final Consumer<Waiter> poolWatcher = this::watchPool;
 
 	/**
-	 * The effects that the current thread has yet to run. Running them in one loop avoids
-	 * recursion.
+	 * Creates an engine without locks.
+	 * @param callers runs the continuations of non-blocking callers that have acquired a
+	 * lock, or failed to
+	 * @param releasers runs the continuations of non-blocking callers that have released
+	 * a lock
+	 * @param instanceIds returns an id that no other instance has
 	 */
-	@SuppressWarnings("ThreadLocalUsage")
-	private final ThreadLocal<@Nullable Queue<Runnable>> running = new ThreadLocal<>();
-
-	Engine(Policy policy, Timeline time, StoreGateway gateway, EventDispatcher listeners, Executor callers,
-			Supplier<String> instanceIds) {
-		this(policy, time, gateway, listeners, callers, callers, instanceIds);
-	}
-
-	Engine(Policy policy, Timeline time, StoreGateway gateway, EventDispatcher listeners, Executor callers,
-			Executor releasers, Supplier<String> instanceIds) {
+	Engine(Policy policy, Timeline time, StoreGateway gateway, Rejections rejections, WaitLimits waitLimits,
+			EventDispatcher listeners, Executor callers, Executor releasers, Supplier<String> instanceIds) {
 		this.policy = policy;
 		this.time = time;
 		this.gateway = gateway;
+		this.rejections = rejections;
+		this.waitLimits = waitLimits;
 		this.listeners = listeners;
 		this.callers = callers;
 		this.releasers = releasers;
-		this.instanceIds = instanceIds;
-		this.admission = new AdmissionControl(policy.timeout, time.nanos());
-		this.heartbeat = new Heartbeat(this, time);
+		this.owners = new OwnerIds(instanceIds);
+		this.heartbeat = new Heartbeat(time, this::runDueWork, this::isIdle);
+		this.locks = new LockTable(this, this.owners, this.heartbeat);
+		this.runner = new EffectRunner(this.heartbeat, listeners);
+		this.admission = new AdmissionControl(this.heartbeat, policy.timeout, time.nanos());
+		this.pendingReleases = new PendingReleases(this.locks, this.admission, gateway, this.heartbeat, this.runner,
+				time, policy.timeout, rejections);
+		StoreListener messages = new StoreEventHandler(this.locks, this.owners, this.pendingReleases, this.runner,
+				time);
+		this.sender = new CommandSender(gateway, this.admission, messages);
+		this.maintenance = new LockMaintenance(this.locks, this.pendingReleases, this.admission, this.sender, gateway,
+				messages, this.runner, listeners);
 	}
 
-	long now() {
-		return this.time.nanos();
+	// The heartbeat is created before its work, whose parts need it.
+	private void runDueWork(long now) {
+		this.maintenance.runDueWork(now);
 	}
 
-	StoreTraits traits() {
-		return this.gateway.traits;
+	private boolean isIdle() {
+		return this.maintenance.isIdle();
 	}
 
-	Rejections rejections() {
-		return this.policy.rejections;
+	private void watchPool(Waiter waiter) {
+		this.pools.computeIfAbsent(Objects.requireNonNull(waiter.pool), this::newPoolDetector).watch(waiter);
 	}
 
-	String nextOwner() {
-		String prefix = this.ownerPrefix.get();
-		if (prefix == null) {
-			prefix = this.ownerPrefix.updateAndGet((known) -> (known != null) ? known : this.instanceIds.get() + '-');
-		}
-		return Objects.requireNonNull(prefix) + Long.toString(this.ownerNumbers.incrementAndGet(), 36);
+	private PoolDeadlockDetector newPoolDetector(HeldPool pool) {
+		return new PoolDeadlockDetector(this.locks, this.waitLimits, this.time, this.rejections, this.listeners, pool);
 	}
 
-	PoolDeadlockDetector watchOf(HeldPool pool) {
-		return this.pools.computeIfAbsent(pool, (key) -> new PoolDeadlockDetector(this, key));
+	LockTable locks() {
+		return this.locks;
 	}
 
-	boolean isOwn(String owner) {
-		String prefix = this.ownerPrefix.get();
-		return prefix != null && owner.startsWith(prefix);
+	/** Lets tests check that nothing is left to release. */
+	Collection<Release> pendingReleases() {
+		return this.pendingReleases.all();
 	}
 
-	/** Runs a lock event under the lock's monitor, and then runs its effects. */
-	void dispatch(LocalLock lock, Event event) {
-		Queue<Runnable> effects = new ArrayDeque<>(3);
-		long now;
-		long pause;
-		synchronized (lock) {
-			now = now();
-			lock.allowForPause(now);
-			event.apply(now, effects);
-			lock.proceed(now, effects);
-			pause = lock.nanosUntilDue(now);
-		}
-		try {
-			this.heartbeat.tickWithin(pause, now);
-		}
-		finally {
-			perform(effects);
-		}
+	Acquirer newAcquirer(LockSettings settings, DeadlockDetector deadlocks, Supplier<@Nullable HeldPool> heldPools) {
+		return new Acquirer(this.locks, this.admission, this.time, this.policy.timeout, this.gateway.traits(),
+				this.rejections, this.listeners, this.callers, settings, deadlocks, heldPools);
 	}
 
-	/** Runs effects in order, after those that the current thread is running. */
-	void perform(Queue<Runnable> steps) {
-		Queue<Runnable> outer = this.running.get();
-		if (outer != null) {
-			outer.addAll(steps);
-			return;
-		}
-		this.running.set(steps);
-		Throwable failure = null;
-		try {
-			for (Runnable step = steps.poll(); step != null; step = steps.poll()) {
-				try {
-					step.run();
-				}
-				// The other steps may belong to other callers.
-				catch (Throwable ex) {
-					failure = ex;
-				}
-			}
-		}
-		finally {
-			this.running.set(null);
-		}
-		if (failure instanceof Error error) {
-			throw error;
-		}
-		if (failure != null) {
-			Throwable thrown = failure;
-			this.listeners.later(() -> logger.warn("A step of the lock engine failed", thrown));
-		}
+	DeadlockDetector newDeadlockDetector(DeadlockDetection mode) {
+		WaitForGraph graph = new WaitForGraph(this.gateway, this.owners, this.time, this.policy.timeout);
+		return new DeadlockDetector(mode, this.locks, this.time, this.gateway.traits(), this.policy.instance,
+				this.rejections, this.listeners, graph, this.owners);
 	}
 
-	void join(Waiter waiter) {
-		LockKey key = waiter.call.key();
-		Object id = waiter.call.bypassesLocalQueue() ? nextOwner() : key;
-		while (waiter.lock == null) {
-			LocalLock lock = this.locks.computeIfAbsent(id, (missing) -> new LocalLock(this, key, id));
-			this.heartbeat.start();
-			dispatch(lock, (now, effects) -> {
-				if (!lock.removed) {
-					lock.join(waiter, now, effects);
-				}
-			});
-		}
+	Shutdown newShutdown(Duration grace) {
+		return new Shutdown(this.locks, this.pendingReleases, this.gateway, this.heartbeat, this.time,
+				this.policy.timeout, this.rejections, this.listeners, grace);
 	}
 
-	/**
-	 * Ends a caller's wait.
-	 * @param reason the reason, or {@code null} if the wait timed out
-	 */
-	void leave(Waiter waiter, @Nullable Rejected reason) {
-		LocalLock lock = waiter.lock;
-		if (lock != null && !waiter.outcome.isDone()) {
-			dispatch(lock, (now, effects) -> lock.leave(waiter, reason, now, effects));
-		}
+	@Override
+	public LocalLock newLock(LockKey key, Object id) {
+		return new LocalLock(key, id, this.locks, this, this.policy, this.time, this.runner, this.admission,
+				this.sender, this.pendingReleases, this.waitLimits, this.poolWatcher, this.rejections);
 	}
 
-	/** Asks the store again for a lock, because it may be free. */
-	void wake(LockKey key) {
-		LocalLock lock = this.locks.get(key);
-		if (lock != null) {
-			dispatch(lock, lock::wake);
-		}
+	@Override
+	public Bid newBid(LocalLock lock, Waiter creator, long now) {
+		String owner = (lock.id instanceof String id) ? id : this.owners.next();
+		return new Bid(lock, owner, creator, now, this, this.policy, this.admission, this.sender, this.gateway,
+				this.pendingReleases, this.rejections, this.listeners);
 	}
 
-	/**
-	 * Admits a command, or queues it until its turn.
-	 * @return whether it may be sent now
-	 */
-	boolean admit(Ticket ticket, long now, Queue<Runnable> effects) {
-		if (this.admission.enter(ticket, now)) {
-			return true;
-		}
-		effects.add(() -> this.heartbeat.tickWithin(this.admission.nanosUntilDue(now), now));
-		return false;
+	@Override
+	public Grant newGrant(Bid bid, Acquired acquired, long sentAt, long lease, long now) {
+		return new Grant(bid, acquired, sentAt, lease, now, this.locks, this.admission, this.sender, this.gateway,
+				this.rejections);
 	}
 
-	void ask(Attempt attempt, Ticket ticket) {
-		Bid bid = attempt.bid();
-		subscribeToLosses();
-		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
-				(store) -> store.acquire(bid.command), (result, failure) -> {
-					subscribeIfDenied(bid.command, result);
-					dispatch(bid.lock, (now, effects) -> {
-						this.admission.completed(ticket, failure == null, now, effects);
-						bid.onResponse(attempt, result, failure, now, effects);
-					});
-				});
+	@Override
+	public CriticalSection newSection(LocalLock lock, Grant grant, Waiter waiter, Origin origin, long now) {
+		return new CriticalSection(lock, grant, waiter, origin, now, this, this.time, this.gateway, this.rejections,
+				this.listeners);
 	}
 
-	void release(Grant grant, Ticket ticket, long sentAt) {
-		Bid bid = grant.bid;
-		this.gateway.send(Command.RELEASE, this.gateway.deadline(sentAt, grant),
-				(store) -> store.release(bid.lock.key, bid.owner(), grant.firstToken()),
-				(held, failure) -> dispatch(bid.lock, (now, effects) -> {
-					this.admission.completed(ticket, failure == null, now, effects);
-					grant.released(held, failure, now, effects);
-				}));
-	}
-
-	/** Releases a grant and sends the attempt of the next bid, in one step. */
-	void exchange(Grant grant, Attempt attempt, Ticket ticket) {
-		Bid next = attempt.bid();
-		subscribeToLosses();
-		this.gateway.send(Command.ACQUIRE, this.gateway.deadline(attempt.sentAt(), attempt.waiter()),
-				(store) -> store.exchange(grant.bid.owner(), grant.firstToken(), next.command), (response, failure) -> {
-					AcquireResult result = (response != null) ? response.next() : null;
-					subscribeIfDenied(next.command, result);
-					dispatch(next.lock, (now, effects) -> {
-						this.admission.completed(ticket, failure == null, now, effects);
-						grant.released((response != null) ? response.released() : null, failure, now, effects);
-						next.onResponse(attempt, result, failure, now, effects);
-					});
-				});
-	}
-
-	private void subscribeToLosses() {
-		if (this.gateway.traits.has(StoreFeature.LOSSES)) {
-			this.gateway.subscribe(this.messages);
-		}
-	}
-
-	/** Subscribes before the denial is recorded, so that no later message is missed. */
-	private void subscribeIfDenied(AcquireCommand command, @Nullable AcquireResult result) {
-		if (command.waiting() && result instanceof AcquireResult.Denied) {
-			this.gateway.subscribe(this.messages);
-		}
-	}
-
-	void forEach(Consumer<LocalLock> action) {
-		this.locks.values().forEach(action);
-	}
-
-	List<CriticalSection> sections() {
-		List<CriticalSection> sections = new ArrayList<>();
-		forEach((lock) -> {
-			synchronized (lock) {
-				sections.addAll(lock.sections());
-			}
-		});
-		return sections;
-	}
-
-	List<Waiter> waiters() {
-		List<Waiter> waiters = new ArrayList<>();
-		forEach((lock) -> {
-			synchronized (lock) {
-				waiters.addAll(lock.waiters);
-			}
-		});
-		return waiters;
-	}
-
-	/** A lock event, which collects the effects to run after it. */
-	@FunctionalInterface
-	interface Event {
-
-		void apply(long now, Queue<Runnable> effects);
-
+	@Override
+	public DefaultLockLease newLease(CriticalSection section, String name) {
+		return new DefaultLockLease(section, name, this.policy, this.time, this.gateway, this.rejections,
+				this.listeners, this.callers, this.releasers);
 	}
 
 }

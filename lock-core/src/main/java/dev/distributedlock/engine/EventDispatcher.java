@@ -83,8 +83,8 @@ final class EventDispatcher {
 	 * the wait has ended.
 	 */
 	void publishWait(Waiter waiter) {
-		if (waiter.waitPublished.compareAndSet(false, true)) {
-			publishHere((listener) -> listener.waitStarted(waiter.call.request()));
+		if (waiter.markWaitPublished()) {
+			publishHere((listener) -> listener.waitStarted(waiter.request()));
 		}
 	}
 

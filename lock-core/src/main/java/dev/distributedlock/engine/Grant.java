@@ -36,6 +36,16 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 	 * store.
 	 */
 
+	private final LockTable locks;
+
+	private final AdmissionControl admission;
+
+	private final CommandSender sender;
+
+	private final StoreGateway gateway;
+
+	private final Rejections rejections;
+
 	final Bid bid;
 
 	final Acquired acquired;
@@ -66,7 +76,13 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 
 	private long nextToken;
 
-	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long now) {
+	Grant(Bid bid, Acquired acquired, long sentAt, long lease, long now, LockTable locks, AdmissionControl admission,
+			CommandSender sender, StoreGateway gateway, Rejections rejections) {
+		this.locks = locks;
+		this.admission = admission;
+		this.sender = sender;
+		this.gateway = gateway;
+		this.rejections = rejections;
 		this.bid = bid;
 		this.acquired = acquired;
 		this.grantedAt = now;
@@ -78,6 +94,19 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 	/** Returns the time at which a lease expires for its holder. */
 	static long end(long sentAt, long lease) {
 		return sentAt + lease - lease / 100 - 2_000_000;
+	}
+
+	LocalLock lock() {
+		return this.bid.lock;
+	}
+
+	String owner() {
+		return this.bid.owner();
+	}
+
+	/** Returns the longest lease that was requested from the store. */
+	long maxLease() {
+		return this.bid.maxLease;
 	}
 
 	/** Returns the token that identifies it in the store. */
@@ -129,13 +158,13 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 	/** Sends its release after it has waited for admission, unless it has timed out. */
 	@Override
 	public void takeTurn(Ticket ticket, boolean admitted) {
-		LocalLock lock = this.bid.lock;
+		LocalLock lock = lock();
 		lock.dispatch((now, effects) -> {
 			if (admitted && lock.releasing == this) {
-				effects.add(() -> lock.sendRelease(this, ticket, now));
+				effects.add(() -> this.sender.release(this, ticket, now));
 			}
 			else {
-				lock.leaveAdmission(ticket, now, effects);
+				this.admission.leave(ticket, now, effects);
 			}
 		});
 	}
@@ -145,7 +174,7 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 	 * failure.
 	 */
 	void released(@Nullable Boolean held, @Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
-		LocalLock lock = this.bid.lock;
+		LocalLock lock = lock();
 		if (lock.releasing != this) {
 			return;
 		}
@@ -155,10 +184,10 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 		}
 		CriticalSection section = this.last;
 		if (section != null && failure != null) {
-			effects.add(() -> lock.listeners().later(() -> LockMessages.unconfirmed(section, failure)));
+			effects.add(() -> section.logLater(() -> LockMessages.unconfirmed(section, failure)));
 			section.conclude(Outcome.UNCONFIRMED, effects);
 		}
-		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !lock.policy.closed) {
+		else if (section != null && Boolean.FALSE.equals(held) && !isExpired(now) && !this.locks.isClosed()) {
 			section.lose(Reason.NOT_HELD, now, effects);
 			section.conclude(Outcome.LOST, effects);
 		}
@@ -172,7 +201,7 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 
 	@Override
 	public boolean awaitsResponse() {
-		return this.bid.lock.releasing == this;
+		return lock().releasing == this;
 	}
 
 	/** Extends the deadline for its release, once, because the JVM was paused. */
@@ -185,10 +214,10 @@ final class Grant implements AdmissionControl.Turn, StoreGateway.Recipient {
 
 	/** Stops waiting for the response to its release. */
 	void releaseTimedOut(long now, Queue<Runnable> effects) {
-		LocalLock lock = this.bid.lock;
+		LocalLock lock = lock();
 		if (lock.releasing == this && (!this.paused || this.dueAt - now <= 0)) {
-			effects.add(() -> lock.commandTimedOut(OutageTracker.Command.RELEASE));
-			released(/* held= */ null, lock.policy.rejections.noResponse(), now, effects);
+			effects.add(() -> this.gateway.timedOut(OutageTracker.Command.RELEASE));
+			released(/* held= */ null, this.rejections.noResponse(), now, effects);
 		}
 	}
 

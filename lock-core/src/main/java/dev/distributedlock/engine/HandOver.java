@@ -37,7 +37,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	/** Returns whether a grant may be handed over to a call. */
 	boolean allows(Grant grant, ResolvedRequest next, long now) {
 		// With a longer lease, others would wait too long if the next holder dies.
-		return goesOn(grant, now) && grant.bid.maxLease <= next.firstLease().toNanos()
+		return goesOn(grant, now) && grant.maxLease() <= next.firstLease().toNanos()
 				&& grant.validUntil - now >= Math.max(enough(grant, next), next.holdAtLeast().toNanos());
 	}
 
@@ -48,7 +48,7 @@ record HandOver(int maxPasses, Duration maxTime, boolean asynchronous) {
 	}
 
 	private static long enough(Grant grant, ResolvedRequest next) {
-		if (grant.lease < grant.bid.maxLease) {
+		if (grant.lease < grant.maxLease()) {
 			// The grant comes from the store's queue, and has not been claimed yet.
 			return grant.lease / 2;
 		}

@@ -15,30 +15,18 @@
  */
 package dev.distributedlock.engine;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 
-import dev.distributedlock.engine.LeaseRenewer.Renewal;
-import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.concurrent.Timeline;
-import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.StoreFeature;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Runs the due work of each lock, once a second and whenever a lock requests it, and
- * sends renewals in batches. Active only while there are locks or pending releases.
+ * Triggers the {@link LockMaintenance}, once a second and whenever something is due
+ * earlier. Active only while there are locks or pending releases.
  */
 final class Heartbeat {
-
-	private static final Logger logger = LoggerFactory.getLogger(Heartbeat.class);
 
 	static final long PERIOD = TimeUnit.SECONDS.toNanos(1);
 
@@ -46,9 +34,11 @@ final class Heartbeat {
 
 	private static final long NONE = Long.MAX_VALUE;
 
-	private final Engine engine;
-
 	private final Timeline time;
+
+	private final LongConsumer work;
+
+	private final BooleanSupplier idle;
 
 	/**
 	 * The time of the next check. A timer that finds a different time here does nothing.
@@ -67,9 +57,15 @@ final class Heartbeat {
 
 	private volatile boolean ended;
 
-	Heartbeat(Engine engine, Timeline time) {
-		this.engine = engine;
+	/**
+	 * Creates a heartbeat, which is not started yet.
+	 * @param work runs what is due at the given time
+	 * @param idle returns whether nothing can become due
+	 */
+	Heartbeat(Timeline time, LongConsumer work, BooleanSupplier idle) {
 		this.time = time;
+		this.work = work;
+		this.idle = idle;
 	}
 
 	/**
@@ -91,13 +87,9 @@ final class Heartbeat {
 	private void beat() {
 		this.alarm.set(NONE);
 		check();
-		if (isIdle()) {
+		if (this.idle.getAsBoolean()) {
 			stop();
 		}
-	}
-
-	private boolean isIdle() {
-		return this.engine.locks.isEmpty() && this.engine.pendingReleases.all().isEmpty();
 	}
 
 	private void stop() {
@@ -105,7 +97,7 @@ final class Heartbeat {
 			this.periodic.run();
 			this.beating = false;
 		}
-		if (!isIdle()) {
+		if (!this.idle.getAsBoolean()) {
 			start();
 		}
 	}
@@ -141,60 +133,9 @@ final class Heartbeat {
 		if (this.ended) {
 			return;
 		}
-		long start = this.engine.now();
-		List<Renewal> renewals = new ArrayList<>();
-		StoreGateway gateway = this.engine.gateway;
-		boolean listens = gateway.isSubscribed() || !gateway.traits.has(StoreFeature.REVOCATION);
-		List<LocalLock> locks = this.engine.locks.values()
-			.stream()
-			.filter((lock) -> !listens || !lock.isQuiet(start))
-			.toList();
-		// Renewals that are nearly due are batched with those that are due.
-		boolean early = locks.stream().anyMatch((lock) -> lock.isSectionDue(start));
-		locks.forEach((lock) -> check(lock, renewals, early));
-		if (!renewals.isEmpty()) {
-			send(renewals);
-		}
-		Queue<Runnable> effects = new ArrayDeque<>();
-		this.engine.admission.runDueWork(start, effects);
-		this.engine.perform(effects);
-		tickWithin(this.engine.admission.nanosUntilDue(start), start);
-		this.engine.pendingReleases.sendDue();
-		this.rest = Math.min(MAX_REST, 4 * (this.engine.now() - start));
-	}
-
-	private void check(LocalLock lock, List<Renewal> renewals, boolean early) {
-		try {
-			this.engine.dispatch(lock, (now, effects) -> {
-				lock.runDueWork(now, effects);
-				CriticalSection section = lock.section;
-				if (section != null) {
-					section.renewer.collect(renewals, early, now, effects);
-				}
-				if (section != null && now - section.grant.grantedAt >= PERIOD && !this.engine.gateway.isSubscribed()
-						&& this.engine.traits().has(StoreFeature.REVOCATION)) {
-					// An operator may revoke a lock that is held for a long time.
-					effects.add(() -> this.engine.gateway.subscribe(this.engine.messages));
-				}
-			});
-		}
-		// The other locks must still be renewed.
-		catch (RuntimeException | Error ex) {
-			this.engine.listeners.later(() -> logger.warn("A periodic lock check failed", ex));
-		}
-	}
-
-	private void send(List<Renewal> renewals) {
-		renewals.sort(Comparator.comparingLong(Renewal::validUntil));
-		StoreGateway gateway = this.engine.gateway;
-		List<CompletionStage<Boolean>> responses = gateway.renewAll(renewals.stream().map(Renewal::command).toList());
-		for (int i = 0; i < renewals.size(); i++) {
-			Renewal renewal = renewals.get(i);
-			CompletionStage<Boolean> response = responses.get(i);
-			LocalLock lock = renewal.grant().bid.lock;
-			gateway.send(Command.RENEW, CommandDeadline.NONE, (store) -> response, (held, failure) -> this.engine
-				.dispatch(lock, (now, effects) -> renewal.onResponse(held, failure, now, effects)));
-		}
+		long start = this.time.nanos();
+		this.work.accept(start);
+		this.rest = Math.min(MAX_REST, 4 * (this.time.nanos() - start));
 	}
 
 }

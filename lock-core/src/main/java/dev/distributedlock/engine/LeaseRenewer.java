@@ -213,7 +213,7 @@ final class LeaseRenewer {
 
 		RenewCommand command() {
 			Bid bid = this.grant.bid;
-			return new RenewCommand(bid.lock.key, bid.owner(), this.grant.firstToken(), Duration.ofNanos(this.lease));
+			return new RenewCommand(bid.key(), bid.owner(), this.grant.firstToken(), Duration.ofNanos(this.lease));
 		}
 
 		/**
@@ -222,7 +222,7 @@ final class LeaseRenewer {
 		 */
 		void onResponse(@Nullable Boolean held, @Nullable LockStoreException failure, long now,
 				Queue<Runnable> effects) {
-			LocalLock lock = this.grant.bid.lock;
+			LocalLock lock = this.grant.lock();
 			CriticalSection user = lock.section;
 			if (user == null || user.grant != this.grant) {
 				return;

@@ -15,13 +15,12 @@
  */
 package dev.distributedlock.engine;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockListener.Origin;
@@ -31,11 +30,10 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.AdmissionControl.Kind;
 import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.engine.Bid.Attempt;
-import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.engine.WaitOutcome.Granted;
 import dev.distributedlock.engine.WaitOutcome.Rejected;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
-import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
 
@@ -46,16 +44,16 @@ import org.jspecify.annotations.Nullable;
 final class LocalLock {
 
 	/*-
-	 *   asking ---granted---> section ---closed---> releasing ---answered---> nothing
-	 *                          ^    |
-	 *                          +----+ handed over to the next caller, without the store
+	 *   pendingBid --granted--> section --closed--> releasing --response--> nothing
+	 *                           ^    |
+	 *                           +----+ handed over to the next caller, without the store
 	 *
 	 * The bid belongs to the line, not to a caller: whoever is first when it is granted gets
 	 * the lock. The next bid begins after the release of the previous one, or is sent with it.
 	 * If the store may still hold state for a bid that has ended here, PendingReleases
 	 * takes it over.
 	 *
-	 * Each method is an event, which runs under the monitor of this object (Engine.dispatch).
+	 * Each method is an event, which runs under the monitor of this object (see dispatch).
 	 * An event reads no clock and does no I/O. It adds its side effects to 'effects', which run
 	 * after the monitor is released, in any order relative to those of other threads.
 	 */
@@ -63,13 +61,31 @@ final class LocalLock {
 	/** A lock with callers has an event at each heartbeat, unless the JVM is paused. */
 	private static final long MAX_GAP = Heartbeat.PERIOD * 3 / 2;
 
-	private final Engine engine;
+	private final LockTable locks;
 
-	final Policy policy;
+	private final LockFactory factory;
+
+	private final Policy policy;
+
+	private final Timeline time;
+
+	private final EffectRunner runner;
+
+	private final AdmissionControl admission;
+
+	private final CommandSender sender;
+
+	private final PendingReleases pendingReleases;
+
+	private final WaitLimits waitLimits;
+
+	private final Consumer<Waiter> poolWatcher;
+
+	private final Rejections rejections;
 
 	final LockKey key;
 
-	/** Identifies it in the engine: the key, or the owner id of its only caller. */
+	/** Identifies it in its table: the key, or the owner id of its only caller. */
 	final Object id;
 
 	final Deque<Waiter> waiters = new ArrayDeque<>(1);
@@ -86,16 +102,51 @@ final class LocalLock {
 	/** Lost sections that their holders have not closed yet. */
 	private final List<CriticalSection> lost = new ArrayList<>(0);
 
-	/** Whether the engine has removed it. A caller must then use a new instance. */
+	/** Whether it has left its table. A caller must then use a new instance. */
 	boolean removed;
 
 	private long lastEventAt;
 
-	LocalLock(Engine engine, LockKey key, Object id) {
-		this.engine = engine;
-		this.policy = engine.policy;
+	LocalLock(LockKey key, Object id, LockTable locks, LockFactory factory, Policy policy, Timeline time,
+			EffectRunner runner, AdmissionControl admission, CommandSender sender, PendingReleases pendingReleases,
+			WaitLimits waitLimits, Consumer<Waiter> poolWatcher, Rejections rejections) {
 		this.key = key;
 		this.id = id;
+		this.locks = locks;
+		this.factory = factory;
+		this.policy = policy;
+		this.time = time;
+		this.runner = runner;
+		this.admission = admission;
+		this.sender = sender;
+		this.pendingReleases = pendingReleases;
+		this.waitLimits = waitLimits;
+		this.poolWatcher = poolWatcher;
+		this.rejections = rejections;
+	}
+
+	/** Runs an event under the monitor of this lock, and then its effects. */
+	void dispatch(EffectRunner.Event event) {
+		Queue<Runnable> effects = new ArrayDeque<>(3);
+		long now;
+		long untilDue;
+		synchronized (this) {
+			now = this.time.nanos();
+			allowForPause(now);
+			event.apply(now, effects);
+			proceed(now, effects);
+			untilDue = nanosUntilDue(now);
+		}
+		this.runner.finishEvent(effects, untilDue, now);
+	}
+
+	boolean belongsTo(LockTable table) {
+		return this.locks == table;
+	}
+
+	/** Returns the caller that gets the lock next. During a shutdown, there is none. */
+	@Nullable Waiter nextHolder() {
+		return this.locks.isClosed() ? null : this.waiters.peekFirst();
 	}
 
 	/** Returns the section that uses the lock, and the lost ones that are still open. */
@@ -111,7 +162,7 @@ final class LocalLock {
 	 * Runs before each event. After a pause of the JVM, timers fire before the responses
 	 * that have arrived are read, so the command timeout starts again.
 	 */
-	void allowForPause(long now) {
+	private void allowForPause(long now) {
 		if (now - this.lastEventAt > MAX_GAP) {
 			if (!this.waiters.isEmpty()) {
 				this.waiters.getFirst().resume(now + this.policy.timeout);
@@ -133,8 +184,8 @@ final class LocalLock {
 		}
 		waiter.lock = this;
 		this.waiters.add(waiter);
-		if (this.policy.closed) {
-			decide(waiter, this.policy.rejections.closed(), effects);
+		if (this.locks.isClosed()) {
+			decide(waiter, this.rejections.closed(), effects);
 		}
 		else if (this.section != null || this.waiters.peekFirst() != waiter) {
 			beginWaiting(waiter, now, effects);
@@ -147,11 +198,11 @@ final class LocalLock {
 	 */
 	private void displaceTentative(long now, Queue<Runnable> effects) {
 		Waiter first = this.waiters.peekFirst();
-		if (this.section != null && this.section.waiter.tentative) {
+		if (this.section != null && this.section.isTentative()) {
 			releaseUnused(this.section, now, effects);
 		}
 		else if (first != null && first.tentative) {
-			decide(first, this.policy.rejections.busy(first.call, null, null, null), effects);
+			decide(first, this.rejections.busy(first.call, null, null, null), effects);
 		}
 	}
 
@@ -182,15 +233,14 @@ final class LocalLock {
 			Bid bid = this.pendingBid;
 			LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
 			boolean forStore = bid != null && lastFailure != null && !bid.denied && this.waiters.peekFirst() == waiter;
-			String reason = this.policy.waitLimits.enter(waiter, this.section, forStore);
+			String reason = this.waitLimits.enter(waiter, this.section, forStore);
 			waiter.waiting = reason == null;
 			if (reason != null) {
-				decide(waiter, (lastFailure != null) ? this.policy.rejections.storeFailure(waiter, now, lastFailure)
-						: this.policy.rejections.tooManyWaiters(waiter.call.request(), reason), effects);
+				decide(waiter, (lastFailure != null) ? this.rejections.storeFailure(waiter, now, lastFailure)
+						: this.rejections.tooManyWaiters(waiter.request(), reason), effects);
 			}
 			else if (waiter.pool != null) {
-				PoolDeadlockDetector pool = this.engine.watchOf(waiter.pool);
-				effects.add(() -> pool.watch(waiter));
+				effects.add(() -> this.poolWatcher.accept(waiter));
 			}
 		}
 	}
@@ -221,11 +271,10 @@ final class LocalLock {
 
 	/** Returns the rejection for a caller whose wait has timed out. */
 	Rejected timeout(Waiter waiter, long now) {
-		Rejections rejections = this.policy.rejections;
 		CriticalSection user = this.section;
-		HeldPool drained = (waiter.pool != null && this.policy.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
+		HeldPool drained = (waiter.pool != null && this.waitLimits.holdMostOf(waiter.pool)) ? waiter.pool : null;
 		if (user != null) {
-			return rejections.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
+			return this.rejections.busy(waiter.call, LockMessages.holder(user, this.policy.instance, now),
 					LockMessages.thread(user), drained);
 		}
 		Bid bid = this.pendingBid;
@@ -234,15 +283,16 @@ final class LocalLock {
 		boolean silent = awaitsFirstResponse(waiter)
 				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
 		LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
-		return (silent || lastFailure != null) ? rejections.storeFailure(waiter, now, lastFailure) : rejections
-			.busy(waiter.call, (bid != null) ? bid.holder : null, /* thread= */ null, drained);
+		return (silent || lastFailure != null) ? this.rejections.storeFailure(waiter, now, lastFailure)
+				: this.rejections.busy(waiter.call, (bid != null) ? bid.holder : null,
+						/* thread= */ null, drained);
 	}
 
 	/** Removes a caller from the line, with or without the lock. */
 	void decide(Waiter waiter, WaitOutcome decision, Queue<Runnable> effects) {
 		this.waiters.remove(waiter);
 		if (waiter.waiting) {
-			this.policy.waitLimits.leave(waiter);
+			this.waitLimits.leave(waiter);
 		}
 		waiter.decision = decision;
 		effects.add(waiter::deliver);
@@ -252,7 +302,7 @@ final class LocalLock {
 	 * Runs after each event: abandons a bid that nobody needs, and sends an attempt for
 	 * the first caller.
 	 */
-	void proceed(long now, Queue<Runnable> effects) {
+	private void proceed(long now, Queue<Runnable> effects) {
 		Waiter first = this.waiters.peekFirst();
 		Bid bid = this.pendingBid;
 		if (bid != null && !bid.isNeeded(first, now)) {
@@ -262,20 +312,19 @@ final class LocalLock {
 		if (this.section != null || this.releasing != null) {
 			return;
 		}
-		if (first != null && !this.policy.closed
+		if (first != null && !this.locks.isClosed()
 				&& (this.pendingBid == null || this.pendingBid.nanosUntilDue(now) <= 0)) {
 			bid(first, now).ask(first, now, effects);
 		}
 		else if (first == null && this.pendingBid == null && this.lost.isEmpty() && !this.removed) {
-			this.engine.locks.remove(this.id, this);
+			this.locks.remove(this);
 			this.removed = true;
 		}
 	}
 
 	private Bid bid(Waiter first, long now) {
 		if (this.pendingBid == null) {
-			this.pendingBid = new Bid(this, (this.id instanceof String owner) ? owner : this.engine.nextOwner(), first,
-					now);
+			this.pendingBid = this.factory.newBid(this, first, now);
 		}
 		return this.pendingBid;
 	}
@@ -288,13 +337,13 @@ final class LocalLock {
 		if (this.pendingBid != null && this.pendingBid.owner().equals(owner)) {
 			this.pendingBid.onGrantMessage(message, now, effects);
 		}
-		else if (!isHeldBy(owner) && (this.releasing == null || !this.releasing.bid.owner().equals(owner))) {
-			this.engine.pendingReleases.add(message, now, effects);
+		else if (!isHeldBy(owner) && (this.releasing == null || !this.releasing.owner().equals(owner))) {
+			this.pendingReleases.add(message, now, effects);
 		}
 	}
 
 	private boolean isHeldBy(String owner) {
-		return this.section != null && this.section.grant.bid.owner().equals(owner);
+		return this.section != null && this.section.owner().equals(owner);
 	}
 
 	/** Records that the store holds back the attempt of a caller. */
@@ -313,18 +362,18 @@ final class LocalLock {
 
 	/** Gives the lock to a caller. */
 	void begin(Waiter waiter, Grant grant, Origin origin, long now, Queue<Runnable> effects) {
-		CriticalSection begun = new CriticalSection(this, grant, waiter, origin, now);
+		CriticalSection begun = this.factory.newSection(this, grant, waiter, origin, now);
 		this.pendingBid = null;
 		this.section = begun;
 		decide(waiter, new Granted(begun.first), effects);
-		this.policy.waitLimits.beginHolding(waiter);
+		this.waitLimits.beginHolding(waiter);
 	}
 
 	/** Ends a section whose leases are all closed. */
 	void closed(CriticalSection closed, long now, Queue<Runnable> effects) {
 		expire(closed, now, effects);
 		closed.over = true;
-		this.policy.waitLimits.leaveServer(closed.waiter);
+		this.waitLimits.leaveServer(closed.waiter);
 		Grant grant = closed.grant;
 		if (this.lost.remove(closed)) {
 			releaseLost(closed, now, effects);
@@ -335,7 +384,7 @@ final class LocalLock {
 			grant.last = closed;
 			Waiter next = this.waiters.peekFirst();
 			if (closed.keptUntil - now > 0) {
-				this.engine.pendingReleases.add(grant, closed.keptUntil, now, effects);
+				this.pendingReleases.add(grant, closed.keptUntil, now, effects);
 				closed.conclude(Outcome.RELEASED, effects);
 			}
 			else if (next != null && mayHandOver(grant, next, now)) {
@@ -353,12 +402,13 @@ final class LocalLock {
 	void releaseLost(CriticalSection closed, long now, Queue<Runnable> effects) {
 		boolean ended = closed.loss == Reason.NOT_HELD || closed.loss == Reason.REVOKED;
 		if (!ended || closed.grant.bid.unanswered) {
-			this.engine.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
+			this.pendingReleases.add(closed.grant, closed.keptUntil, now, effects);
 		}
 	}
 
 	private boolean mayHandOver(Grant grant, Waiter next, long now) {
-		return !this.policy.closed && next.remainingWait(now) > 0 && this.policy.handOver.allows(grant, next.call, now);
+		return !this.locks.isClosed() && next.remainingWait(now) > 0
+				&& this.policy.handOver.allows(grant, next.call, now);
 	}
 
 	/** Releases a grant, together with the attempt of the next caller if there is one. */
@@ -370,16 +420,16 @@ final class LocalLock {
 			grant.concludeLast(Outcome.RELEASED, effects);
 		}
 		Ticket ticket = new Ticket(Kind.RELEASE, grant);
-		if (!this.engine.admit(ticket, now, effects)) {
+		if (!this.admission.enter(ticket, now, effects)) {
 			return;
 		}
 		Waiter next = this.waiters.peekFirst();
-		if (next != null && this.policy.queues && !this.policy.closed) {
+		if (next != null && this.policy.queues && !this.locks.isClosed()) {
 			Attempt attempt = bid(next, now).attempt(next, now);
-			effects.add(() -> this.engine.exchange(grant, attempt, ticket));
+			effects.add(() -> this.sender.exchange(grant, attempt, ticket));
 		}
 		else {
-			effects.add(() -> this.engine.release(grant, ticket, now));
+			effects.add(() -> this.sender.release(grant, ticket, now));
 		}
 	}
 
@@ -449,66 +499,8 @@ final class LocalLock {
 		if (grant != null) {
 			return grant.dueAt - now;
 		}
-		return (this.pendingBid != null && !this.policy.closed) ? this.pendingBid.nanosUntilDue(now) : Long.MAX_VALUE;
-	}
-
-	// The bids, grants and sections of this lock use the engine through these methods.
-
-	Engine engine() {
-		return this.engine;
-	}
-
-	long now() {
-		return this.engine.now();
-	}
-
-	EventDispatcher listeners() {
-		return this.engine.listeners;
-	}
-
-	/** Runs an event under the monitor of this lock, and then its effects. */
-	void dispatch(Engine.Event event) {
-		this.engine.dispatch(this, event);
-	}
-
-	boolean admit(Ticket ticket, long now, Queue<Runnable> effects) {
-		return this.engine.admit(ticket, now, effects);
-	}
-
-	/** Returns the ticket of a command that will not be sent. */
-	void leaveAdmission(Ticket ticket, long now, Queue<Runnable> effects) {
-		this.engine.admission.leave(ticket, now, effects);
-	}
-
-	long expectedResponseTime(long now) {
-		return this.engine.admission.timeForResponse(now);
-	}
-
-	void sendAttempt(Attempt attempt, Ticket ticket) {
-		this.engine.ask(attempt, ticket);
-	}
-
-	void sendRelease(Grant grant, Ticket ticket, long sentAt) {
-		this.engine.release(grant, ticket, sentAt);
-	}
-
-	void sendExtension(Grant grant, Duration time,
-			BiConsumer<@Nullable Boolean, @Nullable LockStoreException> response) {
-		this.engine.gateway.send(Command.RENEW, CommandDeadline.NONE,
-				(store) -> store.renew(this.key, grant.bid.owner(), grant.firstToken(), time), response);
-	}
-
-	/** Releases whatever the store has granted to a bid, in the background. */
-	void releaseLater(Bid bid, long now, Queue<Runnable> effects) {
-		this.engine.pendingReleases.add(bid, now, effects);
-	}
-
-	void commandFailed(Command command, Throwable failure) {
-		this.engine.gateway.failed(command, failure);
-	}
-
-	void commandTimedOut(Command command) {
-		this.engine.gateway.timedOut(command);
+		return (this.pendingBid != null && !this.locks.isClosed()) ? this.pendingBid.nanosUntilDue(now)
+				: Long.MAX_VALUE;
 	}
 
 }

@@ -70,15 +70,9 @@ final class LockMessages {
 		return "The holder is " + holder.instance() + ((thread != null) ? " (" + thread + ")" : "");
 	}
 
-	/** Returns the description of a section's lock for use in a sentence. */
-	static String describe(CriticalSection section) {
-		return section.lock.policy.rejections.describe(section.request().name(), section.key());
-	}
-
 	/** Returns a section as a member of a deadlock, without its key. */
-	static Deadlock.Member member(CriticalSection section) {
-		return new Deadlock.Member(section.request().name(), LockKeyDisplay.FINGERPRINT.text(section.key()),
-				section.lock.policy.instance);
+	static Deadlock.Member member(CriticalSection section, String instance) {
+		return new Deadlock.Member(section.request().name(), LockKeyDisplay.FINGERPRINT.text(section.key()), instance);
 	}
 
 	/** Returns the description of a lock that any instance holds. */
@@ -96,20 +90,20 @@ final class LockMessages {
 	/** Returns the exception for a nested acquisition of a lost lock. */
 	static LockLostException notReentered(CriticalSection section, long now) {
 		return LockLosses.notBegun(
-				"Lock " + describe(section) + " was not acquired again by a nested call, because it was lost: "
+				"Lock " + section.describe() + " was not acquired again by a nested call, because it was lost: "
 						+ why(section, now)
 						+ ". The nested call did not run. Let the outer call finish, and verify its outcome.",
 				section.request().name());
 	}
 
 	static LockStoreException notExtended(CriticalSection section, LockStoreException failure) {
-		return new LockStoreException("Lock " + describe(section) + " not extended: " + failure.getMessage(), failure,
+		return new LockStoreException("Lock " + section.describe() + " not extended: " + failure.getMessage(), failure,
 				failure.isRetryable(), section.request().name());
 	}
 
 	/** Returns a sentence about the loss, without the final period. */
 	static String loss(CriticalSection section, long now) {
-		return "Lock " + describe(section) + " was lost after " + duration(section.heldUntilLost(now)) + ": "
+		return "Lock " + section.describe() + " was lost after " + duration(section.heldUntilLost(now)) + ": "
 				+ why(section, now);
 	}
 
@@ -158,17 +152,17 @@ final class LockMessages {
 	static void renewalFailed(CriticalSection section, LockStoreException failure, long now) {
 		logger.info(LoggingListener.RENEWAL_FAILED,
 				"Renewing lock {} failed; its lease is valid for another {}: {}. Retrying until then",
-				describe(section), duration(section.validFor(now)), failure.getMessage());
+				section.describe(), duration(section.validFor(now)), failure.getMessage());
 	}
 
 	static void renewedAgain(CriticalSection section) {
-		logger.info(LoggingListener.RENEWED, "Lock {} is renewed again", describe(section));
+		logger.info(LoggingListener.RENEWED, "Lock {} is renewed again", section.describe());
 	}
 
 	static void unconfirmed(CriticalSection section, LockStoreException failure) {
 		logger.info(LoggingListener.RELEASE_FAILED,
 				"Releasing lock {} was not confirmed. It is free when its lease ends at the latest: {}",
-				describe(section), failure.getMessage());
+				section.describe(), failure.getMessage());
 	}
 
 	static void logLoss(CriticalSection section, long now) {

@@ -31,6 +31,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.AdmissionControl.Kind;
 import dev.distributedlock.engine.AdmissionControl.Ticket;
 import dev.distributedlock.engine.OutageTracker.Command;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreListener;
 import org.jspecify.annotations.Nullable;
@@ -99,10 +100,32 @@ final class PendingReleases {
 
 	private long added;
 
-	private final Engine engine;
+	private final LockTable locks;
 
-	PendingReleases(Engine engine) {
-		this.engine = engine;
+	private final AdmissionControl admission;
+
+	private final StoreGateway gateway;
+
+	private final Heartbeat heartbeat;
+
+	private final EffectRunner runner;
+
+	private final Timeline time;
+
+	private final long commandTimeout;
+
+	private final Rejections rejections;
+
+	PendingReleases(LockTable locks, AdmissionControl admission, StoreGateway gateway, Heartbeat heartbeat,
+			EffectRunner runner, Timeline time, long commandTimeout, Rejections rejections) {
+		this.locks = locks;
+		this.admission = admission;
+		this.gateway = gateway;
+		this.heartbeat = heartbeat;
+		this.runner = runner;
+		this.time = time;
+		this.commandTimeout = commandTimeout;
+		this.rejections = rejections;
 	}
 
 	Collection<Release> all() {
@@ -111,7 +134,7 @@ final class PendingReleases {
 
 	/** Releases a bid. */
 	void add(Bid bid, long now, Queue<Runnable> effects) {
-		Release release = new Release(bid.lock.key, bid.owner(), now, now + bid.maxLease, bid.unanswered);
+		Release release = new Release(bid.key(), bid.owner(), now, now + bid.maxLease, bid.unanswered);
 		if (!bid.isKnownToBeStored()) {
 			release.need = Need.POSSIBLE;
 			release.cleanup = true;
@@ -123,7 +146,7 @@ final class PendingReleases {
 	void add(Grant grant, long notBefore, long now, Queue<Runnable> effects) {
 		Bid bid = grant.bid;
 		long from = later(notBefore, now);
-		Release release = new Release(bid.lock.key, bid.owner(), from, from + bid.maxLease, bid.unanswered);
+		Release release = new Release(bid.key(), bid.owner(), from, from + bid.maxLease, bid.unanswered);
 		release.toShorten = notBefore - now > 0;
 		add(release, now, effects);
 	}
@@ -143,10 +166,10 @@ final class PendingReleases {
 			release.replace(known);
 		}
 		release.start(now, effects);
-		effects.add(this.engine.heartbeat::start);
+		effects.add(this.heartbeat::start);
 		sendCleanup(now, effects);
 		long pause = nanosUntilDue(now);
-		effects.add(() -> this.engine.heartbeat.tickWithin(pause, now));
+		effects.add(() -> this.heartbeat.tickWithin(pause, now));
 	}
 
 	/** Sends what is due. */
@@ -175,22 +198,17 @@ final class PendingReleases {
 	}
 
 	/** Runs an event under the monitor, and then its effects. */
-	private void dispatch(Engine.Event event) {
+	private void dispatch(EffectRunner.Event event) {
 		Queue<Runnable> effects = new ArrayDeque<>();
 		long now;
 		long pause;
 		synchronized (this) {
-			now = this.engine.now();
+			now = this.time.nanos();
 			event.apply(now, effects);
 			sendCleanup(now, effects);
 			pause = nanosUntilDue(now);
 		}
-		try {
-			this.engine.heartbeat.tickWithin(pause, now);
-		}
-		finally {
-			this.engine.perform(effects);
-		}
+		this.runner.finishEvent(effects, pause, now);
 	}
 
 	private void sendCleanup(long now, Queue<Runnable> effects) {
@@ -202,7 +220,7 @@ final class PendingReleases {
 				release.forget();
 			}
 			else {
-				this.inFlight.put(release, now + this.engine.policy.timeout);
+				this.inFlight.put(release, now + this.commandTimeout);
 				release.send(/* ticket= */ null, now, effects);
 			}
 		}
@@ -311,30 +329,29 @@ final class PendingReleases {
 			}
 			this.failure = null;
 			Ticket ticket = new Ticket(Kind.RELEASE, this::takeTurn);
-			if (PendingReleases.this.engine.admit(ticket, now, effects)) {
+			if (PendingReleases.this.admission.enter(ticket, now, effects)) {
 				send(ticket, now, effects);
 			}
 		}
 
 		private void takeTurn(Ticket ticket, boolean admitted) {
-			Engine engine = PendingReleases.this.engine;
 			dispatch((now, effects) -> {
 				if (admitted && isCurrent()) {
 					send(ticket, now, effects);
 				}
 				else {
-					engine.admission.leave(ticket, now, effects);
-					failed(engine.rejections().noResponse(), now);
+					PendingReleases.this.admission.leave(ticket, now, effects);
+					failed(PendingReleases.this.rejections.noResponse(), now);
 				}
 			});
 		}
 
 		private void send(@Nullable Ticket ticket, long sentAt, Queue<Runnable> effects) {
-			Engine engine = PendingReleases.this.engine;
+			StoreGateway gateway = PendingReleases.this.gateway;
 			long rest = this.notBefore - sentAt;
 			awaitResponse(sentAt);
-			effects.add(() -> engine.gateway.send(Command.RELEASE,
-					engine.gateway.deadline(sentAt, /* recipient= */ null),
+			effects.add(() -> gateway.send(Command.RELEASE,
+					gateway.deadline(sentAt, /* recipient= */ null),
 					(store) -> (rest > 0) ? store.shorten(this.key, this.owner, Duration.ofNanos(rest))
 							: store.release(this.key, this.owner, LockStore.ANY_GRANT),
 					(done, ex) -> dispatch((now, next) -> onResponse(ticket, sentAt, rest > 0, ex, now, next))));
@@ -343,7 +360,7 @@ final class PendingReleases {
 		private void onResponse(@Nullable Ticket ticket, long sentAt, boolean shortening,
 				@Nullable LockStoreException failure, long now, Queue<Runnable> effects) {
 			if (ticket != null) {
-				PendingReleases.this.engine.admission.completed(ticket, failure == null, now, effects);
+				PendingReleases.this.admission.completed(ticket, failure == null, now, effects);
 			}
 			long rest = (this.need != Need.CERTAIN) ? Math.min(REST * (now - sentAt), Heartbeat.PERIOD) : 0;
 			// A store that fails immediately must not be flooded either.
@@ -362,7 +379,7 @@ final class PendingReleases {
 		}
 
 		private void failed(LockStoreException failure, long now) {
-			long current = Math.min(this.pause, PendingReleases.this.engine.policy.timeout);
+			long current = Math.min(this.pause, PendingReleases.this.commandTimeout);
 			this.failure = failure;
 			this.cleanup = true;
 			this.pause = 2 * current;
@@ -370,20 +387,19 @@ final class PendingReleases {
 		}
 
 		private void released(long now, Queue<Runnable> effects) {
-			Engine engine = PendingReleases.this.engine;
 			if (this.twice) {
 				// After a long outage, the second release would be obsolete before it is
 				// due.
-				this.leaseEnd = later(this.leaseEnd, now + 2 * engine.policy.timeout + Heartbeat.PERIOD);
+				this.leaseEnd = later(this.leaseEnd, now + 2 * PendingReleases.this.commandTimeout + Heartbeat.PERIOD);
 				this.twice = false;
 				this.cleanup = true;
-				dueAt(now + engine.policy.timeout);
+				dueAt(now + PendingReleases.this.commandTimeout);
 				this.need = Need.UNLIKELY;
 			}
 			else {
 				forget();
 			}
-			effects.add(() -> engine.wake(this.key));
+			effects.add(() -> PendingReleases.this.locks.wake(this.key));
 		}
 
 		/** Schedules the release after the minimum hold time, or else a retry. */

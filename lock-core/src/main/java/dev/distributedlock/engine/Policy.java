@@ -24,19 +24,13 @@ import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules shared by all locks of a registry. They are constant, except for the closed
- * flag.
+ * The rules shared by all locks of a registry. Immutable.
  */
 final class Policy {
 
 	final String instance;
 
 	final HandOver handOver;
-
-	final Rejections rejections;
-
-	/** Counts the callers that wait. */
-	final WaitLimits waitLimits;
 
 	/** The command timeout, in nanoseconds. */
 	final long timeout;
@@ -51,20 +45,15 @@ final class Policy {
 
 	private final LongUnaryOperator random;
 
-	/** Whether the registry is closed and grants no more locks. */
-	volatile boolean closed;
-
-	Policy(String instance, HandOver handOver, Rejections rejections, long timeout, StoreTraits traits,
-			LongUnaryOperator random, @Nullable LockKeyDisplay mdc, WaitLimits waitLimits) {
+	Policy(String instance, HandOver handOver, long timeout, StoreTraits traits, LongUnaryOperator random,
+			@Nullable LockKeyDisplay mdc) {
 		this.instance = instance;
 		this.handOver = handOver;
-		this.rejections = rejections;
 		this.timeout = timeout;
 		this.queues = traits.has(StoreFeature.QUEUE);
 		this.signals = this.queues || traits.has(StoreFeature.SIGNALS);
 		this.random = random;
 		this.mdc = mdc;
-		this.waitLimits = waitLimits;
 	}
 
 	Backoff backoff() {

@@ -31,6 +31,7 @@ import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +62,15 @@ final class PoolDeadlockDetector {
 	/** How long a holder must have waited for a connection, to rule out a short delay. */
 	private static final long DELAY = TimeUnit.MILLISECONDS.toNanos(500);
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final WaitLimits waitLimits;
+
+	private final Timeline time;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
 
 	private final HeldPool pool;
 
@@ -77,8 +86,13 @@ final class PoolDeadlockDetector {
 	 */
 	private Map<CriticalSection, Long> starvedSince = Map.of();
 
-	PoolDeadlockDetector(Engine engine, HeldPool pool) {
-		this.engine = engine;
+	PoolDeadlockDetector(LockTable locks, WaitLimits waitLimits, Timeline time, Rejections rejections,
+			EventDispatcher listeners, HeldPool pool) {
+		this.locks = locks;
+		this.waitLimits = waitLimits;
+		this.time = time;
+		this.rejections = rejections;
+		this.listeners = listeners;
 		this.pool = pool;
 	}
 
@@ -86,20 +100,20 @@ final class PoolDeadlockDetector {
 	void watch(Waiter waiter) {
 		this.waiters.add(waiter);
 		waiter.decided().thenRun(() -> this.waiters.remove(waiter));
-		if (this.engine.policy.waitLimits.holdMostOf(this.pool) && this.warned.compareAndSet(false, true)) {
-			this.engine.listeners.later(() -> logger.warn(LoggingListener.POOL,
+		if (this.waitLimits.holdMostOf(this.pool) && this.warned.compareAndSet(false, true)) {
+			this.listeners.later(() -> logger.warn(LoggingListener.POOL,
 					"Callers that wait for locks, such as '{}', hold more than half of the {} connections of a database "
 							+ "pool. Other requests may have to wait for a connection, and the pool deadlocks if the "
 							+ "holder of the lock needs one. {}. To limit these callers instead, set max-waiting for "
 							+ "the lock. Logged once per pool",
-					waiter.call.request().name(), this.pool.size(), REMEDY));
+					waiter.request().name(), this.pool.size(), REMEDY));
 		}
 		schedule();
 	}
 
 	private void schedule() {
 		if (!this.waiters.isEmpty() && this.scheduled.compareAndSet(false, true)) {
-			this.engine.time.after(PERIOD, () -> {
+			this.time.after(PERIOD, () -> {
 				try {
 					inspect();
 				}
@@ -114,16 +128,16 @@ final class PoolDeadlockDetector {
 	private void inspect() {
 		Map<LockKey, List<Waiter>> byKey = this.waiters.stream()
 			.filter(Waiter::isInLine)
-			.collect(Collectors.groupingBy((waiter) -> waiter.call.key()));
+			.collect(Collectors.groupingBy((waiter) -> waiter.key()));
 		// Skip the stack inspection while a connection is certainly available for a
 		// holder. One more connection may be in transit from a waiter that has just
 		// failed to the next one.
 		boolean exhausted = this.waiters.size() + byKey.size() + 1 >= this.pool.size();
-		List<CriticalSection> holders = (exhausted) ? this.engine.sections()
+		List<CriticalSection> holders = (exhausted) ? this.locks.sections()
 			.stream()
 			.filter((section) -> section.thread() != null && byKey.containsKey(section.key()))
 			.toList() : List.of();
-		long now = this.engine.now();
+		long now = this.time.nanos();
 		Map<CriticalSection, Long> starved = new HashMap<>();
 		holders.stream()
 			.filter(PoolDeadlockDetector::waitsForConnection)
@@ -147,9 +161,9 @@ final class PoolDeadlockDetector {
 		while (!blocking.isEmpty()) {
 			CriticalSection holder = blocking.poll();
 			for (Waiter waiter : byKey.getOrDefault(holder.key(), List.of())) {
-				if (holder.excludes(waiter.call.request()) && blocked.add(waiter)) {
+				if (holder.excludes(waiter.request()) && blocked.add(waiter)) {
 					// The callers that wait for the locks of this waiter are blocked too.
-					holders.stream().filter((own) -> own.thread() == waiter.call.thread()).forEach(blocking::add);
+					holders.stream().filter((own) -> own.thread() == waiter.thread()).forEach(blocking::add);
 				}
 			}
 		}
@@ -164,9 +178,9 @@ final class PoolDeadlockDetector {
 	}
 
 	private void fail(Waiter waiter) {
-		LockRequest request = waiter.call.request();
-		this.engine.listeners.publish((listener) -> listener.deadlocked(request));
-		this.engine.leave(waiter, this.engine.rejections().poolDeadlock(request, this.pool));
+		LockRequest request = waiter.request();
+		this.listeners.publish((listener) -> listener.deadlocked(request));
+		waiter.leave(this.rejections.poolDeadlock(request, this.pool));
 	}
 
 }

@@ -25,6 +25,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,10 +40,16 @@ final class Reentry {
 	 * whatever its thread does.
 	 */
 
-	private final Engine engine;
+	private final LockTable locks;
 
-	Reentry(Engine engine) {
-		this.engine = engine;
+	private final Timeline time;
+
+	private final Rejections rejections;
+
+	Reentry(LockTable locks, Timeline time, Rejections rejections) {
+		this.locks = locks;
+		this.time = time;
+		this.rejections = rejections;
 	}
 
 	@Nullable DefaultLockLease reenter(ResolvedRequest call) {
@@ -50,14 +57,14 @@ final class Reentry {
 		if (section == null) {
 			return null;
 		}
-		DefaultLockLease nested = new DefaultLockLease(section, call.request().name());
-		long longer = raise(section, call);
+		DefaultLockLease nested = section.newLease(call.request().name());
+		long longer = section.raise(call);
 		if (longer != 0) {
 			try {
 				nested.extendNow(Duration.ofNanos(longer));
 			}
 			catch (LockLostException ex) {
-				throw LockMessages.notReentered(section, this.engine.now());
+				throw LockMessages.notReentered(section, this.time.nanos());
 			}
 		}
 		return nested.attached().nest(call.holdAtLeast()) ? nested : null;
@@ -68,9 +75,9 @@ final class Reentry {
 		if (section == null) {
 			return null;
 		}
-		DefaultLockLease nested = new DefaultLockLease(section, call.request().name());
+		DefaultLockLease nested = section.newLease(call.request().name());
 		nested.detach();
-		long longer = raise(section, call);
+		long longer = section.raise(call);
 		if (!nested.nest(call.holdAtLeast())) {
 			return null;
 		}
@@ -97,16 +104,10 @@ final class Reentry {
 			if (failure != null) {
 				Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
 				result.completeExceptionally((cause instanceof LockLostException)
-						? LockMessages.notReentered(section, this.engine.now()) : cause);
+						? LockMessages.notReentered(section, this.time.nanos()) : cause);
 			}
 		});
 		return result;
-	}
-
-	private long raise(CriticalSection section, ResolvedRequest call) {
-		long[] longer = new long[1];
-		this.engine.dispatch(section.lock, (now, effects) -> longer[0] = section.renewer.raise(call, now));
-		return longer[0];
 	}
 
 	private @Nullable CriticalSection held(LockRequest request, boolean blocking) {
@@ -116,24 +117,24 @@ final class Reentry {
 			return null;
 		}
 		CriticalSection section = held.section();
-		if (!section.isValid(this.engine.now())) {
+		if (!section.isValid(this.time.nanos())) {
 			held.expire();
 			if (section.loss != null && section.leases().stream().anyMatch(CallContext::inSection)) {
-				throw LockMessages.notReentered(section, this.engine.now());
+				throw LockMessages.notReentered(section, this.time.nanos());
 			}
 			// The lock was released, or it was acquired manually, lost and perhaps
 			// forgotten.
 			return null;
 		}
 		if (section.request().maxHolders() > request.maxHolders()) {
-			throw this.engine.rejections().upgrade(request);
+			throw this.rejections.upgrade(request);
 		}
 		return section;
 	}
 
 	private @Nullable DefaultLockLease innermostOwn(List<LockLease> leases, boolean blocking) {
 		for (LockLease lease : leases) {
-			if (lease instanceof DefaultLockLease held && held.belongsTo(this.engine)
+			if (lease instanceof DefaultLockLease held && held.belongsTo(this.locks)
 					&& (blocking || CallContext.isAttached(lease))) {
 				return held;
 			}

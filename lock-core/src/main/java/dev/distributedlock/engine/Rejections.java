@@ -99,7 +99,7 @@ final class Rejections {
 	 * respond.
 	 */
 	Rejected storeFailure(Waiter waiter, long now, @Nullable Throwable cause) {
-		LockRequest request = waiter.call.request();
+		LockRequest request = waiter.request();
 		boolean retryable = !(cause instanceof LockStoreException known) || known.isRetryable();
 		String what = (cause != null) ? "failed: " + cause.getMessage() : "did not answer";
 		return new Rejected(() -> new LockStoreException(lock(request) + " not acquired: the store '" + this.store

@@ -30,6 +30,7 @@ import dev.distributedlock.LockLostEvent.Reason;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.engine.PendingReleases.Release;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
+import dev.distributedlock.internal.concurrent.Timeline;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,14 +57,36 @@ final class Shutdown {
 
 	private static final int MAX_NAMED = 5;
 
-	private final Engine engine;
+	private final LockTable locks;
+
+	private final PendingReleases pendingReleases;
+
+	private final StoreGateway gateway;
+
+	private final Heartbeat heartbeat;
+
+	private final Timeline time;
+
+	private final long commandTimeout;
+
+	private final Rejections rejections;
+
+	private final EventDispatcher listeners;
 
 	private final Duration grace;
 
 	private final List<LockLease> outer = LockContext.leases();
 
-	Shutdown(Engine engine, Duration grace) {
-		this.engine = engine;
+	Shutdown(LockTable locks, PendingReleases pendingReleases, StoreGateway gateway, Heartbeat heartbeat, Timeline time,
+			long commandTimeout, Rejections rejections, EventDispatcher listeners, Duration grace) {
+		this.locks = locks;
+		this.pendingReleases = pendingReleases;
+		this.gateway = gateway;
+		this.heartbeat = heartbeat;
+		this.time = time;
+		this.commandTimeout = commandTimeout;
+		this.rejections = rejections;
+		this.listeners = listeners;
 		this.grace = grace;
 	}
 
@@ -72,10 +95,10 @@ final class Shutdown {
 	 * @return the rest of the grace period
 	 */
 	Duration awaitHolders() {
-		long began = this.engine.now();
-		List<CriticalSection> holders = this.engine.sections();
+		long began = this.time.nanos();
+		List<CriticalSection> holders = this.locks.sections();
 		waitUntil(() -> holders.stream().noneMatch(this::isUsed), TimedWaits.nanos(this.grace));
-		Duration rest = this.grace.minusNanos(this.engine.now() - began);
+		Duration rest = this.grace.minusNanos(this.time.nanos() - began);
 		return rest.isNegative() ? Duration.ZERO : rest;
 	}
 
@@ -85,48 +108,49 @@ final class Shutdown {
 	 */
 	void run(Duration rest) {
 		try {
-			this.engine.policy.closed = true;
-			this.engine.waiters().forEach((waiter) -> this.engine.leave(waiter, this.engine.rejections().closed()));
-			waitUntil(() -> this.engine.sections().stream().noneMatch(this::isUsed), TimedWaits.nanos(rest));
-			List<CriticalSection> used = this.engine.sections().stream().filter(this::isUsed).toList();
+			this.locks.close();
+			this.locks.waiters().forEach((waiter) -> waiter.leave(this.rejections.closed()));
+			waitUntil(() -> this.locks.sections().stream().noneMatch(this::isUsed), TimedWaits.nanos(rest));
+			List<CriticalSection> used = this.locks.sections().stream().filter(this::isUsed).toList();
 			if (!used.isEmpty()) {
 				warn(used);
 			}
-			List<CriticalSection> left = this.engine.sections();
+			List<CriticalSection> left = this.locks.sections();
 			repeatReleases();
-			left.forEach(this::takeAway);
-			waitUntil(this::isSettled, this.engine.policy.timeout);
+			left.forEach(this::revoke);
+			waitUntil(this::isSettled, this.commandTimeout);
 			warnOfUnreleased(left);
-			this.engine.gateway.close();
-			this.engine.pendingReleases.all().removeIf((release) -> release.isSettled(this.engine.now()));
+			this.gateway.close();
+			this.pendingReleases.all().removeIf((release) -> release.isSettled(this.time.nanos()));
 		}
 		finally {
-			this.engine.sections().forEach((section) -> section.leases().forEach(DefaultLockLease::forgetThread));
-			this.engine.heartbeat.end();
-			this.engine.listeners.await(Duration.ofNanos(this.engine.policy.timeout));
+			this.locks.sections().forEach((section) -> section.leases().forEach(DefaultLockLease::forgetThread));
+			this.heartbeat.end();
+			this.listeners.await(Duration.ofNanos(this.commandTimeout));
 		}
 	}
 
 	private boolean isUsed(CriticalSection section) {
 		synchronized (section.lock) {
-			return section.isValid(this.engine.now()) && !section.isAbandoned() && !section.ownerIsGone()
+			return section.isValid(this.time.nanos()) && !section.isAbandoned() && !section.ownerIsGone()
 					&& !section.outlives(this.outer) && !section.isLeft(DaemonThreads::isExiting);
 		}
 	}
 
 	/** Retries, one last time, the releases that the store has not confirmed. */
 	private void repeatReleases() {
-		this.engine.pendingReleases.sendAll();
-		this.engine.forEach((lock) -> this.engine.dispatch(lock, (now, effects) -> {
-			if (lock.releasing != null) {
-				lock.releasing.bid.releaseLater(now, effects);
+		this.pendingReleases.sendAll();
+		this.locks.all().forEach((lock) -> lock.dispatch((now, effects) -> {
+			Grant releasing = lock.releasing;
+			if (releasing != null) {
+				this.pendingReleases.add(releasing.bid, now, effects);
 			}
 		}));
 	}
 
-	private void takeAway(CriticalSection section) {
+	private void revoke(CriticalSection section) {
 		LocalLock lock = section.lock;
-		this.engine.dispatch(lock, (now, effects) -> {
+		lock.dispatch((now, effects) -> {
 			if (section.outlives(this.outer)) {
 				section.conclude(Outcome.RELEASED, effects);
 			}
@@ -143,7 +167,7 @@ final class Shutdown {
 	}
 
 	private boolean isSettled() {
-		return unsettled().findAny().isEmpty() && this.engine.locks.values().stream().allMatch((lock) -> {
+		return unsettled().findAny().isEmpty() && this.locks.all().stream().allMatch((lock) -> {
 			synchronized (lock) {
 				return lock.pendingBid == null && lock.releasing == null;
 			}
@@ -151,15 +175,15 @@ final class Shutdown {
 	}
 
 	private Stream<Release> unsettled() {
-		long now = this.engine.now();
-		return this.engine.pendingReleases.all().stream().filter((release) -> !release.isSettled(now));
+		long now = this.time.nanos();
+		return this.pendingReleases.all().stream().filter((release) -> !release.isSettled(now));
 	}
 
 	/**
 	 * Other owners may never have held their locks, and their failures are already known.
 	 */
 	private void warnOfUnreleased(List<CriticalSection> sections) {
-		Set<String> owners = sections.stream().map((section) -> section.grant.bid.owner()).collect(Collectors.toSet());
+		Set<String> owners = sections.stream().map(CriticalSection::owner).collect(Collectors.toSet());
 		unsettled().filter((release) -> owners.contains(release.owner)).findAny().ifPresent((release) -> {
 			LockStoreException failure = release.failure;
 			logger.warn(LoggingListener.RELEASE_FAILED,
@@ -180,16 +204,15 @@ final class Shutdown {
 	private String name(CriticalSection section) {
 		Thread thread = section.thread();
 		String by = (thread != null) ? " by thread '" + thread.getName() + "'" : "";
-		return LockMessages.describe(section) + by + " for "
-				+ LockMessages.duration(section.heldFor(this.engine.now()));
+		return section.describe() + by + " for " + LockMessages.duration(section.heldFor(this.time.nanos()));
 	}
 
 	/** Polls, because the timer thread may be the one that closes the registry. */
 	private void waitUntil(BooleanSupplier condition, long nanos) {
-		long end = this.engine.now() + nanos;
-		while (!condition.getAsBoolean() && end - this.engine.now() > 0) {
+		long end = this.time.nanos() + nanos;
+		while (!condition.getAsBoolean() && end - this.time.nanos() > 0) {
 			try {
-				this.engine.time.await(new CompletableFuture<>(), Math.min(POLL_INTERVAL, end - this.engine.now()));
+				this.time.await(new CompletableFuture<>(), Math.min(POLL_INTERVAL, end - this.time.nanos()));
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

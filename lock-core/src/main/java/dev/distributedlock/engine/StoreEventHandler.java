@@ -20,49 +20,62 @@ import java.util.Queue;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.StoreListener;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the store's messages into events of the affected locks.
  */
 final class StoreEventHandler implements StoreListener {
 
-	private final Engine engine;
+	private final LockTable locks;
 
-	StoreEventHandler(Engine engine) {
-		this.engine = engine;
+	private final OwnerIds owners;
+
+	private final PendingReleases pendingReleases;
+
+	private final EffectRunner runner;
+
+	private final Timeline time;
+
+	StoreEventHandler(LockTable locks, OwnerIds owners, PendingReleases pendingReleases, EffectRunner runner,
+			Timeline time) {
+		this.locks = locks;
+		this.owners = owners;
+		this.pendingReleases = pendingReleases;
+		this.runner = runner;
+		this.time = time;
 	}
 
 	@Override
 	public void granted(StoreListener.Grant message) {
 		// Several registries may share one store instance.
-		if (!this.engine.isOwn(message.owner())) {
+		if (!this.owners.isOwn(message.owner())) {
 			return;
 		}
-		LocalLock lock = find(message.key(), message.owner());
+		LocalLock lock = this.locks.find(message.key(), message.owner());
 		if (lock != null) {
-			this.engine.dispatch(lock, (now, effects) -> lock.onGrantMessage(message, now, effects));
+			lock.dispatch((now, effects) -> lock.onGrantMessage(message, now, effects));
 		}
 		else {
 			Queue<Runnable> effects = new ArrayDeque<>(1);
-			this.engine.pendingReleases.add(message, this.engine.now(), effects);
-			this.engine.perform(effects);
+			this.pendingReleases.add(message, this.time.nanos(), effects);
+			this.runner.run(effects);
 		}
 	}
 
 	@Override
 	public void mayBeFree(LockKey key) {
-		this.engine.forEach((lock) -> {
+		this.locks.all().forEach((lock) -> {
 			if (lock.key.equals(key)) {
-				this.engine.dispatch(lock, lock::wake);
+				lock.dispatch(lock::wake);
 			}
 		});
 	}
 
 	@Override
 	public void resumed() {
-		this.engine.forEach((lock) -> this.engine.dispatch(lock, lock::wake));
+		this.locks.all().forEach((lock) -> lock.dispatch(lock::wake));
 	}
 
 	@Override
@@ -76,15 +89,10 @@ final class StoreEventHandler implements StoreListener {
 	}
 
 	private void ended(LockKey key, String owner, Reason reason) {
-		LocalLock lock = find(key, owner);
+		LocalLock lock = this.locks.find(key, owner);
 		if (lock != null) {
-			this.engine.dispatch(lock, (now, effects) -> lock.ended(owner, reason, now, effects));
+			lock.dispatch((now, effects) -> lock.ended(owner, reason, now, effects));
 		}
-	}
-
-	private @Nullable LocalLock find(LockKey key, String owner) {
-		LocalLock alone = this.engine.locks.get(owner);
-		return (alone != null) ? alone : this.engine.locks.get(key);
 	}
 
 }

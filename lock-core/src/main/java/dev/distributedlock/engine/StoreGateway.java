@@ -61,11 +61,11 @@ final class StoreGateway {
 	private static final Set<StoreFeature> MESSAGES = EnumSet.of(StoreFeature.QUEUE, StoreFeature.SIGNALS,
 			StoreFeature.REVOCATION, StoreFeature.LOSSES);
 
-	final LockStore store;
+	private final LockStore store;
 
-	final StoreTraits traits;
+	private final StoreTraits traits;
 
-	final String name;
+	private final String name;
 
 	private final Timeline time;
 
@@ -75,7 +75,7 @@ final class StoreGateway {
 
 	private final EventDispatcher listeners;
 
-	private final OutageTracker state;
+	private final OutageTracker outages;
 
 	private LockStore.@Nullable Subscription subscription;
 
@@ -92,7 +92,15 @@ final class StoreGateway {
 		this.timeout = timeout;
 		this.rejections = rejections;
 		this.listeners = listeners;
-		this.state = new OutageTracker(name, store, time, timeout, listeners);
+		this.outages = new OutageTracker(name, store, time, timeout, listeners);
+	}
+
+	StoreTraits traits() {
+		return this.traits;
+	}
+
+	boolean supports(StoreFeature feature) {
+		return this.traits.has(feature);
 	}
 
 	/**
@@ -137,7 +145,7 @@ final class StoreGateway {
 				return;
 			}
 			if (!isDenial(result)) {
-				this.state.succeeded(kind);
+				this.outages.succeeded(kind);
 			}
 			response.accept(result, null);
 		});
@@ -168,6 +176,11 @@ final class StoreGateway {
 		}
 	}
 
+	/** Sends a command whose failure does not count as an outage. */
+	<T> CompletableFuture<T> sendUntracked(Function<LockStore, CompletionStage<T>> command) {
+		return CompletableFuture.completedFuture(this.store).thenCompose(command);
+	}
+
 	/**
 	 * Queries the store on behalf of an operator, and waits for the response. A failure
 	 * does not count as an outage: a store with a lot of other data may be too slow for
@@ -178,7 +191,7 @@ final class StoreGateway {
 			throw new UnsupportedOperationException(
 					"The store '" + this.name + "' can neither list the locks of all instances nor end their grants");
 		}
-		CompletableFuture<T> response = CompletableFuture.completedFuture(this.store).thenCompose(question);
+		CompletableFuture<T> response = sendUntracked(question);
 		if (!TimedWaits.await(response, TimedWaits.nanos(this.timeout), this.time)) {
 			throw this.rejections.noResponse();
 		}
@@ -198,7 +211,7 @@ final class StoreGateway {
 	/** Records that a command has failed, and returns the failure. */
 	LockStoreException failed(Command kind, Throwable thrown) {
 		LockStoreException failure = failure(thrown);
-		this.state.failed(kind, failure);
+		this.outages.failed(kind, failure);
 		return failure;
 	}
 
@@ -241,7 +254,7 @@ final class StoreGateway {
 	}
 
 	void close() {
-		this.state.close();
+		this.outages.close();
 		LockStore.Subscription open;
 		synchronized (this) {
 			this.closed = true;

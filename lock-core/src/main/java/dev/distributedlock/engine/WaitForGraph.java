@@ -30,6 +30,7 @@ import java.util.function.Function;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
+import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.LockStore;
@@ -41,8 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Short strings that instances leave for each other in the store. Each note is an
  * ordinary lock with the string in place of the holder name. Not thread-safe.
  * <p>
- * Commands do not go through the {@link StoreGateway}: a failure only delays deadlock
- * detection, and does not count as a store outage.
+ * A failed command only delays deadlock detection, and does not count as a store outage.
  */
 final class WaitForGraph {
 
@@ -51,7 +51,13 @@ final class WaitForGraph {
 
 	private static final Duration LEASE = Duration.ofSeconds(10);
 
-	private final Engine engine;
+	private final StoreGateway gateway;
+
+	private final OwnerIds owners;
+
+	private final Timeline time;
+
+	private final long commandTimeout;
 
 	private final Duration lease;
 
@@ -63,9 +69,12 @@ final class WaitForGraph {
 	/** On some stores, a read takes as long as a write. */
 	private final Map<LockKey, Reading> readings = new ConcurrentHashMap<>();
 
-	WaitForGraph(Engine engine) {
-		StoreTraits traits = engine.traits();
-		this.engine = engine;
+	WaitForGraph(StoreGateway gateway, OwnerIds owners, Timeline time, long commandTimeout) {
+		StoreTraits traits = gateway.traits();
+		this.gateway = gateway;
+		this.owners = owners;
+		this.time = time;
+		this.commandTimeout = commandTimeout;
 		this.lease = Collections.min(List.of(Collections.max(List.of(LEASE, traits.minLease())), traits.maxLease()));
 	}
 
@@ -90,8 +99,8 @@ final class WaitForGraph {
 
 	/** Creates a note, which is not written yet. */
 	Entry create(String digest, String text) {
-		Entry entry = new Entry(new AcquireCommand(LockKey.parse(PREFIX + digest), this.engine.nextOwner(), text,
-				this.lease, /* waiting= */ false));
+		Entry entry = new Entry(new AcquireCommand(LockKey.parse(PREFIX + digest), this.owners.next(), text, this.lease,
+				/* waiting= */ false));
 		this.entries.add(entry);
 		return entry;
 	}
@@ -132,9 +141,9 @@ final class WaitForGraph {
 		if (stored.stream().allMatch((entry) -> now - entry.sentAt < half)) {
 			return;
 		}
-		List<CompletionStage<Boolean>> responses = this.engine.gateway
+		List<CompletionStage<Boolean>> responses = this.gateway
 			.deadline(now, /* recipient= */ null)
-			.applyTo(() -> this.engine.gateway.renewAll(stored.stream().map(Entry::renewal).toList()));
+			.applyTo(() -> this.gateway.renewAll(stored.stream().map(Entry::renewal).toList()));
 		for (int i = 0; i < stored.size(); i++) {
 			CompletionStage<Boolean> response = responses.get(i);
 			stored.get(i).sent(send((store) -> response), now);
@@ -143,12 +152,11 @@ final class WaitForGraph {
 
 	/** Sends a command whose result completes within the command timeout. */
 	private <T> CompletableFuture<T> send(Function<LockStore, CompletionStage<T>> command) {
-		StoreGateway gateway = this.engine.gateway;
-		CompletableFuture<T> response = gateway
-			.deadline(this.engine.now(), /* recipient= */ null)
-			.applyTo(() -> CompletableFuture.completedFuture(gateway.store).thenCompose(command));
+		CompletableFuture<T> response = this.gateway
+			.deadline(this.time.nanos(), /* recipient= */ null)
+			.applyTo(() -> this.gateway.sendUntracked(command));
 		if (!response.isDone()) {
-			Runnable cancelTimeout = this.engine.time.after(this.engine.policy.timeout, () -> response.cancel(false));
+			Runnable cancelTimeout = this.time.after(this.commandTimeout, () -> response.cancel(false));
 			var ignored = response.whenComplete((result, failure) -> cancelTimeout.run());
 		}
 		return response;
@@ -159,7 +167,7 @@ final class WaitForGraph {
 		private final CompletableFuture<Optional<String>> text;
 
 		/** The last time at which it was known to be in flight. */
-		private long at = WaitForGraph.this.engine.now();
+		private long at = WaitForGraph.this.time.nanos();
 
 		private Reading(CompletableFuture<Optional<String>> text) {
 			this.text = text;

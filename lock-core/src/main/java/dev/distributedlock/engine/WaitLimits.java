@@ -61,7 +61,7 @@ final class WaitLimits {
 	 * case it is not counted
 	 */
 	@Nullable String enter(Waiter waiter, @Nullable CriticalSection holder, boolean forStore) {
-		String name = waiter.call.request().name();
+		String name = waiter.request().name();
 		Integer explicit = waiter.call.maxWaiting();
 		int max = (explicit != null) ? explicit : MAX_WAITING;
 		int ofName = this.waiting.merge(name, 1, Integer::sum);
@@ -91,7 +91,7 @@ final class WaitLimits {
 
 	/** Counts a holder that has no shared line, so that no waiter would count it. */
 	void beginHolding(Waiter holder) {
-		RequestThreads server = holder.call.bypassesLocalQueue() ? serverOf(holder.call.thread()) : null;
+		RequestThreads server = holder.call.bypassesLocalQueue() ? serverOf(holder.thread()) : null;
 		if (server != null) {
 			holder.leaveServer = server.hold();
 		}
@@ -116,7 +116,7 @@ final class WaitLimits {
 
 	/** Removes a caller that was counted. */
 	void leave(Waiter waiter) {
-		leave(waiter.call.request().name());
+		leave(waiter.request().name());
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
 		}

@@ -22,7 +22,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.engine.WaitOutcome.Rejected;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +64,7 @@ final class Waiter implements StoreGateway.Recipient {
 	/** Whether it had to wait. */
 	volatile boolean waiting;
 
-	final AtomicBoolean waitPublished = new AtomicBoolean();
+	private final AtomicBoolean waitPublished = new AtomicBoolean();
 
 	/**
 	 * The pool from which its blocked thread holds a connection, or {@code null} for
@@ -107,6 +110,23 @@ final class Waiter implements StoreGateway.Recipient {
 		return waiter;
 	}
 
+	LockRequest request() {
+		return this.call.request();
+	}
+
+	LockKey key() {
+		return this.call.key();
+	}
+
+	@Nullable Thread thread() {
+		return this.call.thread();
+	}
+
+	/** Returns {@code true} only the first time, so that its wait is published once. */
+	boolean markWaitPublished() {
+		return this.waitPublished.compareAndSet(false, true);
+	}
+
 	/**
 	 * Gives the store until a later time for its first response, because the JVM was
 	 * paused. Only the first pause counts, so that the wait stays bounded.
@@ -117,6 +137,17 @@ final class Waiter implements StoreGateway.Recipient {
 			this.paused = true;
 			this.stays = false;
 			this.triesAgain = true;
+		}
+	}
+
+	/**
+	 * Ends its wait.
+	 * @param reason the reason, or {@code null} if the wait timed out
+	 */
+	void leave(@Nullable Rejected reason) {
+		LocalLock joined = this.lock;
+		if (joined != null && !this.outcome.isDone()) {
+			joined.dispatch((now, effects) -> joined.leave(this, reason, now, effects));
 		}
 	}
 

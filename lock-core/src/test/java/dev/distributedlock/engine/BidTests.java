@@ -157,11 +157,9 @@ class BidTests {
 	@Test
 	void instancesRestoredFromOneJvmImageAreDifferentOwners() {
 		AtomicInteger ids = new AtomicInteger();
-		Engine model = this.here.engine();
-		Engine image = new Engine(model.policy, this.time, model.gateway, model.listeners, Runnable::run,
-				() -> "o" + ids.incrementAndGet());
+		OwnerIds image = new OwnerIds(() -> "o" + ids.incrementAndGet());
 		assertThat(ids).as("created after the start only").hasValue(0);
-		assertThat(List.of(image.nextOwner(), image.nextOwner())).doesNotHaveDuplicates()
+		assertThat(List.of(image.next(), image.next())).doesNotHaveDuplicates()
 			.allMatch((owner) -> owner.startsWith("o1-"));
 	}
 

@@ -124,7 +124,7 @@ class ClosingFromWithinTests {
 				this.registry.close();
 			}
 		});
-		Awaitility.await("the shutdown").until(() -> this.registry.engine().policy.closed);
+		Awaitility.await("the shutdown").until(() -> this.registry.engine().locks().isClosed());
 		assertThat(closed).isNotDone();
 		other.close();
 		assertThat(closed).succeedsWithin(BOUND);
@@ -140,7 +140,7 @@ class ClosingFromWithinTests {
 				this.registry.close();
 			}
 		});
-		Awaitility.await("the shutdown").until(() -> this.registry.engine().policy.closed);
+		Awaitility.await("the shutdown").until(() -> this.registry.engine().locks().isClosed());
 		assertThat(closed).isNotDone();
 		work.join().close();
 		assertThat(closed).succeedsWithin(BOUND);

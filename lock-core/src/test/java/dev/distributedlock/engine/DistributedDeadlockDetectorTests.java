@@ -423,6 +423,7 @@ class DistributedDeadlockDetectorTests {
 				this.wait = this.instance.acquireAsync(patient).toCompletableFuture();
 			}
 			this.waiter = this.instance.engine()
+				.locks()
 				.waiters()
 				.stream()
 				.filter((candidate) -> candidate.call.request() == patient)

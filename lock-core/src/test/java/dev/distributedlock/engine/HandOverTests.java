@@ -270,7 +270,7 @@ class HandOverTests {
 	void closingRegistryHandsNothingOver() {
 		LockLease first = acquire(ORDER);
 		List<CompletableFuture<LockLease>> waiters = waiters(2);
-		this.registry.engine().policy.closed = true;
+		this.registry.engine().locks().close();
 		first.close();
 		assertThat(this.store.size()).isZero();
 		assertThat(waiters).noneMatch(CompletableFuture::isDone);

@@ -93,8 +93,7 @@ class HeartbeatTests {
 		this.stepsToTheError.set(0);
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(lease::close);
 		section.grant.dueAt = this.time.nanos();
-		registry.engine()
-			.dispatch(section.lock, (now, effects) -> section.renewer.collect(new ArrayList<>(), false, now, effects));
+		section.lock.dispatch((now, effects) -> section.renewer.collect(new ArrayList<>(), false, now, effects));
 		this.time.advance(Duration.ofSeconds(1));
 		assertThat(output).doesNotContain("has ended without");
 	}

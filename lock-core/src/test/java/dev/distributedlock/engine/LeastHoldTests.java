@@ -308,7 +308,7 @@ class LeastHoldTests {
 		try (LockContext.Scope scope = LockContext.attach(outer)) {
 			Registries.granted(acquire(this.here, MINUTE)).close();
 		}
-		this.here.engine().policy.closed = true;
+		this.here.engine().locks().close();
 		outer.close();
 		this.here.close();
 		this.time.advance(Duration.ofSeconds(59));

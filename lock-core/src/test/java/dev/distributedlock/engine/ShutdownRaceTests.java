@@ -94,7 +94,7 @@ class ShutdownRaceTests {
 		this.line.next(Operation.ACQUIRE, Fault.REPLY_HELD_BACK);
 		CompletableFuture<LockLease> first = waiter();
 		CompletableFuture<LockLease> second = waiter();
-		this.registry.engine().policy.closed = true;
+		this.registry.engine().locks().close();
 		this.line.deliver();
 		this.registry.close();
 		assertShutDown(first);

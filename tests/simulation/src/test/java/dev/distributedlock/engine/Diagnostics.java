@@ -36,8 +36,8 @@ record Diagnostics(int sections, int lines, int watched, int pendingReleases) {
 		int sections = 0;
 		int lines = 0;
 		int watched = 0;
-		int pendingReleases = engine.pendingReleases.all().size();
-		for (LocalLock lock : engine.locks.values()) {
+		int pendingReleases = engine.pendingReleases().size();
+		for (LocalLock lock : engine.locks().all()) {
 			synchronized (lock) {
 				sections += lock.sections().size();
 				watched += (lock.section != null) ? 1 : 0;

@@ -121,7 +121,7 @@ final class HistoryChecks {
 	void entered(OpenSection fresh) {
 		this.sections++;
 		CriticalSection section = fresh.section();
-		int maxPasses = fresh.node().engine().policy.handOver.maxPasses();
+		int maxPasses = fresh.node().maxPasses();
 		if (section.token > section.grant.acquired.lastToken() || section.grant.passes > maxPasses) {
 			violation("handed over too often: " + fresh);
 		}
@@ -262,7 +262,7 @@ final class HistoryChecks {
 	 * Checks that a node does everything in time, and not just with the next heartbeat.
 	 */
 	private void punctuality(SimulatedNode node) {
-		for (LocalLock lock : node.engine().locks.values()) {
+		for (LocalLock lock : node.engine().locks().all()) {
 			if (lock.nanosUntilDue(node.clock()) < -50 * MS) {
 				overdue("late by " + -lock.nanosUntilDue(node.clock()) / MS + " ms: " + lock.key);
 			}
@@ -282,7 +282,7 @@ final class HistoryChecks {
 	 * Returns whether an owner's grant in the store is in use or scheduled for cleanup.
 	 */
 	private static boolean isKnown(SimulatedNode node, String owner) {
-		for (LocalLock lock : node.engine().locks.values()) {
+		for (LocalLock lock : node.engine().locks().all()) {
 			Stream<Grant> grants = Stream.concat(Stream.ofNullable(lock.releasing),
 					lock.sections().stream().map((section) -> section.grant));
 			if ((lock.pendingBid != null && lock.pendingBid.owner().equals(owner))
@@ -290,13 +290,13 @@ final class HistoryChecks {
 				return true;
 			}
 		}
-		return node.engine().pendingReleases.all().stream().anyMatch((release) -> release.owner.equals(owner));
+		return node.engine().pendingReleases().stream().anyMatch((release) -> release.owner.equals(owner));
 	}
 
 	/** Called at the end, when there are no more callers. */
 	void end(List<SimulatedNode> nodes) {
 		for (SimulatedNode node : nodes) {
-			if (!node.engine().locks.isEmpty() || !node.engine().pendingReleases.all().isEmpty()) {
+			if (!node.engine().locks().all().isEmpty() || !node.engine().pendingReleases().isEmpty()) {
 				violation("left in a node: " + Diagnostics.of(node.engine()));
 			}
 		}

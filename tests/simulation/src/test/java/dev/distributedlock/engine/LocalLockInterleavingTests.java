@@ -68,8 +68,8 @@ class LocalLockInterleavingTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			Bid       | this.lock.release(granted, now, effects);      |
-			Engine    | if (!lock.removed)                          | if (true)
-			Engine    | synchronized (lock) { now = now();          | { now = now();
+			LockTable | if (!lock.removed)                             | if (true)
+			LocalLock | synchronized (this) { now = this.time.nanos(); | { now = this.time.nanos();
 			""")
 	void plantedBugIsFound(String type, String original, @Nullable String replacement) throws Exception {
 		Class<?> gate = ChangedEngine.of(type, original, (replacement != null) ? replacement : "")
@@ -148,9 +148,10 @@ class LocalLockInterleavingTests {
 			Timeline never = new Never();
 			EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(never), Runnable::run);
 			StoreGateway gateway = new StoreGateway(store, "one", never, TIMEOUT, rejections, listeners);
-			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), rejections, TIMEOUT.toNanos(),
-					store.traits(), (bound) -> 0, null, new WaitLimits(RequestThreads.Lookup.NONE));
-			return new Engine(policy, never, gateway, listeners, Runnable::run, () -> "o");
+			Policy policy = new Policy("here", new HandOver(1, TIMEOUT, false), TIMEOUT.toNanos(), store.traits(),
+					(bound) -> 0, null);
+			return new Engine(policy, never, gateway, rejections, new WaitLimits(RequestThreads.Lookup.NONE), listeners,
+					Runnable::run, Runnable::run, () -> "o");
 		}
 
 		private static Waiter waiter() {
@@ -167,12 +168,12 @@ class LocalLockInterleavingTests {
 
 		@Operation(params = "caller")
 		public void join(int caller) {
-			this.engine.join(this.callers.get(caller));
+			this.engine.locks().join(this.callers.get(caller));
 		}
 
 		@Operation(params = "caller")
 		public void leave(int caller) {
-			this.engine.leave(this.callers.get(caller), null);
+			this.callers.get(caller).leave(null);
 		}
 
 		@Operation(params = "caller")

@@ -221,9 +221,9 @@ final class MultiKeyHistory {
 
 	/** A call that waits, or may enter the store's queue, holds no later lock. */
 	private void checkOrder(SimulatedNode node) {
-		List<Waiter> waiters = node.engine().waiters();
+		List<Waiter> waiters = node.engine().locks().waiters();
 		List<Waiter> all = new ArrayList<>(waiters);
-		node.engine().sections().forEach((section) -> all.add(section.waiter));
+		node.engine().locks().sections().forEach((section) -> all.add(section.waiter));
 		for (Waiter waiter : waiters) {
 			Bid bid = Objects.requireNonNull(waiter.lock).pendingBid;
 			boolean enlists = bid != null && bid.suits(waiter) && bid.command.waiting();

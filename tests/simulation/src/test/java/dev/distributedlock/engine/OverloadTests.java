@@ -85,9 +85,9 @@ class OverloadTests {
 
 	private final Engine engine = engine();
 
-	private final Acquirer acquirer = new Acquirer(this.engine,
+	private final Acquirer acquirer = this.engine.newAcquirer(
 			new LockSettings(LockOptions.builder().maxWaiting(10_000).build(), Map.of()),
-			new DeadlockDetector(DeadlockDetection.OFF, this.engine), () -> null);
+			this.engine.newDeadlockDetector(DeadlockDetection.OFF), () -> null);
 
 	private int keys;
 
@@ -95,9 +95,10 @@ class OverloadTests {
 		Rejections rejections = new Rejections(LockKeyDisplay.PLAIN, "slow", TIMEOUT);
 		EventDispatcher listeners = new EventDispatcher(List.of(), new EventQueue(this.time), this::soon);
 		StoreGateway gateway = new StoreGateway(this.store, "slow", this.time, TIMEOUT, rejections, listeners);
-		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), rejections, TIMEOUT.toNanos(),
-				gateway.traits, this.clock.random::nextLong, null, new WaitLimits(RequestThreads.Lookup.NONE));
-		return new Engine(policy, this.time, gateway, listeners, this::soon, () -> "shop");
+		Policy policy = new Policy("shop", new HandOver(0, Duration.ZERO, false), TIMEOUT.toNanos(), gateway.traits(),
+				this.clock.random::nextLong, null);
+		return new Engine(policy, this.time, gateway, rejections, new WaitLimits(RequestThreads.Lookup.NONE), listeners,
+				this::soon, this::soon, () -> "shop");
 	}
 
 	private void soon(Runnable task) {
@@ -147,7 +148,7 @@ class OverloadTests {
 		load("orders", 25, 40, waitTime);
 		assertThat(load("orders", 25, 20, waitTime)).allMatch(this::succeeds);
 		load("orders", 25, 10, waitTime);
-		assertThat(this.engine.pendingReleases.all()).isEmpty();
+		assertThat(this.engine.pendingReleases()).isEmpty();
 		assertThat(this.store.memory.list(null, 100).toCompletableFuture().join()).hasSizeLessThan(5);
 	}
 
@@ -170,7 +171,7 @@ class OverloadTests {
 		this.store.commands = 0;
 		pass(Duration.ofSeconds(10));
 		assertThat(this.store.commands).isLessThan(1_000);
-		assertThat(this.engine.pendingReleases.all()).hasSizeLessThan(10_500);
+		assertThat(this.engine.pendingReleases()).hasSizeLessThan(10_500);
 	}
 
 	@Test

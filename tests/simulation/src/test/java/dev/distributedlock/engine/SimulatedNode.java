@@ -62,6 +62,8 @@ final class SimulatedNode implements Timeline {
 
 	private int life;
 
+	private int maxPasses;
+
 	private SimulatedLine line;
 
 	private Engine engine;
@@ -106,14 +108,16 @@ final class SimulatedNode implements Timeline {
 		StoreGateway gateway = new StoreGateway(this.line, "simulated", this, timeout, rejections, listeners);
 		HandOver handOver = new HandOver(List.of(0, 2, 32).get(random.nextInt(3)),
 				Duration.ofMillis(10 + random.nextInt(3) * 50L), random.nextInt(4) == 0);
-		Policy policy = new Policy(prefix(), handOver, rejections, timeout.toNanos(), gateway.traits,
-				(bound) -> (long) (random.nextDouble() * bound), null, new WaitLimits(RequestThreads.Lookup.NONE));
+		this.maxPasses = handOver.maxPasses();
+		Policy policy = new Policy(prefix(), handOver, timeout.toNanos(), gateway.traits(),
+				(bound) -> (long) (random.nextDouble() * bound), null);
 		String prefix = prefix();
 		this.booting = true;
-		this.engine = new Engine(policy, this, gateway, listeners, this::later, () -> prefix);
+		this.engine = new Engine(policy, this, gateway, rejections, new WaitLimits(RequestThreads.Lookup.NONE),
+				listeners, this::later, this::later, () -> prefix);
 		this.booting = false;
-		this.acquirer = new Acquirer(this.engine, new LockSettings(LockOptions.NONE, Map.of()),
-				new DeadlockDetector(DeadlockDetection.OFF, this.engine), () -> null);
+		this.acquirer = this.engine.newAcquirer(new LockSettings(LockOptions.NONE, Map.of()),
+				this.engine.newDeadlockDetector(DeadlockDetection.OFF), () -> null);
 		return this.engine;
 	}
 
@@ -128,6 +132,10 @@ final class SimulatedNode implements Timeline {
 
 	int life() {
 		return this.life;
+	}
+
+	int maxPasses() {
+		return this.maxPasses;
 	}
 
 	Engine engine() {

@@ -244,8 +244,8 @@ abstract class BoundsContract {
 		Awaitility.await("what was given up is given back")
 			.atMost(Duration.ofSeconds(10))
 			.untilAsserted(() -> assertThat(this.registries)
-				.allSatisfy((registry) -> assertThat(Stream.concat(registry.engine().locks.values().stream(),
-						registry.engine().pendingReleases.all().stream()))
+				.allSatisfy((registry) -> assertThat(Stream.concat(registry.engine().locks().all().stream(),
+						registry.engine().pendingReleases().stream()))
 					.isEmpty()));
 	}
 
