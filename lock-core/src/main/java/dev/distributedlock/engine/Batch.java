@@ -177,10 +177,7 @@ final class Batch {
 		if (!(waiter.decision instanceof Granted granted)) {
 			return DONE;
 		}
-		CriticalSection section = granted.lease().section();
-		LocalLock lock = section.lock;
-		lock.dispatch((now, effects) -> lock.releaseUnused(section, now, effects));
-		return section.released.thenApply(Objects::requireNonNull);
+		return granted.lease().section().releaseUnused().thenApply(Objects::requireNonNull);
 	}
 
 	/** Stops waiting for the responses that have not arrived. */

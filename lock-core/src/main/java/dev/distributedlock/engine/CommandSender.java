@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the commands of locks to the store, and dispatches each response as an event of
- * its lock. Its methods are called by effects, with no monitor held.
+ * its lock. Its methods are called with no monitor held.
  */
 final class CommandSender {
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -30,6 +31,7 @@ import dev.distributedlock.LockListener.Origin;
 import dev.distributedlock.LockListener.Outcome;
 import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockLostEvent.Reason;
+import dev.distributedlock.LockMonitor.State;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.OutageTracker.Command;
 import dev.distributedlock.internal.concurrent.Timeline;
@@ -163,6 +165,11 @@ final class CriticalSection {
 		return this.waiter.abandoned || allClosed();
 	}
 
+	/** Returns whether the next heartbeat has nothing to do for it. */
+	boolean isQuiet(long now) {
+		return !isAbandoned() && this.renewer.canWait(Heartbeat.PERIOD, now);
+	}
+
 	/** Returns whether all threads that should close it have ended. */
 	boolean ownerIsGone() {
 		return isLeft((thread) -> !thread.isAlive());
@@ -195,6 +202,14 @@ final class CriticalSection {
 
 	Duration validFor(long now) {
 		return Duration.ofNanos(Math.max(0, remaining(now)));
+	}
+
+	/** Returns its state as operators see it. */
+	State state(long now) {
+		if (this.loss != null || this.grant.isExpired(now)) {
+			return State.LOST;
+		}
+		return this.grant.suspect ? State.SUSPECT : State.HELD;
 	}
 
 	Duration heldFor(long now) {
@@ -268,6 +283,12 @@ final class CriticalSection {
 		return responded;
 	}
 
+	/** Records that its holder has finished. */
+	void end() {
+		this.over = true;
+		this.waiter.leaveServer();
+	}
+
 	/** Records its loss, and publishes it unless a caller is about to do so. */
 	void lose(Reason reason, long now, Queue<Runnable> effects) {
 		this.lostAt = now;
@@ -300,6 +321,29 @@ final class CriticalSection {
 		if (this.delivered) {
 			effects.add(() -> report(/* here= */ false, () -> this.listeners.publishHere(event)));
 		}
+	}
+
+	/** Ends it for a batch that does not use it, and returns a stage for the release. */
+	CompletionStage<Outcome> releaseUnused() {
+		this.lock.dispatch((now, effects) -> this.lock.releaseUnused(this, now, effects));
+		return this.released;
+	}
+
+	/**
+	 * Waits for the response to its release, and once more after a pause of the JVM.
+	 * @param timeout the command timeout, in nanoseconds
+	 */
+	void awaitRelease(long timeout) {
+		if (!awaitReleaseOnce(timeout) && this.grant.paused) {
+			awaitReleaseOnce(timeout);
+		}
+	}
+
+	private boolean awaitReleaseOnce(long timeout) {
+		if (!TimedWaits.await(this.released, timeout, this.time)) {
+			this.lock.dispatch(this.grant::releaseTimedOut);
+		}
+		return this.released.isDone();
 	}
 
 	/** Runs a logging task on the event thread. */

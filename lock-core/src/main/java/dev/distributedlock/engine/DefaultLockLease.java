@@ -315,22 +315,13 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	private void close(boolean used) {
 		if (markClosed()) {
 			if (end(used)) {
-				if (!awaitRelease() && this.section.grant.paused) {
-					awaitRelease();
-				}
+				this.section.awaitRelease(this.policy.timeout);
 				this.section.publishEnd(/* here= */ true);
 			}
 			if (this.section.loss != null) {
 				throw LockMessages.lostException(this.section, this.time.nanos());
 			}
 		}
-	}
-
-	private boolean awaitRelease() {
-		if (!TimedWaits.await(this.section.released, this.policy.timeout, this.time)) {
-			this.lock.dispatch(this.section.grant::releaseTimedOut);
-		}
-		return this.section.released.isDone();
 	}
 
 	@Override

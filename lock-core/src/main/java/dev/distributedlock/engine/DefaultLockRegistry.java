@@ -184,13 +184,14 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	@Override
 	public List<Held> held() {
 		long now = this.time.nanos();
-		return this.locks.sections().stream().filter((section) -> !section.isTentative()).map((section) -> {
-			Duration remaining = section.validFor(now);
-			State state = (section.loss != null || remaining.isZero()) ? State.LOST
-					: section.grant.suspect ? State.SUSPECT : State.HELD;
-			return new Held(section.request().name(), section.key(), section.token, state, name(section.thread()),
-					section.heldFor(now), remaining, section.request().maxHolders());
-		}).sorted(Comparator.comparing(Held::heldFor).reversed()).toList();
+		return this.locks.sections()
+			.stream()
+			.filter((section) -> !section.isTentative())
+			.map((section) -> new Held(section.request().name(), section.key(), section.token, section.state(now),
+					name(section.thread()), section.heldFor(now), section.validFor(now),
+					section.request().maxHolders()))
+			.sorted(Comparator.comparing(Held::heldFor).reversed())
+			.toList();
 	}
 
 	@Override

@@ -94,7 +94,7 @@ final class EventDispatcher {
 	 * this one is queued behind them.
 	 */
 	void reportHere(Waiter subject, Runnable report) {
-		if (subject.pendingEvents.get() == 0 || !report(subject, report)) {
+		if (!subject.hasQueuedEvents() || !report(subject, report)) {
 			report.run();
 		}
 	}
@@ -104,13 +104,13 @@ final class EventDispatcher {
 	 * @return {@code false} if it was dropped because the queue is full
 	 */
 	boolean report(Waiter subject, Runnable report) {
-		subject.pendingEvents.incrementAndGet();
+		subject.eventQueued();
 		boolean waits = later(() -> {
 			report.run();
-			subject.pendingEvents.decrementAndGet();
+			subject.eventDequeued();
 		});
 		if (!waits) {
-			subject.pendingEvents.decrementAndGet();
+			subject.eventDequeued();
 		}
 		return waits;
 	}

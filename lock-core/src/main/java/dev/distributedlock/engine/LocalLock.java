@@ -372,8 +372,7 @@ final class LocalLock {
 	/** Ends a section whose leases are all closed. */
 	void closed(CriticalSection closed, long now, Queue<Runnable> effects) {
 		expire(closed, now, effects);
-		closed.over = true;
-		this.waitLimits.leaveServer(closed.waiter);
+		closed.end();
 		Grant grant = closed.grant;
 		if (this.lost.remove(closed)) {
 			releaseLost(closed, now, effects);
@@ -382,7 +381,7 @@ final class LocalLock {
 		else if (this.section == closed) {
 			this.section = null;
 			grant.last = closed;
-			Waiter next = this.waiters.peekFirst();
+			Waiter next = nextHolder();
 			if (closed.keptUntil - now > 0) {
 				this.pendingReleases.add(grant, closed.keptUntil, now, effects);
 				closed.conclude(Outcome.RELEASED, effects);
@@ -407,8 +406,7 @@ final class LocalLock {
 	}
 
 	private boolean mayHandOver(Grant grant, Waiter next, long now) {
-		return !this.locks.isClosed() && next.remainingWait(now) > 0
-				&& this.policy.handOver.allows(grant, next.call, now);
+		return next.remainingWait(now) > 0 && this.policy.handOver.allows(grant, next.call, now);
 	}
 
 	/** Releases a grant, together with the attempt of the next caller if there is one. */
@@ -423,8 +421,8 @@ final class LocalLock {
 		if (!this.admission.enter(ticket, now, effects)) {
 			return;
 		}
-		Waiter next = this.waiters.peekFirst();
-		if (next != null && this.policy.queues && !this.locks.isClosed()) {
+		Waiter next = nextHolder();
+		if (next != null && this.policy.queues) {
 			Attempt attempt = bid(next, now).attempt(next, now);
 			effects.add(() -> this.sender.exchange(grant, attempt, ticket));
 		}
@@ -434,7 +432,7 @@ final class LocalLock {
 	}
 
 	void expire(CriticalSection used, long now, Queue<Runnable> effects) {
-		if (this.section == used && used.grant.isExpired(now)) {
+		if (this.section == used && used.remaining(now) <= 0) {
 			lose(used.grant, Reason.EXPIRED, now, effects);
 		}
 	}
@@ -485,12 +483,11 @@ final class LocalLock {
 	 */
 	synchronized boolean isQuiet(long now) {
 		CriticalSection user = this.section;
-		return user != null && this.lost.isEmpty() && this.waiters.isEmpty() && !user.isAbandoned()
-				&& user.renewer.canWait(Heartbeat.PERIOD, now);
+		return user != null && this.lost.isEmpty() && this.waiters.isEmpty() && user.isQuiet(now);
 	}
 
 	synchronized boolean isSectionDue(long now) {
-		return this.section != null && this.section.grant.dueAt - now <= 0;
+		return this.section != null && nanosUntilDue(now) <= 0;
 	}
 
 	/** Returns the time until something is due. */

@@ -85,23 +85,19 @@ final class WaitLimits {
 			return null;
 		}
 		boolean heldHere = holder != null && serverOf(holder.thread()) != null;
-		waiter.leaveServer = server.enter(call.request().name(), heldHere ? call.key() : null, limited);
-		return (waiter.leaveServer != null) ? null : server.rejection(call.request().name());
+		Runnable undo = server.enter(call.request().name(), heldHere ? call.key() : null, limited);
+		if (undo == null) {
+			return server.rejection(call.request().name());
+		}
+		waiter.enteredServer(undo);
+		return null;
 	}
 
 	/** Counts a holder that has no shared line, so that no waiter would count it. */
 	void beginHolding(Waiter holder) {
 		RequestThreads server = holder.call.bypassesLocalQueue() ? serverOf(holder.thread()) : null;
 		if (server != null) {
-			holder.leaveServer = server.hold();
-		}
-	}
-
-	/** Stops counting a web server thread, as a waiter or as a holder. */
-	void leaveServer(Waiter waiter) {
-		if (waiter.leaveServer != null) {
-			waiter.leaveServer.run();
-			waiter.leaveServer = null;
+			holder.enteredServer(server.hold());
 		}
 	}
 
@@ -120,7 +116,7 @@ final class WaitLimits {
 		if (waiter.pool != null) {
 			leave(waiter.pool.id());
 		}
-		leaveServer(waiter);
+		waiter.leaveServer();
 	}
 
 	private void leave(Object what) {

@@ -73,10 +73,10 @@ final class Waiter implements StoreGateway.Recipient {
 	@Nullable HeldPool pool;
 
 	/** Stops counting it as a web server thread; {@code null} if it is not counted. */
-	@Nullable Runnable leaveServer;
+	private @Nullable Runnable leaveServer;
 
 	/** The number of its events that are queued for the event thread. */
-	final AtomicInteger pendingEvents = new AtomicInteger();
+	private final AtomicInteger pendingEvents = new AtomicInteger();
 
 	/**
 	 * Whether its wait time has elapsed and it is awaiting the store's first response.
@@ -125,6 +125,31 @@ final class Waiter implements StoreGateway.Recipient {
 	/** Returns {@code true} only the first time, so that its wait is published once. */
 	boolean markWaitPublished() {
 		return this.waitPublished.compareAndSet(false, true);
+	}
+
+	boolean hasQueuedEvents() {
+		return this.pendingEvents.get() != 0;
+	}
+
+	void eventQueued() {
+		this.pendingEvents.incrementAndGet();
+	}
+
+	void eventDequeued() {
+		this.pendingEvents.decrementAndGet();
+	}
+
+	/** Records that it counts as a web server thread, and how to undo that. */
+	void enteredServer(Runnable undo) {
+		this.leaveServer = undo;
+	}
+
+	/** Stops counting it as a web server thread, as a waiter or as a holder. */
+	void leaveServer() {
+		if (this.leaveServer != null) {
+			this.leaveServer.run();
+			this.leaveServer = null;
+		}
 	}
 
 	/**

@@ -18,6 +18,26 @@
  * once for all stores. Independent of Spring. Start reading at
  * {@link dev.distributedlock.engine.DefaultLockRegistry}, which describes the path of a
  * call, and at {@code LocalLock}, the state machine of one key.
+ * <ul>
+ * <li>Assembly: {@code LockRegistryBuilder}, {@code Engine}, {@code LockFactory},
+ * {@code Policy}, {@code OwnerIds}, {@code Shutdown}.
+ * <li>The caller's side: {@code Acquirer}, {@code ResolvedRequest}, {@code Reentry},
+ * {@code DefaultLockLease}, {@code WaitLimits}, {@code TimedWaits},
+ * {@code ContinuationThreads}.
+ * <li>Calls with several locks: {@code BatchPlanner}, {@code Batch},
+ * {@code AdaptiveBatchSize}.
+ * <li>The state of a key: {@code LockTable}, {@code LocalLock}, {@code Waiter},
+ * {@code WaitOutcome}, {@code Bid}, {@code Backoff}, {@code Grant}, {@code HandOver},
+ * {@code CriticalSection}, {@code EffectRunner}.
+ * <li>The store's side: {@code AdmissionControl}, {@code CommandSender},
+ * {@code StoreGateway}, {@code StoreEventHandler}, {@code OutageTracker}.
+ * <li>Background work: {@code Heartbeat}, {@code LockMaintenance}, {@code LeaseRenewer},
+ * {@code PendingReleases}.
+ * <li>Deadlocks: {@code DeadlockDetector}, {@code DistributedDeadlockDetector},
+ * {@code WaitForGraph}, {@code WaitForEdge}, {@code PoolDeadlockDetector}.
+ * <li>Events and messages: {@code EventDispatcher}, {@code LoggingListener},
+ * {@code LockMessages}, {@code Rejections}.
+ * </ul>
  */
 @NullMarked
 package dev.distributedlock.engine;
