@@ -379,19 +379,22 @@ final class LocalLock {
 			closed.conclude(Outcome.LOST, effects);
 		}
 		else if (this.section == closed) {
-			this.section = null;
 			grant.last = closed;
 			Waiter next = nextHolder();
 			if (closed.keptUntil - now > 0) {
+				this.section = null;
 				this.pendingReleases.add(grant, closed.keptUntil, now, effects);
 				closed.conclude(Outcome.RELEASED, effects);
 			}
 			else if (next != null && mayHandOver(grant, next, now)) {
+				// The section stays until the next one replaces it, so that the
+				// heartbeat still finds the grant after an Error.
 				closed.conclude(Outcome.RELEASED, effects);
 				grant.passes++;
 				begin(next, grant, Origin.HANDED_OVER, now, effects);
 			}
 			else {
+				this.section = null;
 				release(grant, now, effects);
 			}
 		}

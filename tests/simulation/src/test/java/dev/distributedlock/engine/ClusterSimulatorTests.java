@@ -57,7 +57,12 @@ class ClusterSimulatorTests {
 
 	@Test
 	void errorsAffectOnlyTheirOwnCalls() throws Exception {
-		simulateErrors(1_000_000, 60);
+		simulateErrors(LongStream.range(1_000_000, 1_000_060));
+	}
+
+	@Test
+	void errorDuringAHandOverDoesNotStrandTheGrant() throws Exception {
+		simulateErrors(LongStream.of(89, 2605, 4966));
 	}
 
 	@Test
@@ -90,7 +95,7 @@ class ClusterSimulatorTests {
 	@Test
 	@Tag("proof")
 	void errorsAffectOnlyTheirOwnCallsInALongRun() throws Exception {
-		simulateErrors(0, 5_000);
+		simulateErrors(LongStream.range(0, 5_000));
 	}
 
 	private static int simulate(long first, int histories) {
@@ -105,13 +110,13 @@ class ClusterSimulatorTests {
 	 * Also plants Errors where an event adds an effect, for which the sources are
 	 * changed.
 	 */
-	private static void simulateErrors(long first, int histories) throws Exception {
+	private static void simulateErrors(LongStream seeds) throws Exception {
 		Map<String, UnaryOperator<String>> changes = new HashMap<>();
 		for (String type : List.of("LocalLock", "Bid", "Grant", "CriticalSection", "LeaseRenewer", "PendingReleases")) {
 			changes.put(type, (source) -> source.replace("effects.add(", "Faults.at(effects).add("));
 		}
 		ChangedEngine engine = ChangedEngine.of(changes);
-		for (long seed = first; seed < first + histories; seed++) {
+		for (long seed : seeds.toArray()) {
 			assertThat(engine.run(seed, /* errors= */ true)).as("seed %d", seed).isEmpty();
 		}
 	}
