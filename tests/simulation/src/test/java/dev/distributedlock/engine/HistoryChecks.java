@@ -60,6 +60,9 @@ final class HistoryChecks {
 
 	private final Map<SimulatedNode, Long> quietSince = new HashMap<>();
 
+	/** The time until which the store may keep a grant that its node cannot know of. */
+	private final Map<String, Long> allowedUntil = new HashMap<>();
+
 	private boolean load = true;
 
 	private long calmSince = Long.MAX_VALUE / 4;
@@ -269,11 +272,18 @@ final class HistoryChecks {
 		}
 	}
 
+	/** Called when the store may have granted a lease that only its expiry can end. */
+	void allowUntilExpiry(String owner, long lease) {
+		this.allowedUntil.put(owner, this.time.now() + lease);
+	}
+
 	private void lockedForNobody(String owner, long since) {
 		this.nobodys.put(owner, since);
 		// A grant from the queue whose message was lost expires after three seconds.
-		// After an Error, it may last until the end of the lease.
-		if (this.time.now() - since > (this.errors ? 9000 : 3300) * MS) {
+		// After an Error, only the end of the lease is guaranteed. The stricter limit
+		// detects grants that the heartbeat no longer finds.
+		if (this.time.now() - since > (this.errors ? 9000 : 3300) * MS
+				&& this.time.now() > this.allowedUntil.getOrDefault(owner, 0L)) {
 			violation("locked for nobody: " + owner);
 		}
 	}

@@ -16,6 +16,9 @@
 package dev.distributedlock.engine;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -51,6 +54,9 @@ final class SimulatedLine implements LockStore {
 
 	private final int life;
 
+	/** The times at which the releases of each owner have reached the store. */
+	private final Map<String, LongSummaryStatistics> releases = new HashMap<>();
+
 	private LockStore.@Nullable Subscription subscription;
 
 	private long lastArrival;
@@ -75,13 +81,19 @@ final class SimulatedLine implements LockStore {
 
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
-		return send(command.key(), () -> this.store.acquire(command), (result) -> {
+		return send(command.key(), () -> {
+			attemptArrived(command);
+			return this.store.acquire(command);
+		}, (result) -> {
 		});
 	}
 
 	@Override
 	public CompletionStage<Exchange> exchange(String previous, long token, AcquireCommand next) {
-		return send(next.key(), () -> this.store.exchange(previous, token, next), (result) -> {
+		return send(next.key(), () -> {
+			attemptArrived(next);
+			return this.store.exchange(previous, token, next);
+		}, (result) -> {
 		});
 	}
 
@@ -96,7 +108,10 @@ final class SimulatedLine implements LockStore {
 
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
-		return send(key, () -> this.store.release(key, owner, token), (released) -> {
+		return send(key, () -> {
+			this.releases.computeIfAbsent(owner, (first) -> new LongSummaryStatistics()).accept(this.time.now());
+			return this.store.release(key, owner, token);
+		}, (released) -> {
 		});
 	}
 
@@ -104,6 +119,17 @@ final class SimulatedLine implements LockStore {
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
 		return send(key, () -> this.store.store().shorten(key, owner, rest).toCompletableFuture().join(), (held) -> {
 		});
+	}
+
+	/**
+	 * The engine releases an owner twice, one command timeout apart on its own clock. It
+	 * cannot know of an attempt that both releases have overtaken.
+	 */
+	private void attemptArrived(AcquireCommand attempt) {
+		LongSummaryStatistics arrivals = this.releases.get(attempt.owner());
+		if (arrivals != null && arrivals.getMax() - arrivals.getMin() >= this.node.clusterTime(TIMEOUT)) {
+			this.checks.allowUntilExpiry(attempt.owner(), attempt.lease().toNanos());
+		}
 	}
 
 	private boolean isLost() {
