@@ -96,7 +96,7 @@ final class LockEventRing implements LockListener {
 		// The exception itself is not kept, as its stack trace uses a lot of memory.
 		LockHolder holder = (failure instanceof LockBusyException timeout) ? timeout.holder().orElse(null) : null;
 		boolean skipped = holder != null && Duration.ZERO.equals(request.options().waitTime());
-		add(new Entry(this.clock.instant(), skipped ? "skipped" : "refused", request.name(), request.key(), null,
+		add(new Entry(this.clock.instant(), skipped ? "skipped" : "not_acquired", request.name(), request.key(), null,
 				waited, null, skipped ? "busy" : reason(failure), (holder != null) ? holder.instance() : null));
 	}
 

@@ -42,7 +42,8 @@ record LockEventsDescriptor(@Nullable String instance, Instant time, long last,
 	 *
 	 * @param number the sequence number, 1 for the first event since startup
 	 * @param at when it happened
-	 * @param type {@code acquired}, {@code released}, {@code lost}, {@code refused}, or
+	 * @param type {@code acquired}, {@code released}, {@code lost}, {@code not_acquired},
+	 * {@code skipped} if the lock was busy and the wait time was zero, or
 	 * {@code stale_write} if a resource has rejected a write because a later holder had
 	 * written to it
 	 * @param name the name of the lock

@@ -53,6 +53,18 @@ class LockEventRingTests {
 	private final LockEventRing ring = new LockEventRing(InstantSource.fixed(NOW));
 
 	@Test
+	void timeoutIsRecordedAsNotAcquired() {
+		InMemoryLockStore store = new InMemoryLockStore();
+		try (DefaultLockRegistry here = DefaultLockRegistry.builder(store).listener(this.ring).build();
+				DefaultLockRegistry there = DefaultLockRegistry.builder(store).build();
+				LockLease ignored = there.acquire(STOCK)) {
+			assertThatExceptionOfType(LockBusyException.class)
+				.isThrownBy(() -> here.acquire(STOCK.waitTime(Duration.ofMillis(1))));
+			assertThat(after(0).events()).extracting(EventDescriptor::type).containsExactly("not_acquired");
+		}
+	}
+
+	@Test
 	void eventsOfALockAreRecordedInOrder() {
 		InMemoryLockStore store = new InMemoryLockStore();
 		try (DefaultLockRegistry here = DefaultLockRegistry.builder(store).listener(this.ring).build();
