@@ -36,6 +36,6 @@ race() { # race LABEL ADDRESS
 }
 
 echo "$buyers concurrent buyers for 100 of '$sku', through port(s) ${ports[*]}"
-printf '%-10s %7s %6s %9s %10s %8s %7s\n' '' buyers sold oversold remaining refused failed
+printf '%-10s %7s %6s %9s %10s %8s %7s\n' '' buyers sold oversold remaining rejected failed
 race unlocked /api/unlocked
 race locked /api

@@ -47,7 +47,7 @@ function raceRow(race) {
 		cell(stock.sold, "n"),
 		cell(stock.oversold, `n ${stock.oversold > 0 ? "wrong" : "right"}`),
 		cell(stock.remaining, "n"),
-		cell(race.refused, "n"),
+		cell(race.rejected, "n"),
 		cell(race.failed, race.failed > 0 ? "n wrong" : "n"),
 		cell(`${(race.millis / 1000).toFixed(1)} s`, "n"),
 		cell(race.instances.map((instance) => new URL(instance).port).join(", ")));

@@ -53,7 +53,7 @@ record IdempotencyStartup(LockedMethodSource operations, PropertyResolver proper
 		methods.values().forEach(prepared.json()::checkType);
 		// Registers all series up front.
 		methods.keySet()
-			.forEach((name) -> List.of("run", "repeated", "refused")
+			.forEach((name) -> List.of("run", "repeated", "rejected")
 				.forEach((outcome) -> prepared.outcomes().add(name, outcome, 0)));
 		if (prepared.databases() == Databases.NO_DEFAULT) {
 			return;

@@ -76,7 +76,7 @@ record IdempotentCalls(ResultTable results, Databases databases, ResultJson json
 	}
 
 	private @Nullable Object repeat(StoredResult known, String request, IdempotentMethod method) {
-		String outcome = "refused";
+		String outcome = "rejected";
 		try {
 			if (!RequestDigests.isSame(known.request(), request)) {
 				throw new IdempotencyMismatchException(method.name());

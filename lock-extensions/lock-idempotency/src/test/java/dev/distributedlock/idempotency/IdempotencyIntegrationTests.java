@@ -515,13 +515,13 @@ class IdempotencyIntegrationTests {
 	void callsAreCounted() throws Exception {
 		double run = counted("run");
 		double repeated = counted("repeated");
-		double refused = counted("refused");
+		double rejected = counted("rejected");
 		Payment payment = payment();
 		this.payments.pay(payment);
 		this.payments.pay(payment);
 		assertThatExceptionOfType(IdempotencyMismatchException.class)
 			.isThrownBy(() -> this.payments.pay(new Payment(payment.order(), 6)));
-		assertThat(List.of(counted("run") - run, counted("repeated") - repeated, counted("refused") - refused))
+		assertThat(List.of(counted("run") - run, counted("repeated") - repeated, counted("rejected") - rejected))
 			.containsExactly(1.0, 1.0, 1.0);
 	}
 

@@ -65,7 +65,7 @@ final class StoreFaults {
 		for (StoreOperation operation : operations) {
 			Kind kind = poll(operation);
 			if (kind == Kind.REJECTED) {
-				return failed("The store refused " + operation + ", as requested by the test", false);
+				return failed("The store rejected " + operation + ", as requested by the test", false);
 			}
 			if (kind == Kind.REPLY_LOST) {
 				return command.get()

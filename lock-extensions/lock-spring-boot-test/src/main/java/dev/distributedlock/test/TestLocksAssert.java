@@ -51,7 +51,7 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 		if (uses.isEmpty()) {
 			failWithMessage(
 					"%nExpecting the application to have acquired the lock%n  '%s'%nbut it acquired%n  %s%n"
-							+ "and was refused%n  %s",
+							+ "and its rejected requests were%n  %s",
 					key.value(), orNone(this.actual.uses()), orNone(this.actual.rejections()));
 		}
 		return new LockUsesAssert(key, uses);
@@ -86,8 +86,8 @@ public final class TestLocksAssert extends AbstractAssert<TestLocksAssert, TestL
 		LockKey key = LockKey.of(name, keyParts);
 		if (this.actual.rejections().stream().noneMatch((rejection) -> rejection.key().equals(key))) {
 			failWithMessage(
-					"%nExpecting the application to have been refused the lock%n  '%s'%nbut it was refused%n"
-							+ "  %s%nand acquired%n  %s",
+					"%nExpecting a rejected request for the lock%n  '%s'%nbut the rejected requests were%n"
+							+ "  %s%nand the application acquired%n  %s",
 					key.value(), orNone(this.actual.rejections()), orNone(this.actual.uses()));
 		}
 		return this;

@@ -48,7 +48,7 @@ class TestLocksAssertTests {
 		fails(() -> assertThat(this.locks).acquired("orders", 42).lost(), "'orders:42'", "lost", "RELEASED");
 		fails(() -> assertThat(this.locks).acquired("orders", 42).stillHeld(), "still be held", "RELEASED");
 		fails(() -> assertThat(this.locks).acquired("orders", 43), "'orders:43'", "but it acquired", "'orders:42'",
-				"refused%n  nothing".formatted());
+				"rejected requests were%n  nothing".formatted());
 		fails(() -> assertThat(this.locks).neverAcquired("orders", 42), "'orders:42'", "never", "token");
 		assertThat(this.locks).neverAcquired("orders", 43);
 	}
@@ -76,12 +76,12 @@ class TestLocksAssertTests {
 	}
 
 	@Test
-	void lockThatWasRefused() {
-		fails(() -> assertThat(this.locks).wasRejected("orders", 42), "'orders:42'", "refused");
+	void lockThatWasRejected() {
+		fails(() -> assertThat(this.locks).wasRejected("orders", 42), "'orders:42'", "rejected");
 		this.locks.holdElsewhere("orders", 42);
 		assertThat(this.locks.registry().tryAcquire(LockRequest.of("orders", 42).waitTime(Duration.ZERO))).isEmpty();
 		assertThat(this.locks).wasRejected("orders", 42);
-		fails(() -> assertThat(this.locks).acquired("orders", 42), "refused", "'orders:42' (LockBusyException)");
+		fails(() -> assertThat(this.locks).acquired("orders", 42), "rejected", "'orders:42' (LockBusyException)");
 		fails(() -> assertThat(this.locks).isWaitedFor("orders", 42), "'orders:42'",
 				"waits for%n  nothing".formatted());
 	}

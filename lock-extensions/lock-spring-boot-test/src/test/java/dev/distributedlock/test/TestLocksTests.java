@@ -112,7 +112,7 @@ class TestLocksTests {
 			.withMessageContaining("within 5m");
 		assertThat(this.locks).wasRejected("orders", 42).neverAcquired("orders", 42);
 		assertThat(this.locks.rejections()).singleElement()
-			.satisfies((refusal) -> assertThat(refusal.waited()).isGreaterThanOrEqualTo(Duration.ofMinutes(5)));
+			.satisfies((rejection) -> assertThat(rejection.waited()).isGreaterThanOrEqualTo(Duration.ofMinutes(5)));
 	}
 
 	@Test
@@ -174,11 +174,11 @@ class TestLocksTests {
 	}
 
 	@Test
-	void refusedAcquisitionFailsAndTheNextSucceeds() {
+	void rejectedAcquisitionFailsAndTheNextSucceeds() {
 		this.locks.failNext(StoreOperation.ACQUIRE);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.locks.registry().acquire(ORDER))
 			.havingRootCause()
-			.withMessageContaining("refused ACQUIRE");
+			.withMessageContaining("rejected ACQUIRE");
 		this.locks.operations().execute(ORDER, LockLease::token);
 		assertThat(this.locks).acquired("orders", 42).once().released();
 	}

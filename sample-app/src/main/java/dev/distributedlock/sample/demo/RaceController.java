@@ -71,8 +71,8 @@ final class RaceController {
 		List<Integer> statuses = responses.stream().map(CompletableFuture::join).toList();
 		long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
 		long bought = statuses.stream().filter((status) -> status == HttpStatus.CREATED.value()).count();
-		long refused = statuses.stream().filter((status) -> status == HttpStatus.CONFLICT.value()).count();
-		return new Race(locked, purchases, bought, refused, purchases - bought - refused, millis, sellers,
+		long rejected = statuses.stream().filter((status) -> status == HttpStatus.CONFLICT.value()).count();
+		return new Race(locked, purchases, bought, rejected, purchases - bought - rejected, millis, sellers,
 				this.inventory.level(sku));
 	}
 
