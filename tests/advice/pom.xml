@@ -7,7 +7,7 @@
 		<version>0.1.0-SNAPSHOT</version>
 	</parent>
 	<artifactId>lock-advice-tests</artifactId>
-	<name>Distributed Lock: tests of annotated methods</name>
+	<name>Distributed Lock: annotation tests</name>
 	<description>The annotations in application contexts: proxies, keys, transactions, Reactor and coroutines</description>
 
 	<properties>

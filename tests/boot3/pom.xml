@@ -7,7 +7,7 @@
 		<version>0.1.0-SNAPSHOT</version>
 	</parent>
 	<artifactId>lock-boot3-tests</artifactId>
-	<name>Distributed Lock: tests on Spring Boot 3</name>
+	<name>Distributed Lock: Spring Boot 3 tests</name>
 	<description>The shared modules, as compiled for Spring Boot 4, on the class path of the oldest Spring Boot 3.5 and Redisson</description>
 
 	<properties>

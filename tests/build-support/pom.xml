@@ -8,7 +8,7 @@
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>lock-build-support</artifactId>
-	<name>Distributed Lock: test summary</name>
+	<name>Distributed Lock: build support</name>
 	<description>Built last, to report which tests were skipped. The tests of all modules include src/shared. Never published</description>
 
 	<properties>

@@ -7,7 +7,7 @@
 		<version>0.1.0-SNAPSHOT</version>
 	</parent>
 	<artifactId>lock-listener-tests</artifactId>
-	<name>Distributed Lock: tests of the listener recipes</name>
+	<name>Distributed Lock: listener recipe tests</name>
 	<description>The code of docs/jobs-and-messages.md, with real brokers during a store outage</description>
 
 	<dependencies>

@@ -8,7 +8,7 @@
 		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>lock-testsupport</artifactId>
-	<name>Distributed Lock: servers and faults for tests</name>
+	<name>Distributed Lock: test support</name>
 	<description>Real servers, proxies and processes for the tests of this build; never published</description>
 
 	<properties>

@@ -7,7 +7,7 @@
 		<version>0.1.0-SNAPSHOT</version>
 	</parent>
 	<artifactId>lock-migration-tests</artifactId>
-	<name>Distributed Lock: tests of the migration guide</name>
+	<name>Distributed Lock: migration guide tests</name>
 	<description>The code of docs/migration.md, next to the libraries that it replaces</description>
 
 	<properties>

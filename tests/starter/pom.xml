@@ -7,7 +7,7 @@
 		<version>0.1.0-SNAPSHOT</version>
 	</parent>
 	<artifactId>lock-starter-tests</artifactId>
-	<name>Distributed Lock: tests of the whole library</name>
+	<name>Distributed Lock: starter tests</name>
 	<description>The starter with all stores: architecture, documentation, and application failures</description>
 
 	<dependencies>

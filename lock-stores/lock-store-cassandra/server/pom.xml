@@ -6,7 +6,7 @@
 	<artifactId>lock-store-cassandra-server</artifactId>
 	<version>5.0.9</version>
 	<packaging>pom</packaging>
-	<name>Distributed Lock: Cassandra server for tests</name>
+	<name>Distributed Lock: Cassandra test server</name>
 	<description>Determines the class path of the server that tests start</description>
 
 	<properties>
