@@ -121,7 +121,7 @@ enum ContractCase implements Behavior {
 			Held nested = holding.caller().call(() -> stage.here().instance().lock(name(), Duration.ZERO)).held();
 			if (nested == null) {
 				holding.unlock();
-				return "refused as busy";
+				return "rejected as busy";
 			}
 			holding.caller().unlock(nested);
 			Outcome other = stage.caller().call(() -> stage.there().instance().lock(name(), Duration.ZERO));

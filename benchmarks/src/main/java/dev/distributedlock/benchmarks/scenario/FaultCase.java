@@ -42,7 +42,7 @@ enum FaultCase implements Behavior {
 				Holding next = stage.hold(stage.here(), name());
 				boolean held = holder.resumeAndLook();
 				next.unlock();
-				return held ? "**misses the loss**" : "notices the loss";
+				return held ? "**misses the loss**" : "detects the loss";
 			}
 		}
 
@@ -57,9 +57,9 @@ enum FaultCase implements Behavior {
 			stage.redis().send("FLUSHALL");
 			long third = stage.here().instance().token(name());
 			if (second <= first) {
-				return "**never rise**";
+				return "**never increase**";
 			}
-			return (third > second) ? "still rise" : "**begin again** at " + third;
+			return (third > second) ? "keep increasing" : "**restart** at " + third;
 		}
 
 	},
@@ -78,14 +78,14 @@ enum FaultCase implements Behavior {
 			}
 			holding.unlock();
 			if (!answer.noticed()) {
-				return "**holder does not notice**";
+				return "**misses the loss**";
 			}
-			return listens ? "holder is notified " + Stage.after(answer.after()) : "holder must ask";
+			return listens ? "holder is notified " + Stage.after(answer.after()) : "holder must poll";
 		}
 
 	},
 
-	FORMER_HOLDER("A former holder unlocks what another instance holds") {
+	FORMER_HOLDER("A former holder releases another instance's lock") {
 
 		@Override
 		public String observe(Stage stage) {
@@ -95,12 +95,12 @@ enum FaultCase implements Behavior {
 			former.unlock();
 			Outcome third = former.caller().call(() -> stage.here().instance().lock(name(), Duration.ZERO));
 			next.unlock();
-			return (third.held() == null) ? "the other keeps it" : "**the other loses it**";
+			return (third.held() == null) ? "new holder keeps it" : "**new holder loses it**";
 		}
 
 	},
 
-	DISCONNECTED("A holder is cut off until another instance has the lock") {
+	DISCONNECTED("A holder is disconnected until another instance has the lock") {
 
 		@Override
 		public String observe(Stage stage) {
@@ -116,13 +116,13 @@ enum FaultCase implements Behavior {
 			holding.unlock();
 			return answer.filter(Answer::noticed).map((told) -> {
 				Duration late = told.after().minus(next.waited());
-				return late.isNegative() ? "notices in time" : "**" + Stage.seconds(late) + " too late**";
+				return late.isNegative() ? "detects the loss in time" : "**" + Stage.seconds(late) + " too late**";
 			}).orElse("**over " + Stage.PATIENCE.toSeconds() + " s too late**");
 		}
 
 	},
 
-	REPLY_LOST("The lock is granted, but the reply is lost (lease 30 s)") {
+	REPLY_LOST("The lock is granted, but the response is lost (lease 30 s)") {
 
 		@Override
 		public String observe(Stage stage) {
@@ -142,12 +142,12 @@ enum FaultCase implements Behavior {
 			}
 			Optional<Holding> next = stage.next(stage.there(), name(), Instance::lock, Stage.PATIENCE);
 			next.ifPresent(Holding::unlock);
-			return ((held != null) ? "succeeds" : "fails") + (next.isPresent() ? "" : ", **lock stays taken**");
+			return ((held != null) ? "succeeds" : "fails") + (next.isPresent() ? "" : ", **lock remains held**");
 		}
 
 	},
 
-	SILENT("Redis does not answer a call that may wait 1 s") {
+	SILENT("Redis does not respond (wait time 1 s)") {
 
 		@Override
 		public String observe(Stage stage) {
@@ -168,7 +168,7 @@ enum FaultCase implements Behavior {
 
 	},
 
-	THREAD_ENDED("A thread ends without unlocking") {
+	THREAD_ENDED("A thread terminates without unlocking") {
 
 		@Override
 		public String observe(Stage stage) throws InterruptedException {
@@ -178,7 +178,7 @@ enum FaultCase implements Behavior {
 
 	},
 
-	KILLED("The process of a holder is killed") {
+	KILLED("A holder's process is killed") {
 
 		@Override
 		public String observe(Stage stage) {

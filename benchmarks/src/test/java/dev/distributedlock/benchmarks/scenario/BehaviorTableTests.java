@@ -54,7 +54,7 @@ class BehaviorTableTests {
 		List<List<String>> observed = BehaviorTable.observe(List.of(Library.values()), cases);
 		assertThat(observed).extracting((column) -> column.get(0))
 			.startsWith("granted; free after the last unlock")
-			.endsWith("refused as busy");
+			.endsWith("rejected as busy");
 		assertThat(observed.get(0).get(1)).startsWith("free ");
 		assertThat(observed.get(1).get(1)).isEqualTo("`IllegalMonitorStateException`");
 		assertThat(rows()).contains(Stream
