@@ -80,13 +80,13 @@ final class CachedLock {
 	/** The last token that had been issued when a caller was last denied. */
 	private long deniedToken;
 
-	CachedLock(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff contention,
+	CachedLock(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff backoff,
 			StoreListeners listeners) {
 		this.key = key;
 		this.address = address;
 		this.calls = calls;
 		this.listeners = listeners;
-		this.writer = new RecordWriter(key, address, calls, tokens, contention, this::reportGrants);
+		this.writer = new RecordWriter(key, address, calls, tokens, backoff, this::reportGrants);
 	}
 
 	boolean isIdle() {

@@ -123,7 +123,7 @@ final class LockCache {
 			lock.endWatch();
 		}
 		if (lock.isIdle() && !lock.writer.knowsRecord() && this.locks.remove(key, lock)) {
-			this.freed.put(key, lock.writer.contention);
+			this.freed.put(key, lock.writer.backoff);
 			if (this.freed.size() > STREAKS_OF_FREE_LOCKS) {
 				this.freed.remove(this.freed.keySet().iterator().next());
 			}

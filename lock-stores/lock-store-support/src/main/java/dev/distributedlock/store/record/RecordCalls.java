@@ -48,10 +48,10 @@ import dev.distributedlock.store.record.WaitingRoom.Visit;
  * @param timeout how long to wait for a response
  * @param timeline the clock and the thread
  * @param wall the wall clock
- * @param clocks compares the wall clock with those of other instances
+ * @param skewDetector compares the wall clock with those of other instances
  */
 record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
-		ClockSkewDetector clocks) implements Executor {
+		ClockSkewDetector skewDetector) implements Executor {
 
 	@Override
 	public void execute(Runnable task) {

@@ -200,7 +200,7 @@ public class RecordLockStore implements LockStore {
 	}
 
 	private Map<String, Object> withClockSkew(Map<String, Object> details) {
-		String skew = this.calls.clocks().skew(this.calls.now());
+		String skew = this.calls.skewDetector().skew(this.calls.now());
 		Map<String, Object> all = new LinkedHashMap<>(details);
 		if (skew != null) {
 			all.put("clockSkew", skew);

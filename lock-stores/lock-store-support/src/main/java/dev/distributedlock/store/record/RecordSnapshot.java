@@ -130,20 +130,21 @@ final class RecordSnapshot {
 	 * Returns whether an instance that did not request the lock may remove the record:
 	 * whether each lease has been observed to its end, whatever the wall clocks say.
 	 */
-	boolean isAbandoned(Now now, ClockSkewDetector clocks) {
-		return this.stored.exists() && this.holders.stream().allMatch((holder) -> isAbandoned(holder, now, clocks))
+	boolean isAbandoned(Now now, ClockSkewDetector skewDetector) {
+		return this.stored.exists()
+				&& this.holders.stream().allMatch((holder) -> isAbandoned(holder, now, skewDetector))
 				&& this.waiters.stream()
 					.allMatch((waiter) -> now.micros() - stamp(waiter.owner()).seenAt() > RecordQueue.FORGET_AFTER);
 	}
 
 	/** The exception is for leases that are longer than the uptime of any instance. */
-	private boolean isAbandoned(RecordHolder holder, Now now, ClockSkewDetector clocks) {
+	private boolean isAbandoned(RecordHolder holder, Now now, ClockSkewDetector skewDetector) {
 		Stamp stamp = stamp(holder.owner());
 		long lease = holder.until() - stamp.at();
 		long observed = now.micros() - stamp.seenAt();
 		// Waiters in the room need time to notice, and would lose their places.
 		return observed >= lease + (this.openRoom ? RecordQueue.FORGET_AFTER : 0)
-				|| (observed >= MIN_OBSERVATION && stamp.age() - lease > LONG_AGO && clocks.isConfirmed(now));
+				|| (observed >= MIN_OBSERVATION && stamp.age() - lease > LONG_AGO && skewDetector.isConfirmed(now));
 	}
 
 	Stored stored() {
@@ -201,7 +202,7 @@ final class RecordSnapshot {
 	 * Returns the state after the store has returned a value.
 	 * @throws LockStoreException if the value has another format
 	 */
-	RecordSnapshot then(Stored next, Now now, ClockSkewDetector clocks) {
+	RecordSnapshot then(Stored next, Now now, ClockSkewDetector skewDetector) {
 		String text = next.value();
 		if (text == null) {
 			return NONE;
@@ -209,7 +210,7 @@ final class RecordSnapshot {
 		RecordSnapshot seen = new RecordSnapshot(next, now.micros());
 		try {
 			for (String line : text.split("\n", -1)) {
-				seen.read(line.split(" ", -1), this, now, clocks);
+				seen.read(line.split(" ", -1), this, now, skewDetector);
 			}
 			return seen;
 		}
@@ -220,7 +221,7 @@ final class RecordSnapshot {
 		}
 	}
 
-	private void read(String[] words, RecordSnapshot before, Now now, ClockSkewDetector clocks) {
+	private void read(String[] words, RecordSnapshot before, Now now, ClockSkewDetector skewDetector) {
 		switch (words[0]) {
 			case FORMAT -> {
 				this.lastToken = token(words[1]);
@@ -228,14 +229,14 @@ final class RecordSnapshot {
 			}
 			case "holder" -> {
 				long lease = Long.parseLong(words[9]);
-				long at = place(words, lease, before, now, clocks);
+				long at = place(words, lease, before, now, skewDetector);
 				this.holders.add(new RecordHolder(StoredNames.unescape(words[1]), StoredNames.unescape(words[3]),
 						words[4], token(words[6]), token(words[7]), at - Long.parseLong(words[8]), at + lease,
 						Integer.parseInt(words[5]), count(words, 10)));
 			}
 			case "waiter" -> this.waiters.add(new RecordWaiter(StoredNames.unescape(words[1]),
 					StoredNames.unescape(words[3]), words[4], Long.parseLong(words[7]), Integer.parseInt(words[6]),
-					Integer.parseInt(words[5]), place(words, 0, before, now, clocks), count(words, 8)));
+					Integer.parseInt(words[5]), place(words, 0, before, now, skewDetector), count(words, 8)));
 			default -> throw new IllegalArgumentException();
 		}
 	}
@@ -262,7 +263,7 @@ final class RecordSnapshot {
 	}
 
 	/** Returns the moment of a stamp by the clock of this instance, and remembers it. */
-	private long place(String[] words, long lease, RecordSnapshot before, Now now, ClockSkewDetector clocks) {
+	private long place(String[] words, long lease, RecordSnapshot before, Now now, ClockSkewDetector skewDetector) {
 		String owner = StoredNames.unescape(words[1]);
 		String text = words[2];
 		Stamp stamp = before.stamps.get(owner);
@@ -270,14 +271,14 @@ final class RecordSnapshot {
 			stamp = new Stamp(text, now.micros(), now.micros(),
 					now.wall() - Long.parseLong(text, 0, text.indexOf('/'), 10), this.stored.version());
 			boolean newer = before.readAt != UNKNOWN && this.stored.version() > before.stored.version();
-			clocks.check(text, StoredNames.unescape(words[3]), stamp.age(),
+			skewDetector.check(text, StoredNames.unescape(words[3]), stamp.age(),
 					newer ? now.micros() - before.readAt : Long.MAX_VALUE, now);
 		}
 		long elapsed = 0;
 		if (text.endsWith(UNUSED)) {
 			elapsed = stamp.age();
 		}
-		else if (clocks.skew(now) == null) {
+		else if (skewDetector.skew(now) == null) {
 			// A holder gives up its lease 1% early, which covers some skew.
 			elapsed = stamp.age() - Math.max(0, SKEW - lease / 100);
 		}
@@ -291,8 +292,9 @@ final class RecordSnapshot {
 	 * @param openRoom whether the waiting room is open afterwards
 	 * @param confirmed the owners whose leases the write sets, and by which command
 	 */
-	String write(LockRecord lock, boolean openRoom, Map<String, Kind> confirmed, Now now, ClockSkewDetector clocks) {
-		Stamp fresh = new Stamp(clocks.stamp(now), now.micros(), now.micros(), 0, 0);
+	String write(LockRecord lock, boolean openRoom, Map<String, Kind> confirmed, Now now,
+			ClockSkewDetector skewDetector) {
+		Stamp fresh = new Stamp(skewDetector.stamp(now), now.micros(), now.micros(), 0, 0);
 		Set<Record> unchanged = new HashSet<>(this.holders);
 		// New stamps for silent waiters are only valid for as long as the lock is quiet.
 		unchanged.addAll(isQuiet(now.micros()) ? this.waiters : waiters(now.micros()));

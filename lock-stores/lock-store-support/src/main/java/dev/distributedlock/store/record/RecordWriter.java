@@ -66,7 +66,7 @@ final class RecordWriter {
 
 	private final List<RecordCommand<?>> arrived = new ArrayList<>();
 
-	final WriteBackoff contention;
+	final WriteBackoff backoff;
 
 	/** The name of the lock in the last attempt. */
 	String name = "";
@@ -86,12 +86,12 @@ final class RecordWriter {
 	 * Creates a writer.
 	 * @param listener receives the record after each round, and when it was observed
 	 */
-	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff contention,
+	RecordWriter(LockKey key, String address, RecordCalls calls, RecordTokens tokens, WriteBackoff backoff,
 			Consumer<LockRecord> listener) {
 		this.key = key;
 		this.calls = calls;
 		this.tokens = tokens;
-		this.contention = contention;
+		this.backoff = backoff;
 		this.listener = listener;
 		this.readers = new ReaderGroups(address);
 		this.tickets = new Tickets(key, address, calls.store().waitingRoom().isPresent());
@@ -123,12 +123,12 @@ final class RecordWriter {
 	/** Returns the write that clears the record if it is abandoned, or {@code null}. */
 	@Nullable Swap removal() {
 		Now now = this.calls.now();
-		if (this.busy || !this.seen.isAbandoned(now, this.calls.clocks())) {
+		if (this.busy || !this.seen.isAbandoned(now, this.calls.skewDetector())) {
 			return null;
 		}
 		LockRecord free = new LockRecord(List.of(), List.of(), this.seen.lock().lastToken());
 		return new Swap(this.key, this.seen.stored(), this.tokens.allowRemoval(this.seen.stored(), free) ? null
-				: this.seen.write(free, /* openRoom= */ false, Map.of(), now, this.calls.clocks()));
+				: this.seen.write(free, /* openRoom= */ false, Map.of(), now, this.calls.skewDetector()));
 	}
 
 	/** Returns the lock in a value that was read, listed or reported outside a round. */
@@ -152,7 +152,7 @@ final class RecordWriter {
 
 	/** Remembers a value unless a later one is known. */
 	private RecordSnapshot remember(Stored stored) {
-		RecordSnapshot shown = this.seen.then(stored, this.calls.now(), this.calls.clocks());
+		RecordSnapshot shown = this.seen.then(stored, this.calls.now(), this.calls.skewDetector());
 		if (!stored.exists() || stored.version() >= this.seen.stored().version()) {
 			this.seen = shown;
 		}
@@ -226,7 +226,7 @@ final class RecordWriter {
 			return new Swap(RecordWriter.this.key, seen.stored(),
 					removes ? null
 							: seen.write(RecordWriter.this.readers.collapse(division.stored(), now.micros()),
-									division.open(), confirmed, now, RecordWriter.this.calls.clocks()),
+									division.open(), confirmed, now, RecordWriter.this.calls.skewDetector()),
 					RecordWriter.this.name);
 		}
 
@@ -237,7 +237,7 @@ final class RecordWriter {
 
 		/** Sends the commands, unless other instances should have a turn first. */
 		void begin() {
-			long pause = RecordWriter.this.contention.pauseBeforeRound(nanos());
+			long pause = RecordWriter.this.backoff.pauseBeforeRound(nanos());
 			if (pause > 0) {
 				RecordWriter.this.calls.timeline().after(pause, this::send);
 			}
@@ -311,7 +311,7 @@ final class RecordWriter {
 		}
 
 		void onResponse(Outcome outcome) {
-			RecordWriter.this.contention.onResponse(this.sentAt, nanos());
+			RecordWriter.this.backoff.onResponse(this.sentAt, nanos());
 			RecordWriter.this.tickets.onResponse(this.change, outcome.written(), micros());
 			if (outcome.written()) {
 				// The watch may already have shown a later value, with a grant.
@@ -332,7 +332,7 @@ final class RecordWriter {
 		private void take(Stored stored) {
 			RecordWriter.this.inDoubt = false;
 			RecordWriter.this.seen = RecordWriter.this.seen.then(stored, RecordWriter.this.calls.now(),
-					RecordWriter.this.calls.clocks());
+					RecordWriter.this.calls.skewDetector());
 		}
 
 		/** Ends the round if its commands change neither the record nor a ticket. */
@@ -355,7 +355,7 @@ final class RecordWriter {
 
 		private void retry() {
 			requireTime();
-			long pause = RecordWriter.this.contention.pauseAfter(++this.rejections);
+			long pause = RecordWriter.this.backoff.pauseAfter(++this.rejections);
 			if (pause > 0 && this.commands.stream().allMatch((command) -> command.kind == Kind.ATTEMPT)) {
 				// The record known now would be stale after the pause, so the write would
 				// be rejected again.
