@@ -21,9 +21,8 @@ package dev.distributedlock;
  * object.
  */
 // Matches the pattern and does not look up the class, because names in a caller's string
-// must
-// not trigger class loading. Addresses such as pat.Lee@cafe.example continue after the
-// digits, and pat.Lee@cafe has too few digits.
+// must not trigger class loading. Addresses such as pat.Lee@cafe.example continue after
+// the digits, and pat.Lee@cafe has too few digits.
 final class IdentityHash {
 
 	private static final String PRIMITIVES = "ZBCSIJFD";

@@ -85,9 +85,8 @@ public final class CalledMethod {
 
 	private static Method ofInterfaces(Method method, Class<?> proxyClass) {
 		// A call through a generic interface is dispatched to the bridge of the
-		// overriding
-		// method, or to the generic method if the compiler has generated no bridge, as in
-		// Kotlin.
+		// overriding method, or to the generic method if the compiler has generated no
+		// bridge, as in Kotlin.
 		Method called = BridgeMethodResolver.findBridgedMethod(method);
 		return TypeHierarchy.of(proxyClass)
 			.stream()

@@ -159,8 +159,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 
 	/** Returns the last scheduled time that is not after a given one. */
 	// A cron expression cannot be queried for it. The search begins nearby, because
-	// Spring
-	// may miss runs across a daylight saving time change.
+	// Spring may miss runs across a daylight saving time change.
 	private static @Nullable Instant latest(CronTask task, Instant time) {
 		Instant latest = null;
 		for (long seconds = 1; latest == null && seconds <= MAX_GAP_SECONDS; seconds *= 2) {

@@ -53,8 +53,8 @@ public final class ScheduledRun {
 	 * If the method is not scheduled by Spring, every call counts as a run
 	 */
 	// Spring passes nothing from the scheduler to the bean. The alternatives to reading
-	// the
-	// stack would replace the scheduler or the observation registry of the application.
+	// the stack would replace the scheduler or the observation registry of the
+	// application.
 	static @Nullable ScheduledRun onCurrentThread(DeclarationSite site, JobSchedules schedules) {
 		Method job = site.method();
 		boolean run = !isScheduled(job) || StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)

@@ -71,8 +71,7 @@ public final class ChildProcess implements AutoCloseable {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// Small heaps with one garbage collection thread, because several of these
-		// processes
-		// share the machine.
+		// processes share the machine.
 		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC"));
 		command.addAll(Settings.forChild());
 		command.addAll(options);

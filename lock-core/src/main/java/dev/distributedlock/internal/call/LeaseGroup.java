@@ -169,8 +169,7 @@ public final class LeaseGroup implements LockLeases {
 		}
 		catch (Error ex) {
 			// Creating the futures may run out of memory. A lease can mark itself as
-			// closed without
-			// allocating, and its registry then releases the lock.
+			// closed without allocating, and its registry then releases the lock.
 			for (int i = 0; i < this.leases.size(); i++) {
 				endQuietly(this.leases.get(i), used);
 			}
@@ -204,8 +203,7 @@ public final class LeaseGroup implements LockLeases {
 				}
 				finally {
 					// Completes the result even if adding the other failures runs out of
-					// memory, because the
-					// caller waits for it.
+					// memory, because the caller waits for it.
 					result.completeExceptionally(first);
 				}
 			}

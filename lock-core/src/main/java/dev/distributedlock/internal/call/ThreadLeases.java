@@ -47,8 +47,7 @@ final class ThreadLeases {
 	private static final int FEW = 8;
 
 	// Set to null when a thread has no leases, which is faster than removing the value
-	// after each
-	// lock.
+	// after each lock.
 	private static final ThreadLocal<@Nullable ThreadLeases> CURRENT = new ThreadLocal<>();
 
 	private volatile @Nullable Entry innermost;

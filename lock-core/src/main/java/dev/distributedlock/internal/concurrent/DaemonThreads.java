@@ -75,8 +75,7 @@ public record DaemonThreads(String name, AtomicInteger count) implements ThreadF
 	public Thread newThread(Runnable task) {
 		int number = this.count.incrementAndGet();
 		// Inherits no thread-locals, because a data source or a listener may choose the
-		// user or tenant
-		// from one.
+		// user or tenant from one.
 		Thread thread = new Thread(null, task, this.name.endsWith("-") ? this.name + number : this.name,
 				/* stackSize= */ 0, /* inheritThreadLocals= */ false);
 		thread.setDaemon(true);

@@ -71,8 +71,7 @@ public final class Futures {
 			}
 			catch (RejectedExecutionException | InterruptedException | OutOfMemoryError ex) {
 				// The pool cannot compensate for this thread, because it is stopping or
-				// has
-				// reached its own or the system's thread limit.
+				// has reached its own or the system's thread limit.
 				wait.block();
 			}
 			if (!result.isDone() && Thread.interrupted()) {

@@ -40,11 +40,10 @@ import org.slf4j.LoggerFactory;
  * A clock that runs in real time and that a test can advance.
  */
 // Each scheduled task has a due time on this clock, and a real-time timer that fires if
-// the
-// clock is not advanced. The thread that removes the task from the plan runs it: either
-// the timer's thread, or the thread that advances the clock, which runs the tasks that
-// become due, each at its time and in order. The monitor guards the plan and is never
-// held while a task runs; 'advancing' lets one thread at a time advance the clock.
+// the clock is not advanced. The thread that removes the task from the plan runs it:
+// either the timer's thread, or the thread that advances the clock, which runs the tasks
+// that become due, each at its time and in order. The monitor guards the plan and is
+// never held while a task runs; 'advancing' lets one thread at a time advance the clock.
 // 'timing' is held by the timer's thread while it runs a task, and the clock is not
 // advanced meanwhile: a renewal that has just begun would be late by that time.
 final class TestTime implements Timeline, AutoCloseable {

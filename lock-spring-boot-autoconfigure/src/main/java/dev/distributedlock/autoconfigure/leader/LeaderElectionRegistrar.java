@@ -64,8 +64,7 @@ final class LeaderElectionRegistrar implements ImportBeanDefinitionRegistrar {
 						"The election '" + name + "' is listed twice");
 			}
 			// A parent context may already participate, and a second candidate from the
-			// same
-			// instance would never lead.
+			// same instance would never lead.
 			if (!this.beans.containsBean(BEAN_NAME + checked(name))) {
 				registry.registerBeanDefinition(BEAN_NAME + name, election(name));
 			}

@@ -67,8 +67,8 @@ final class LocksOfSubscription {
 	 */
 	// If the locks are granted before this thread has registered its callback, the
 	// callback runs on this thread, which may have a transaction. The method's writes
-	// would then join that transaction, but the
-	// locks would be released before the commit.
+	// would then join that transaction, but the locks would be released before the
+	// commit.
 	Mono<LeaseGroup> granted() {
 		Thread subscriber = Thread.currentThread();
 		boolean[] subscribing = { true };

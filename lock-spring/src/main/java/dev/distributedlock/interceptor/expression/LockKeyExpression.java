@@ -96,9 +96,8 @@ public final class LockKeyExpression implements LockKeys {
 	private static List<Expression> parts(String source, DeclarationSite declaration) {
 		// The compiler stays off, even if a system property enables it. Code that SpEL
 		// has compiled for the classes of earlier values can produce different keys than
-		// a
-		// fresh instance, which interprets the expression.
-		// Spring Framework 7.0 lacks the builder that replaces this constructor.
+		// a fresh instance, which interprets the expression. Spring Framework 7.0 lacks
+		// the builder that replaces this constructor.
 		@SuppressWarnings("deprecation")
 		SpelExpressionParser parser = new SpelExpressionParser(new SpelParserConfiguration(SpelCompilerMode.OFF, null));
 		try {

@@ -31,8 +31,7 @@ import org.springframework.core.Ordered;
  * locks are stored in different places.
  */
 // The two advisors have the same order, and Spring lists a context's advisors before
-// those
-// of its parent. Boot does not configure transactions again in a child context.
+// those of its parent. Boot does not configure transactions again in a child context.
 record TransactionAdviceCheck(LockedMethodSource operations,
 		ConfigurableListableBeanFactory beans) implements StartupCheck {
 

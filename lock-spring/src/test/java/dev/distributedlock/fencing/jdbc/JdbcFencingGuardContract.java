@@ -241,9 +241,7 @@ abstract class JdbcFencingGuardContract {
 			.mapToObj((writer) -> CompletableFuture.runAsync(() -> {
 				for (int round = 0; round < 8; round++) {
 					// Later rounds have larger tokens, so that no early winner causes the
-					// rejection of
-					// all
-					// others.
+					// rejection of all others.
 					if (append(1 + round * 20 + (writer * 7) % 60)) {
 						committed.incrementAndGet();
 					}

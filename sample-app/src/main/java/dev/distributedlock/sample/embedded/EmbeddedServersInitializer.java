@@ -66,8 +66,7 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 			beans.registerSingleton(name, server);
 			// Disposable beans are destroyed in reverse order of registration. This is
 			// the first one, so this instance disconnects from the server after the lock
-			// client has released its
-			// locks.
+			// client has released its locks.
 			beans.registerDisposableBean(name, server::close);
 		}
 	}

@@ -50,8 +50,7 @@ final class Sessions {
 			.addContactPoints(urls.stream().map(Sessions::address).toList())
 			.withLocalDatacenter("datacenter1")
 			.withKeyspace(keyspace)
-			// Schema changes are slow on a loaded machine. A server that does not
-			// know
+			// Schema changes are slow on a loaded machine. A server that does not know
 			// the table yet would reject locks, so a change waits until all of them
 			// agree.
 			.withConfigLoader(DriverConfigLoader.programmaticBuilder()

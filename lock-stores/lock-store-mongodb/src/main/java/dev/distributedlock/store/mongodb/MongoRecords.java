@@ -231,8 +231,8 @@ final class MongoRecords implements RecordStore, WaitingRoom {
 				throw ex;
 			}
 			// No other server can replace a standalone one. The server type is not
-			// cached,
-			// because the server may join a replica set while the application runs.
+			// cached, because the server may join a replica set while the application
+			// runs.
 			return locks.find(filter).projection(fields).first();
 		}
 	}

@@ -135,8 +135,7 @@ class RabbitFaultsIntegrationTests {
 				RabbitLockStore two = open(Environment.builder().uris(cluster.urls()))) {
 			KeptLock kept = new KeptLock(one);
 			// As above: nodes that are killed right after the first stream was created
-			// forget
-			// it.
+			// forget it.
 			LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(10));
 			cluster.kill(1);
 			cluster.kill(2);

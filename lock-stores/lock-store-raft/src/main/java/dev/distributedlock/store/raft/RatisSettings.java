@@ -85,9 +85,8 @@ final class RatisSettings {
 		RaftServerConfigKeys.Log.setSegmentSizeMax(settings, SEGMENT);
 		RaftServerConfigKeys.Log.setPreallocatedSize(settings, SEGMENT);
 		// By default, a leader backs off for up to 5 s after an error from a peer, even
-		// if
-		// that peer is back and has only asked for earlier entries. The peer then gets no
-		// heartbeats, starts elections, and cannot serve locks. After 1030 errors, the
+		// if that peer is back and has only asked for earlier entries. The peer then gets
+		// no heartbeats, starts elections, and cannot serve locks. After 1030 errors, the
 		// leader would not back off at all.
 		RaftServerConfigKeys.Log.Appender.setRetryPolicy(settings,
 				"1ms,10," + election.dividedBy(4).toMillis() + "ms," + Integer.MAX_VALUE);

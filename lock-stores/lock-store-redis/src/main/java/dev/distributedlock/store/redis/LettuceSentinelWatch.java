@@ -200,8 +200,8 @@ final class LettuceSentinelWatch {
 
 		private CompletionStage<Response> ask(StatefulRedisConnection<String, String> open) {
 			// Read the epoch first: a new epoch must never be paired with the old
-			// address. The
-			// user may lack the permission for this command, which Lettuce does not need.
+			// address. The user may lack the permission for this command, which Lettuce
+			// does not need.
 			CompletionStage<Map<String, String>> state = open.async()
 				.dispatch(CommandType.SENTINEL, new MapOutput<>(StringCodec.UTF8), arguments("MASTER"));
 			CompletionStage<Long> epoch = state.thenApply((fields) -> fields.getOrDefault("config-epoch", "0"))

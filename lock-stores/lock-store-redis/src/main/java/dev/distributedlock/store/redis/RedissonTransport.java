@@ -223,8 +223,7 @@ final class RedissonTransport implements RedisTransport {
 	@Override
 	public String countsListeners() {
 		// Otherwise subscribers may be connected to a different node than the one that
-		// counts
-		// them.
+		// counts them.
 		if (!this.single) {
 			return "0";
 		}

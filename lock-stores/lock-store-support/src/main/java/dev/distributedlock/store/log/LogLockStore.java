@@ -298,8 +298,7 @@ public class LogLockStore implements LockStore {
 	 */
 	private int partitionOf(LockKey key) {
 		// Computed before any state changes, because a later stack overflow could make
-		// other commands
-		// lose their responses.
+		// other commands lose their responses.
 		CRC32 hash = new CRC32();
 		hash.update(key.value().getBytes(StandardCharsets.UTF_8));
 		return (int) (hash.getValue() % this.partitions.size());

@@ -86,8 +86,7 @@ public final class LogReader implements AutoCloseable {
 				catch (Throwable ex) {
 					// An OutOfMemoryError or an undeclared checked exception, as thrown
 					// by Kotlin code, must not end this thread: the store would be
-					// unusable until
-					// the next restart.
+					// unusable until the next restart.
 					logger.warn("Reading the lock log in {} failed, restarting the reader", this.log, ex);
 				}
 				if (pause > 0 && this.closed.await(pause, TimeUnit.MILLISECONDS)) {

@@ -84,8 +84,7 @@ final class PartitionCountCheck {
 					.toArray(CompletableFuture<?>[]::new);
 				long mine = ++this.round;
 				// Runs before any caller gets its response, because a grant or the
-				// shutdown of this instance
-				// may follow immediately.
+				// shutdown of this instance may follow immediately.
 				this.current = CompletableFuture.allOf(responses).thenRun(() -> accept(mine));
 			}
 			return this.current;

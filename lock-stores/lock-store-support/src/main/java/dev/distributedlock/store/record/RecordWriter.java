@@ -290,8 +290,7 @@ final class RecordWriter {
 				if (!endIfUnchanged()) {
 					requireTime();
 					// If later commands could join, a steady stream of departures would
-					// keep the round from ever
-					// ending.
+					// keep the round from ever ending.
 					proceed();
 				}
 			});

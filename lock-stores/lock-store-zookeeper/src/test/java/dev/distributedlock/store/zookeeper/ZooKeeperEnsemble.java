@@ -58,8 +58,7 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 			Path data = Files.createDirectory(directory.resolve("data-" + node));
 			Files.writeString(data.resolve("myid"), Integer.toString(node));
 			// Sessions end up to a tick late. Followers abandon a leader that is paused
-			// for
-			// two seconds.
+			// for two seconds.
 			List<String> settings = new ArrayList<>(List.of("tickTime=500", "initLimit=40", "syncLimit=4",
 					"maxSessionTimeout=60000", "clientPortAddress=127.0.0.1", "clientPort=" + this.ports.get(node),
 					"dataDir=" + data, "admin.enableServer=false", "forceSync=no"));

@@ -66,8 +66,7 @@ final class EtcdClients {
 				.endpoints(endpoints.toArray(String[]::new))
 				.connectTimeout(properties.connectTimeout())
 				// A dead connection causes locks to be lost. Without these settings, it
-				// is
-				// detected only after 40 seconds.
+				// is detected only after 40 seconds.
 				.keepaliveTime(KEEP_ALIVE)
 				.keepaliveTimeout(properties.connectTimeout())
 				// Makes a partitioned member reject commands, so that the client tries

@@ -226,8 +226,7 @@ class RaftLockStoreAutoConfigurationIntegrationTests {
 	@Test
 	void noThreadIsLeft() {
 		// Ratis names its threads after the peer. It can leave one if a peer is closed
-		// while
-		// it becomes the leader, as in other tests.
+		// while it becomes the leader, as in other tests.
 		instance("alone", "alone=127.0.0.1:" + RedisServer.freePort()).run((context) -> acquire(context).close());
 		LibraryThreads.assertNone("distributed-lock-raft", "alone");
 	}

@@ -53,8 +53,7 @@ final class RedissonLockConfig extends Config {
 		setCodec(StringCodec.INSTANCE);
 		setReferenceEnabled(false);
 		// The store sends a script that the server lacks with EVAL. Proxies such as
-		// Twemproxy
-		// do not know SCRIPT LOAD.
+		// Twemproxy do not know SCRIPT LOAD.
 		setUseScriptCache(false);
 		setThreads(properties.threads());
 		setNettyThreads(properties.nettyThreads());
