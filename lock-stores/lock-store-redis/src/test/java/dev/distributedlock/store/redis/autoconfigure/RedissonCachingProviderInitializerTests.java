@@ -37,9 +37,9 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CachingProviderInitializer}.
+ * Tests for {@link RedissonCachingProviderInitializer}.
  */
-class CachingProviderInitializerTests {
+class RedissonCachingProviderInitializerTests {
 
 	@TempDir
 	private Path jar;
@@ -65,7 +65,7 @@ class CachingProviderInitializerTests {
 
 	@Test
 	void unusableProviderDoesNotFailStartup() throws IOException {
-		provide(CachingProviderInitializerTests.class);
+		provide(RedissonCachingProviderInitializerTests.class);
 		start(() -> {
 		});
 	}

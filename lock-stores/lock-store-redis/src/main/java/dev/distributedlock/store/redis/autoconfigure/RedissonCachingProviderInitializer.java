@@ -34,7 +34,8 @@ import org.springframework.util.ClassUtils;
  * own starter, has a configuration file for these caches, or requests JCache and has no
  * other provider. A provider that is requested by its name need not be visible.
  */
-final class CachingProviderInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class RedissonCachingProviderInitializer
+		implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
