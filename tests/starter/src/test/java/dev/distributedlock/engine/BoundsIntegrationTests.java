@@ -18,6 +18,7 @@ package dev.distributedlock.engine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.RedissonLockStore;
@@ -32,7 +33,8 @@ import org.redisson.config.Config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests the bounds on Redis, where only the counters of its 64 buckets remain.
+ * Tests the bounds on Redis, where only the counters of its 64 buckets and the four keys
+ * for failover recovery remain.
  */
 class BoundsIntegrationTests extends BoundsContract {
 
@@ -64,14 +66,19 @@ class BoundsIntegrationTests extends BoundsContract {
 	/** The last 10 000 releases are kept, to be resent after a failover. */
 	@Override
 	long retainedByStore(String type) {
-		return type.matches(".*\\.(RecentReleases\\$Release|LockKey|RedisLockStore\\$\\$Lambda.*)") ? 10_000 : 0;
+		return type.matches(".*\\.(RecentReleases\\$Release|LockKey|RedisLockStore\\$Release(\\$\\$Lambda.*)?)")
+				? 10_000 : 0;
 	}
 
 	@Override
 	void assertStoreIsEmpty() {
-		Awaitility.await("only counters are left").untilAsserted(() -> {
+		List<String> recovery = Stream.of("gate", "gate:backup", "roster", "roster:version")
+			.map((name) -> this.prefix + ":{b00}:" + name)
+			.toList();
+		Awaitility.await("only counters and recovery keys are left").untilAsserted(() -> {
 			List<?> keys = (List<?>) this.redis.send("KEYS", this.prefix + ":*");
-			assertThat(keys).hasSizeLessThanOrEqualTo(64)
+			assertThat(keys).filteredOn((key) -> !recovery.contains(String.valueOf(key)))
+				.hasSizeLessThanOrEqualTo(64)
 				.allSatisfy((key) -> assertThat(String.valueOf(key)).endsWith(":token"));
 		});
 	}
