@@ -21,11 +21,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -69,6 +71,9 @@ abstract class BoundsContract {
 	 * About a thousand bytes are used, including the future of the caller and its timer.
 	 */
 	private static final long MAX_BYTES_PER_WAITER = 2_000;
+
+	/** The largest fixed pools are Redisson's: two threads for each of two clients. */
+	private static final int MAX_NEW_THREADS_OF_A_KIND = 4;
 
 	private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
@@ -150,12 +155,13 @@ abstract class BoundsContract {
 		DefaultLockRegistry registry = registry();
 		registry.acquire(LockRequest.of("bounds", "warm-up")).close();
 		int threads = THREADS.getThreadCount();
+		Set<Thread> running = Thread.getAllStackTraces().keySet();
 		LiveHeap before = LiveHeap.now();
 		List<CompletableFuture<LockLease>> waiters = waiters(registry, WAITERS, keys, Duration.ofSeconds(60));
 		awaitWaiters(registry, WAITERS);
 		assertThat(LiveHeap.now().bytes() - before.bytes()).as("bytes of %s waiters", WAITERS)
 			.isLessThan(MAX_BYTES_PER_WAITER * WAITERS);
-		assertThat(THREADS.getThreadCount()).as("threads while they wait").isLessThan(threads + 4);
+		assertNoPoolHasGrown(running);
 		THREADS.resetPeakThreadCount();
 		ExecutorService callers = Executors.newFixedThreadPool(16);
 		try {
@@ -210,6 +216,21 @@ abstract class BoundsContract {
 		holders.forEach(LockLease::close);
 		assertNothingLeft();
 		assertStoreIsEmpty();
+	}
+
+	/**
+	 * Counts new threads by name, without their numbers. The total depends on timing: the
+	 * event thread, Redisson's pools and the JDK's delay scheduler start on first use,
+	 * and idle threads of earlier tests end.
+	 */
+	static void assertNoPoolHasGrown(Set<Thread> before) {
+		Map<String, List<String>> started = Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> !before.contains(thread))
+			.map(Thread::getName)
+			.collect(Collectors.groupingBy((name) -> name.replaceAll("\\d+", "")));
+		assertThat(started.values()).as("new threads").allMatch((names) -> names.size() <= MAX_NEW_THREADS_OF_A_KIND);
 	}
 
 	private static void awaitWaiters(DefaultLockRegistry registry, int waiters) {

@@ -20,11 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Consumer;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockListener;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Test;
@@ -76,6 +78,20 @@ class BoundsTests extends BoundsContract {
 				kept.add(lease);
 			}
 		})).withMessageContaining("instances kept of 100000 keys");
+	}
+
+	@Test
+	void growingThreadPoolIsDetected() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		ScheduledThreadPoolExecutor pool = new ScheduledThreadPoolExecutor(5, new DaemonThreads("planted-"));
+		try {
+			pool.prestartAllCoreThreads();
+			assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> assertNoPoolHasGrown(before))
+				.withMessageContaining("planted-5");
+		}
+		finally {
+			pool.shutdownNow();
+		}
 	}
 
 	private void lockAll(Consumer<LockLease> leak) throws Exception {
