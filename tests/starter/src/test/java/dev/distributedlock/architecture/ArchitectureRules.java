@@ -23,12 +23,14 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Date;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructor;
@@ -197,6 +199,39 @@ final class ArchitectureRules {
 		return CompositeArchRule.of(publicTypes(this.root + ".engine", "(DefaultLockRegistry|LockRegistryBuilder)"))
 			.and(publicTypes(this.root + ".store.*..",
 					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|RedissonFrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
+	}
+
+	/** Splitting the engine would make most of its types and members public. */
+	ArchRule engineIsOnePackage() {
+		return ArchRuleDefinition.noClasses().should().resideInAPackage(below("engine.*"));
+	}
+
+	/**
+	 * A class of the Redis store serves one client if it uses that client's library, or
+	 * if only that client's classes use it. Redlock supports a single client, so its
+	 * names need not say which.
+	 */
+	ArchRule classesOfRedisClientStartWithItsName(String client, String library) {
+		DescribedPredicate<JavaClass> named = JavaClass.Predicates
+			.belongTo(JavaClass.Predicates.simpleNameStartingWith(client));
+		DescribedPredicate<JavaClass> serveClient = DescribedPredicate.describe("serve " + client,
+				(type) -> uses(type, JavaClass.Predicates.resideInAPackage(library)) || isHelperOf(type, named));
+		return ArchRuleDefinition.classes()
+			.that(JavaClass.Predicates.resideInAPackage(below("store.redis")).and(serveClient))
+			.should(ArchCondition.from(named));
+	}
+
+	private static boolean uses(JavaClass type, Predicate<JavaClass> targets) {
+		return type.getDirectDependenciesFromSelf().stream().map(Dependency::getTargetClass).anyMatch(targets);
+	}
+
+	private static boolean isHelperOf(JavaClass type, Predicate<JavaClass> owners) {
+		List<JavaClass> users = type.getDirectDependenciesToSelf()
+			.stream()
+			.map(Dependency::getOriginClass)
+			.filter((user) -> !user.getName().startsWith(type.getName() + "$"))
+			.toList();
+		return type.isTopLevelClass() && !users.isEmpty() && users.stream().allMatch(owners);
 	}
 
 	private String[] families() {
