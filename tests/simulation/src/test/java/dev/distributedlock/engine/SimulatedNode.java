@@ -378,13 +378,24 @@ final class SimulatedNode implements Timeline {
 				// The next heartbeat completes the release.
 			}
 			if (section.allClosed()) {
-				// In two steps, as all due tasks run first after a pause.
-				after(3 * SimulatedLine.TIMEOUT, () -> after(100 * MS, () -> {
-					if (!section.released.isDone()) {
-						SimulatedNode.this.checks.overdue("the release does not end");
-					}
-				}));
+				expectRelease(section, 3 * SimulatedLine.TIMEOUT, SimulatedNode.this.time.now());
 			}
+		}
+
+		/** After a pause, a release also has another command timeout. */
+		private void expectRelease(CriticalSection section, long budget, long pausesAfter) {
+			// In two steps, as all due tasks run first after a pause.
+			after(budget, () -> after(100 * MS, () -> {
+				if (section.released.isDone()) {
+					return;
+				}
+				if (pausedUntil() > pausesAfter) {
+					expectRelease(section, SimulatedLine.TIMEOUT, Long.MAX_VALUE);
+				}
+				else {
+					SimulatedNode.this.checks.overdue("the release does not end");
+				}
+			}));
 		}
 
 	}
