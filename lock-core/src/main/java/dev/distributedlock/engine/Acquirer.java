@@ -110,21 +110,21 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	private DefaultLockLease acquire(ResolvedRequest call) {
-		DefaultLockLease lease = null;
-		long start = this.time.nanos();
-		while (lease == null) {
-			Waiter waiter = waiter(call, start);
+		Waiter waiter = waiter(call);
+		while (true) {
 			try {
-				lease = report(waiter, await(waiter));
-				lease = (lease != null) ? lease.attached() : null;
+				DefaultLockLease lease = report(waiter, await(waiter));
+				if (lease != null) {
+					return lease.attached();
+				}
 			}
 			catch (Throwable ex) {
 				// The next heartbeat releases whatever an Error has left behind.
 				waiter.abandoned = true;
 				throw ex;
 			}
+			waiter = waiter.repeat(this.commandTimeout);
 		}
-		return lease;
 	}
 
 	/** Acquires a lock without blocking. The lease is not bound to a thread. */
@@ -141,7 +141,7 @@ final class Acquirer implements LockBatches.Factory {
 			return CompletableFuture.failedFuture(ex);
 		}
 		CompletableFuture<LockLease> result = tracer.traceAsync(List.of(request));
-		acquire(waiter(call, this.time.nanos()), CallContext.heldWhileWaiting(), result);
+		acquire(waiter(call), CallContext.heldWhileWaiting(), result);
 		return result;
 	}
 
@@ -191,14 +191,15 @@ final class Acquirer implements LockBatches.Factory {
 			result.completeExceptionally(Objects.requireNonNullElse(failure.getCause(), failure));
 		}
 		else if (lease == null) {
-			acquire(waiter(waiter.call, waiter.startedAt), held, result);
+			acquire(waiter.repeat(this.commandTimeout), held, result);
 		}
 		else if (!result.complete(lease)) {
 			lease.releaseUnusedAsync();
 		}
 	}
 
-	private Waiter waiter(ResolvedRequest call, long startedAt) {
+	private Waiter waiter(ResolvedRequest call) {
+		long startedAt = this.time.nanos();
 		return new Waiter(call, startedAt, startedAt + this.commandTimeout);
 	}
 

@@ -179,7 +179,7 @@ final class LocalLock {
 		if (waiter.call.triesOnce() && !waiter.tentative) {
 			displaceTentative(now, effects);
 		}
-		if (now - waiter.startedAt > MAX_GAP) {
+		if (waiter.joinsLate(now, MAX_GAP)) {
 			waiter.resume(now + this.policy.timeout);
 		}
 		waiter.lock = this;

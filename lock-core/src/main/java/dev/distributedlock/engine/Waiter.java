@@ -49,6 +49,9 @@ final class Waiter implements StoreGateway.Recipient {
 	/** Whether an attempt that fails is repeated, even if its wait time has elapsed. */
 	boolean triesAgain;
 
+	/** Whether it replaces a waiter whose lease expired before the caller could run. */
+	private boolean repeated;
+
 	/** The lock whose line it has joined. */
 	volatile @Nullable LocalLock lock;
 
@@ -108,6 +111,21 @@ final class Waiter implements StoreGateway.Recipient {
 		waiter.tentative = true;
 		waiter.stays = true;
 		return waiter;
+	}
+
+	/** Returns the next waiter of the same call, with the rest of its wait time. */
+	Waiter repeat(long commandTimeout) {
+		Waiter next = new Waiter(this.call, this.startedAt, this.startedAt + commandTimeout);
+		next.repeated = true;
+		return next;
+	}
+
+	/**
+	 * Returns whether it has taken longer than the given time to reach its line. The wait
+	 * of an earlier waiter is no such delay.
+	 */
+	boolean joinsLate(long now, long maxDelay) {
+		return !this.repeated && now - this.startedAt > maxDelay;
 	}
 
 	LockRequest request() {

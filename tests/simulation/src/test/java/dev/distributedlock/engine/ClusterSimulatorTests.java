@@ -18,6 +18,8 @@ package dev.distributedlock.engine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
@@ -56,6 +58,11 @@ class ClusterSimulatorTests {
 	}
 
 	@Test
+	void retryAfterAnExpiredGrantIsNotMistakenForAPause() {
+		simulate(2337, 1);
+	}
+
+	@Test
 	void errorsAffectOnlyTheirOwnCalls() throws Exception {
 		simulateErrors(LongStream.range(1_000_000, 1_000_060));
 	}
@@ -81,9 +88,8 @@ class ClusterSimulatorTests {
 		ChangedEngine engine = ChangedEngine.of("AdmissionControl",
 				"INITIAL_LIMIT = 128; private static final int MIN_LIMIT = 8;",
 				"INITIAL_LIMIT = 1; private static final int MIN_LIMIT = 1;");
-		for (long seed = first; seed < first + histories; seed++) {
-			assertThat(engine.run(seed, /* errors= */ false)).as("seed %d", seed).isEmpty();
-		}
+		assertNoViolations(engine, LongStream.range(first, first + histories),
+				/* errors= */ false);
 	}
 
 	@Test
@@ -99,11 +105,15 @@ class ClusterSimulatorTests {
 	}
 
 	private static int simulate(long first, int histories) {
-		return LongStream.range(first, first + histories).parallel().mapToInt((seed) -> {
+		Map<Long, List<?>> violations = new ConcurrentSkipListMap<>();
+		int sections = LongStream.range(first, first + histories).parallel().mapToInt((seed) -> {
 			Verdict verdict = ClusterHistory.run(seed, /* errors= */ false);
-			assertThat(verdict.violations()).as("seed %d", seed).isEmpty();
+			violations.put(seed, verdict.violations());
 			return verdict.sections();
 		}).sum();
+		violations.values().removeIf(List::isEmpty);
+		assertThat(violations).as("violations by seed").isEmpty();
+		return sections;
 	}
 
 	/**
@@ -115,10 +125,17 @@ class ClusterSimulatorTests {
 		for (String type : List.of("LocalLock", "Bid", "Grant", "CriticalSection", "LeaseRenewer", "PendingReleases")) {
 			changes.put(type, (source) -> source.replace("effects.add(", "Faults.at(effects).add("));
 		}
-		ChangedEngine engine = ChangedEngine.of(changes);
+		assertNoViolations(ChangedEngine.of(changes), seeds, /* errors= */ true);
+	}
+
+	/** Reports all failing seeds, because a long run takes minutes. */
+	private static void assertNoViolations(ChangedEngine engine, LongStream seeds, boolean errors) throws Exception {
+		Map<Long, List<?>> violations = new TreeMap<>();
 		for (long seed : seeds.toArray()) {
-			assertThat(engine.run(seed, /* errors= */ true)).as("seed %d", seed).isEmpty();
+			violations.put(seed, engine.run(seed, errors));
 		}
+		violations.values().removeIf(List::isEmpty);
+		assertThat(violations).as("violations by seed").isEmpty();
 	}
 
 }
