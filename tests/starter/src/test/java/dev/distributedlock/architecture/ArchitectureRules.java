@@ -201,6 +201,16 @@ final class ArchitectureRules {
 					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|RedissonFrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
 	}
 
+	/** The parts of the engine receive their collaborators, and do not look them up. */
+	ArchRule onlyTheRegistryUses(String assembler) {
+		return ArchRuleDefinition.noClasses()
+			.that()
+			.doNotHaveSimpleName("DefaultLockRegistry")
+			.should()
+			.dependOnClassesThat()
+			.haveFullyQualifiedName(this.root + ".engine." + assembler);
+	}
+
 	/** Splitting the engine would make most of its types and members public. */
 	ArchRule engineIsOnePackage() {
 		return ArchRuleDefinition.noClasses().should().resideInAPackage(below("engine.*"));
