@@ -75,6 +75,8 @@ abstract class BoundsContract {
 	/** The largest fixed pools are Redisson's: two threads for each of two clients. */
 	private static final int MAX_NEW_THREADS_OF_A_KIND = 4;
 
+	private static final int MAX_KINDS_OF_NEW_THREADS = 6;
+
 	private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
 	private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -230,7 +232,10 @@ abstract class BoundsContract {
 			.filter((thread) -> !before.contains(thread))
 			.map(Thread::getName)
 			.collect(Collectors.groupingBy((name) -> name.replaceAll("\\d+", "")));
-		assertThat(started.values()).as("new threads").allMatch((names) -> names.size() <= MAX_NEW_THREADS_OF_A_KIND);
+		System.out.println("New threads: " + started.values());
+		assertThat(started.values()).as("new threads")
+			.hasSizeLessThanOrEqualTo(MAX_KINDS_OF_NEW_THREADS)
+			.allMatch((names) -> names.size() <= MAX_NEW_THREADS_OF_A_KIND);
 	}
 
 	private static void awaitWaiters(DefaultLockRegistry registry, int waiters) {
