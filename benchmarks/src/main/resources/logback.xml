@@ -10,7 +10,6 @@
 	<logger name="org.springframework.integration.redis.util.RedisLockRegistry" level="ERROR"/>
 	<!-- Servers and peers in this JVM, which are stopped while others still talk to them. -->
 	<logger name="org.apache" level="OFF"/>
-	<logger name="kafka" level="OFF"/>
 	<!-- Warns about the number of Redisson clients, of which each simulated instance has one. -->
 	<logger name="io.netty.util.HashedWheelTimer" level="OFF"/>
 	<root level="WARN">

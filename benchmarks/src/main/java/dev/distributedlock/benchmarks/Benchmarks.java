@@ -22,19 +22,13 @@ import dev.distributedlock.benchmarks.harness.Report;
 import dev.distributedlock.benchmarks.rival.Rivals;
 import dev.distributedlock.benchmarks.scenario.AdviceReport;
 import dev.distributedlock.benchmarks.scenario.BehaviorTable;
-import dev.distributedlock.benchmarks.scenario.ContendedBenchmark;
-import dev.distributedlock.benchmarks.scenario.ContenderProcess;
-import dev.distributedlock.benchmarks.scenario.DrainBenchmark;
 import dev.distributedlock.benchmarks.scenario.FailoverTable;
 import dev.distributedlock.benchmarks.scenario.HolderProcess;
-import dev.distributedlock.benchmarks.scenario.JvmsBenchmark;
 import dev.distributedlock.benchmarks.scenario.ParallelBenchmark;
 import dev.distributedlock.benchmarks.scenario.RenewalBenchmark;
 import dev.distributedlock.benchmarks.scenario.ScaleBenchmark;
 import dev.distributedlock.benchmarks.scenario.ScaleProcess;
-import dev.distributedlock.benchmarks.scenario.StoresBenchmark;
 import dev.distributedlock.benchmarks.scenario.SummaryBenchmark;
-import dev.distributedlock.benchmarks.scenario.UncontendedBenchmark;
 
 /**
  * Runs the benchmark named on the command line.
@@ -43,9 +37,6 @@ public final class Benchmarks {
 
 	/** The argument of a child process that simulates network latency to a server. */
 	public static final String PROXY = "proxy";
-
-	/** The argument of a child process that competes for a key. */
-	public static final String CONTENDER = "contender";
 
 	/** The argument of a child process that holds a lock. */
 	public static final String HOLDER = "holder";
@@ -66,25 +57,18 @@ public final class Benchmarks {
 		Report report = new Report(System.out);
 		switch ((args.length > 0) ? args[0] : "") {
 			case "summary" -> new SummaryBenchmark(report).run();
-			case "uncontended" -> new UncontendedBenchmark(report).run();
 			case "parallel" -> new ParallelBenchmark(report).run();
-			case "contended" -> new ContendedBenchmark(report).run();
-			case "jvms" -> new JvmsBenchmark(report).run();
-			case "drain" -> new DrainBenchmark(report).run();
 			case "renewal" -> new RenewalBenchmark(report).run();
-			case "stores" -> new StoresBenchmark(report).run();
 			case "scale" -> new ScaleBenchmark(report).run();
 			case "advice" -> new AdviceReport(report).run();
 			case "behavior" -> new BehaviorTable(report).run();
 			case "failover" -> new FailoverTable(report).run();
 			case PROXY -> ProxyProcess.run(args[1], args[2], args[3]);
 			case STORE -> ScaleProcess.run(args[1], args[2]);
-			case CONTENDER -> ContenderProcess.run(args[1], args[2], args[3]);
 			case HOLDER -> HolderProcess.run(args[1], args[2], args[3], args[4]);
 			default -> {
 				System.err.println("Usage: java [-Drivals=ours,RLock] [-Drtt=600us] [-Dredis.url=redis://host:port] "
-						+ "-jar benchmarks.jar "
-						+ "summary|uncontended|parallel|contended|jvms|drain|renewal|stores|scale|advice|behavior|failover");
+						+ "-jar benchmarks.jar scale|summary|behavior|failover|parallel|renewal|advice");
 				System.err.println("Rivals: " + Rivals.NAMES);
 				System.exit(2);
 			}
@@ -95,7 +79,7 @@ public final class Benchmarks {
 	// keep it alive.
 	private static void fail(String[] args, Throwable ex) {
 		ex.printStackTrace();
-		if (List.of(PROXY, CONTENDER, HOLDER, STORE).contains(args[0])) {
+		if (List.of(PROXY, HOLDER, STORE).contains(args[0])) {
 			// The parent is waiting for a response, so there is no time for an orderly
 			// shutdown.
 			Runtime.getRuntime().halt(1);

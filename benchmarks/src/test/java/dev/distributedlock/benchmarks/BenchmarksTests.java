@@ -42,7 +42,7 @@ class BenchmarksTests {
 	void failureEndsTheProcessAndWhatItHasStarted() throws IOException, InterruptedException {
 		Path output = this.directory.resolve("output");
 		// The last one is unknown: Redis and the clients of the others are there by then.
-		Process process = start(output, "-Drivals=ours,RLock,Lettuce,Jedis", "uncontended");
+		Process process = start(output, "-Drivals=ours,RLock,Lettuce,Jedis", "parallel");
 		try {
 			assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
 			assertThat(process.exitValue()).isEqualTo(1);

@@ -30,31 +30,22 @@ import java.util.concurrent.locks.LockSupport;
  */
 public final class Contention implements AutoCloseable {
 
-	/** Makes the numbers of threads unique across JVMs. */
-	private static final long PER_JVM = 1_000_000;
-
 	private final ExecutorService executor;
 
 	private final int threads;
 
-	private final int jvm;
-
-	private final Section section;
+	private final Section section = new Section();
 
 	private final long sectionNanos;
 
 	/**
 	 * Creates the threads.
 	 * @param threads how many
-	 * @param jvm the number of this JVM, from 1
-	 * @param section the section that they compete for
-	 * @param length how long they stay in it
+	 * @param length how long they hold the lock
 	 */
-	public Contention(int threads, int jvm, Section section, Duration length) {
+	public Contention(int threads, Duration length) {
 		this.executor = Executors.newFixedThreadPool(threads);
 		this.threads = threads;
-		this.jvm = jvm;
-		this.section = section;
 		this.sectionNanos = length.toNanos();
 	}
 
@@ -87,7 +78,7 @@ public final class Contention implements AutoCloseable {
 			throws InterruptedException {
 		List<Callable<Tally>> work = new ArrayList<>();
 		for (int thread = 1; thread <= this.threads; thread++) {
-			long who = this.jvm * PER_JVM + thread;
+			long who = thread;
 			Rival.Lock lock = instances.get((thread - 1) % instances.size());
 			work.add(() -> new Worker(who, this.section).run(lock, key, start, end));
 		}
@@ -108,9 +99,9 @@ public final class Contention implements AutoCloseable {
 			throws InterruptedException {
 		List<Callable<Tally>> work = new ArrayList<>();
 		for (int thread = 1; thread <= this.threads; thread++) {
-			long who = this.jvm * PER_JVM + thread;
+			long who = thread;
 			Rival.Lock lock = instances.get((thread - 1) % instances.size());
-			work.add(() -> new Worker(who, Section.inMemory()).run(lock, prefix + "-" + who, start, end));
+			work.add(() -> new Worker(who, new Section()).run(lock, prefix + "-" + who, start, end));
 		}
 		return run(rival, work);
 	}
@@ -147,17 +138,9 @@ public final class Contention implements AutoCloseable {
 
 		private final Samples waits = new Samples();
 
-		private final Samples handOvers = new Samples();
-
-		private final Samples handOversToOtherJvm = new Samples();
-
-		private long entered;
-
 		private long served;
 
 		private long finished;
-
-		private long insideNanos;
 
 		private long overlaps;
 
@@ -180,30 +163,20 @@ public final class Contention implements AutoCloseable {
 				this.finished++;
 				if (left < end) {
 					this.served++;
-					this.insideNanos += left - this.entered;
 				}
 			}
-			return new Tally(new long[] { this.served }, this.waits.toArray(), this.handOvers.toArray(),
-					this.handOversToOtherJvm.toArray(), this.finished, this.insideNanos, this.overlaps);
+			return new Tally(new long[] { this.served }, this.waits.toArray(), this.finished, this.overlaps);
 		}
 
 		private long stay(long asked) {
 			boolean alone = this.section.enter(this.who);
 			long entered = System.nanoTime();
-			this.entered = entered;
 			this.waits.add(entered - asked);
-			long leftBy = this.section.leftBy();
-			long leftAt = this.section.leftAt();
-			// A hand-over is from another thread, to one that was already waiting.
-			if (leftBy != 0 && leftBy != this.who && leftAt - asked > 0) {
-				boolean sameJvm = leftBy / PER_JVM == this.who / PER_JVM;
-				(sameJvm ? this.handOvers : this.handOversToOtherJvm).add(entered - leftAt);
-			}
 			if (Contention.this.sectionNanos > 0) {
 				sleepUntil(entered + Contention.this.sectionNanos);
 			}
 			long left = System.nanoTime();
-			if (!this.section.leave(this.who, left) || !alone) {
+			if (!this.section.leave(this.who) || !alone) {
 				this.overlaps++;
 			}
 			return left;

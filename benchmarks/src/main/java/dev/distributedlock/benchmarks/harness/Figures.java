@@ -130,10 +130,6 @@ public final class Figures {
 		return ratios;
 	}
 
-	public boolean has(String name) {
-		return this.figures.containsKey(name);
-	}
-
 	/** Returns a figure for each round. */
 	public double[] of(String name, Rival rival) {
 		double[] values = this.figures.getOrDefault(name, Map.of()).get(rival);

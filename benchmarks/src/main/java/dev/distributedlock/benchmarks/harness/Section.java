@@ -15,58 +15,17 @@
  */
 package dev.distributedlock.benchmarks.harness;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The section that a lock guards, with a check of the exclusion: each thread stores its
- * number at the entry and must find it at the exit. A mapped file makes it one section
- * for several processes.
- * <p>
- * The time and the thread of the last exit are in plain memory. A thread that reads them
- * has entered after the other one left, and both accessed the occupant, which orders the
- * accesses.
+ * number at the entry and must find it at the exit.
  */
-public final class Section {
-
-	private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
-
-	private static final int OCCUPANT = 0;
-
-	private static final int LEFT_AT = 64;
-
-	private static final int LEFT_BY = 72;
-
-	private static final int SIZE = 128;
+final class Section {
 
 	private static final long NOBODY = 0;
 
-	private final ByteBuffer memory;
-
-	private Section(ByteBuffer memory) {
-		this.memory = memory.order(ByteOrder.nativeOrder());
-	}
-
-	public static Section inMemory() {
-		return new Section(ByteBuffer.allocateDirect(SIZE + Long.BYTES).alignedSlice(Long.BYTES));
-	}
-
-	public static Section inFile(Path file) {
-		try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ,
-				StandardOpenOption.WRITE)) {
-			return new Section(channel.map(FileChannel.MapMode.READ_WRITE, 0, SIZE));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
+	private final AtomicLong occupant = new AtomicLong(NOBODY);
 
 	/**
 	 * Enters the section.
@@ -74,32 +33,16 @@ public final class Section {
 	 * @return whether no other thread was inside
 	 */
 	boolean enter(long who) {
-		return (long) LONGS.getAndSet(this.memory, OCCUPANT, who) == NOBODY;
+		return this.occupant.getAndSet(who) == NOBODY;
 	}
 
 	/**
 	 * Leaves the section.
 	 * @param who the number of this thread
-	 * @param now the time
 	 * @return whether no other thread had entered meanwhile
 	 */
-	boolean leave(long who, long now) {
-		this.memory.putLong(LEFT_AT, now);
-		this.memory.putLong(LEFT_BY, who);
-		return (long) LONGS.compareAndExchange(this.memory, OCCUPANT, who, NOBODY) == who;
-	}
-
-	/**
-	 * Returns the time of the last exit, in nanoseconds of the monotonic clock, which the
-	 * processes share.
-	 */
-	long leftAt() {
-		return this.memory.getLong(LEFT_AT);
-	}
-
-	/** Returns the number of the thread that left last, 0 if there is none. */
-	long leftBy() {
-		return this.memory.getLong(LEFT_BY);
+	boolean leave(long who) {
+		return this.occupant.compareAndSet(who, NOBODY);
 	}
 
 }

@@ -35,8 +35,8 @@ public final class Settings {
 	private static final String OURS = "ours.";
 
 	/** The settings that a child process inherits. */
-	private static final List<String> INHERITED = List.of("rivals", "section", "threads", "instances", "rounds",
-			"slice", "long-slice", "warmup", SHEDLOCK_SAFE_UPDATE);
+	private static final List<String> INHERITED = List.of("rivals", "instances", "rounds", "slice", "long-slice",
+			"warmup", SHEDLOCK_SAFE_UPDATE);
 
 	private Settings() {
 	}

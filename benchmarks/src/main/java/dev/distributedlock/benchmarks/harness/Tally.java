@@ -18,7 +18,6 @@ package dev.distributedlock.benchmarks.harness;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The observations of threads that competed for a lock in one turn.
@@ -29,32 +28,20 @@ public final class Tally {
 
 	private final long[] waits;
 
-	private final long[] handOvers;
-
-	private final long[] handOversToOtherJvm;
-
 	private final long finished;
-
-	private final long insideNanos;
 
 	private final long overlaps;
 
-	Tally(long[] served, long[] waits, long[] handOvers, long[] handOversToOtherJvm, long finished, long insideNanos,
-			long overlaps) {
+	Tally(long[] served, long[] waits, long finished, long overlaps) {
 		this.served = served;
 		this.waits = waits;
-		this.handOvers = handOvers;
-		this.handOversToOtherJvm = handOversToOtherJvm;
 		this.finished = finished;
-		this.insideNanos = insideNanos;
 		this.overlaps = overlaps;
 	}
 
 	public static Tally merge(List<Tally> parts) {
 		return new Tally(merge(parts, (part) -> part.served), merge(parts, (part) -> part.waits),
-				merge(parts, (part) -> part.handOvers), merge(parts, (part) -> part.handOversToOtherJvm),
-				parts.stream().mapToLong(Tally::finished).sum(), parts.stream().mapToLong(Tally::insideNanos).sum(),
-				parts.stream().mapToLong(Tally::overlaps).sum());
+				parts.stream().mapToLong(Tally::finished).sum(), parts.stream().mapToLong(Tally::overlaps).sum());
 	}
 
 	/** Returns how often each thread had the lock before the turn ended. */
@@ -68,29 +55,11 @@ public final class Tally {
 	}
 
 	/**
-	 * Returns the times from the end of a section to the start of the next one by a
-	 * waiting thread of the same JVM, in nanoseconds.
-	 */
-	public long[] handOvers() {
-		return this.handOvers;
-	}
-
-	/** Returns the same times where the next thread is in another JVM. */
-	public long[] handOversToOtherJvm() {
-		return this.handOversToOtherJvm;
-	}
-
-	/**
 	 * Returns how many acquisitions were completed, including those after the end of the
-	 * turn. The commands are counted for all of them.
+	 * turn. The traffic is counted for all of them.
 	 */
 	public long finished() {
 		return this.finished;
-	}
-
-	/** Returns the time spent in the section before the turn ended. */
-	public long insideNanos() {
-		return this.insideNanos;
 	}
 
 	/** Returns how often a thread was not alone in the section. */
@@ -103,19 +72,6 @@ public final class Tally {
 		return Arrays.stream(this.served).sum();
 	}
 
-	/**
-	 * Returns the number of acquisitions of the least served thread, divided by that of
-	 * the most served one.
-	 */
-	public double fairness() {
-		return fairness(this.served);
-	}
-
-	public static double fairness(long[] served) {
-		long most = Arrays.stream(served).max().orElse(0);
-		return (most > 0) ? (double) Arrays.stream(served).min().orElse(0) / most : Double.NaN;
-	}
-
 	/** Returns a percentile in microseconds, or NaN if there are no samples. */
 	public static double percentileMicros(long[] nanos, double share) {
 		if (nanos.length == 0) {
@@ -124,25 +80,6 @@ public final class Tally {
 		long[] sorted = nanos.clone();
 		Arrays.sort(sorted);
 		return Statistics.percentile(sorted, share) / 1000.0;
-	}
-
-	/** Returns this as one line, for another process. */
-	public String toLine() {
-		return List
-			.of(this.served, this.waits, this.handOvers, this.handOversToOtherJvm,
-					new long[] { this.finished, this.insideNanos, this.overlaps })
-			.stream()
-			.map((part) -> Arrays.stream(part).mapToObj(Long::toString).collect(Collectors.joining(" ")))
-			.collect(Collectors.joining(";"));
-	}
-
-	public static Tally parse(String line) {
-		List<long[]> parts = Arrays.stream(line.split(";", -1))
-			.map((part) -> part.isEmpty() ? new long[0]
-					: Arrays.stream(part.split(" ")).mapToLong(Long::parseLong).toArray())
-			.toList();
-		return new Tally(parts.get(0), parts.get(1), parts.get(2), parts.get(3), parts.get(4)[0], parts.get(4)[1],
-				parts.get(4)[2]);
 	}
 
 	private static long[] merge(List<Tally> parts, Function<Tally, long[]> which) {

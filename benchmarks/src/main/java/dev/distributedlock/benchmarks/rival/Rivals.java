@@ -82,10 +82,10 @@ public final class Rivals implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the rivals without opening any, because they lock in other processes.
+	 * Returns the rivals without opening any, for tests without a server.
 	 * @param defaultNames the rivals, unless the user specifies them
 	 */
-	public static Rivals elsewhere(String defaultNames) {
+	public static Rivals unopened(String defaultNames) {
 		return new Rivals(null, defaultNames);
 	}
 
@@ -141,7 +141,7 @@ public final class Rivals implements AutoCloseable {
 
 	private Rival rival(String name, Client client, Supplier<Lock> lock) {
 		return new Rival(name, client, (this.url != null) ? lock.get() : (key) -> {
-			throw new IllegalStateException("'" + name + "' locks in another process");
+			throw new IllegalStateException("'" + name + "' is not open");
 		});
 	}
 

@@ -101,14 +101,6 @@ final class Caller implements AutoCloseable {
 	 */
 	record Outcome(@Nullable Held held, @Nullable Exception failure, Duration took, boolean interrupted) {
 
-		/** Returns the lock, which the call must have returned. */
-		Held lock() {
-			if (this.held == null) {
-				throw new IllegalStateException("Not locked", this.failure);
-			}
-			return this.held;
-		}
-
 		/**
 		 * Returns the type of the exception, or a description of the outcome if there was
 		 * none.

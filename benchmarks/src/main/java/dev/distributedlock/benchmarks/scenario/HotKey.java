@@ -34,11 +34,9 @@ import dev.distributedlock.benchmarks.harness.ProxyProcess;
 import dev.distributedlock.benchmarks.harness.Rival;
 import dev.distributedlock.benchmarks.harness.Rival.Client;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
-import dev.distributedlock.benchmarks.harness.Section;
 import dev.distributedlock.benchmarks.harness.Statistics;
 import dev.distributedlock.benchmarks.harness.Tally;
 import dev.distributedlock.benchmarks.scenario.Row.Column;
-import dev.distributedlock.benchmarks.store.ServerUnderTest;
 import dev.distributedlock.benchmarks.store.StoreUnderTest;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +68,7 @@ final class HotKey {
 
 	private static final String SERVED = "served ";
 
-	private final ServerUnderTest store;
+	private final StoreUnderTest store;
 
 	private final Failures failures = new Failures(WAIT_TIME);
 
@@ -81,7 +79,7 @@ final class HotKey {
 	 * @param store the store, which closes the instances
 	 * @param roundTrip the time to add to each round trip; zero for no proxy
 	 */
-	HotKey(ServerUnderTest store, Duration roundTrip) {
+	HotKey(StoreUnderTest store, Duration roundTrip) {
 		this.store = store;
 		List<String> names = new ArrayList<>(List.of(StoreUnderTest.OURS));
 		names.addAll(store.peers());
@@ -124,7 +122,7 @@ final class HotKey {
 	List<Row> measure(String scenario, int rounds, Duration slice) throws InterruptedException {
 		Rival ours = rivals().get(0);
 		int instances = application(ours).instances().size();
-		try (Contention contention = new Contention(instances, 1, Section.inMemory(), WORK)) {
+		try (Contention contention = new Contention(instances, WORK)) {
 			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(scenario, rival, contention, slice));
 			return rivals().stream()
 				.map((rival) -> row(scenario, figures, rival, ours, instances).with(Column.TURN_MS,

@@ -33,7 +33,6 @@ import dev.distributedlock.benchmarks.harness.Statistics;
 import dev.distributedlock.benchmarks.rival.Rivals;
 import dev.distributedlock.benchmarks.scenario.Row.Column;
 import dev.distributedlock.benchmarks.store.RedissonUnderTest;
-import dev.distributedlock.benchmarks.store.ServerUnderTest;
 import dev.distributedlock.benchmarks.store.StoreUnderTest;
 
 /**
@@ -87,7 +86,7 @@ public final class ScaleProcess {
 	}
 
 	private void run() throws Exception {
-		try (ServerUnderTest store = (ServerUnderTest) StoreUnderTest.start(this.name)) {
+		try (StoreUnderTest store = StoreUnderTest.start(this.name)) {
 			if (store instanceof RedissonUnderTest && !this.roundTrip.isZero()) {
 				uncontended(store.url());
 			}
@@ -95,7 +94,7 @@ public final class ScaleProcess {
 		}
 	}
 
-	private void hotKey(ServerUnderTest store) throws Exception {
+	private void hotKey(StoreUnderTest store) throws Exception {
 		HotKey hotKey = new HotKey(store, this.roundTrip);
 		for (int count : this.instances) {
 			hotKey.growTo(count);

@@ -29,7 +29,6 @@ import dev.distributedlock.benchmarks.harness.Report;
 import dev.distributedlock.benchmarks.harness.Rival;
 import dev.distributedlock.benchmarks.harness.Rival.Client;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
-import dev.distributedlock.benchmarks.harness.Section;
 import dev.distributedlock.benchmarks.harness.Settings;
 import dev.distributedlock.benchmarks.harness.Tally;
 import dev.distributedlock.benchmarks.rival.Rivals;
@@ -67,6 +66,12 @@ public final class SummaryBenchmark {
 	/** What every hand-over to another instance needs. */
 	private static final Rival MESSAGE = new Rival("message", Client.NONE, (key) -> () -> {
 	});
+
+	private static final String RATE = "per second";
+
+	private static final String WAIT_P99 = "wait p99";
+
+	private static final String OVERLAPS = "overlaps";
 
 	private static final String HAND_OVER = "hand-over";
 
@@ -111,7 +116,7 @@ public final class SummaryBenchmark {
 					TITLES.keySet().stream().map((name) -> find(rivals, name)).toList(), THREADS_WITH_OWN_KEYS, WARM_UP,
 					this.rounds, meter);
 			Figures free = free(without(rivals, LOCAL), this.pairs, Settings.number("warmup", WARM_UP));
-			Figures busy = busy(without(rivals, PINGS), meter);
+			Figures busy = busy(without(rivals, PINGS));
 			Figures far = far(redis, rivals);
 			compareFree(rivals, young, free, parallel);
 			compareBusy(rivals, busy, far);
@@ -119,15 +124,16 @@ public final class SummaryBenchmark {
 			this.report.header("", "this library", "the least", "ratio");
 			limit("uncontended lock: acquire and release, µs", free, "p50", find(rivals, "ours"), find(rivals, PINGS),
 					"two PINGs");
-			limit(THREADS + " threads, one key: locks a second", busy, ContentionTable.RATE, find(rivals, "ours"),
-					find(rivals, LOCAL), "fair `ReentrantLock` of one JVM");
+			limit(THREADS + " threads, one key: locks a second", busy, RATE, find(rivals, "ours"), find(rivals, LOCAL),
+					"fair `ReentrantLock` of one JVM");
 			limit("hand-over to another instance, µs", far, HAND_OVER, find(rivals, "ours"), MESSAGE,
 					"one message, `RPUSH` to `BLPOP`");
 			this.report.circumstances("at the end");
-			exclusive = without(rivals, PINGS).stream()
-				.allMatch((rival) -> busy.sum(ContentionTable.OVERLAPS, rival) == 0);
+			exclusive = without(rivals, PINGS).stream().allMatch((rival) -> busy.sum(OVERLAPS, rival) == 0);
 		}
-		ContentionTable.exitUnless(exclusive);
+		if (!exclusive) {
+			throw new IllegalStateException("A lock had two holders");
+		}
 	}
 
 	private Figures free(List<Rival> rivals, int pairs, int warmUp) throws InterruptedException {
@@ -136,13 +142,13 @@ public final class SummaryBenchmark {
 		return measured.measure(rivals, this.rounds);
 	}
 
-	private Figures busy(List<Rival> rivals, RedisMeter meter) throws InterruptedException {
-		try (Contention contention = new Contention(THREADS, 1, Section.inMemory(), Duration.ZERO)) {
+	private Figures busy(List<Rival> rivals) throws InterruptedException {
+		try (Contention contention = new Contention(THREADS, Duration.ZERO)) {
 			Figures.Turn turn = (rival) -> {
-				RedisMeter.Reading before = meter.read();
 				long start = System.nanoTime();
 				Tally tally = contention.run(rival, "order", start, start + this.slice.toNanos());
-				return ContentionTable.figures(tally, this.slice, meter.read().since(before));
+				return Map.of(RATE, tally.acquisitions() * 1e9 / this.slice.toNanos(), WAIT_P99,
+						Tally.percentileMicros(tally.waits(), 0.99), OVERLAPS, (double) tally.overlaps());
 			};
 			Figures.warmUp(rivals, WARM_UP, turn);
 			return Figures.take(rivals, this.rounds, turn);
@@ -198,8 +204,7 @@ public final class SummaryBenchmark {
 		this.report.header("", THREADS + " threads: rate", "p99 of their waits", "hand-over to another instance: time");
 		TITLES.forEach((name, title) -> {
 			Rival rival = find(rivals, name);
-			this.report.row(title, busy.ratio(ContentionTable.RATE, rival, base),
-					busy.medianRatio(ContentionTable.WAIT_P99, rival, base),
+			this.report.row(title, busy.ratio(RATE, rival, base), busy.medianRatio(WAIT_P99, rival, base),
 					HANDED_OVER.contains(name) ? far.ratio(HAND_OVER, rival, base) : "-");
 		});
 	}

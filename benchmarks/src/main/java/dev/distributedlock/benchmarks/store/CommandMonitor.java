@@ -17,11 +17,8 @@ package dev.distributedlock.benchmarks.store;
 
 import java.io.IOException;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-import dev.distributedlock.benchmarks.harness.Report;
 import dev.distributedlock.testsupport.RespClient;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +35,7 @@ public final class CommandMonitor implements AutoCloseable {
 	private final RespClient control;
 
 	// Written by the reader, and read after the reader has ended.
-	private final Map<String, Long> sent = new TreeMap<>();
+	private long sent;
 
 	private final Thread reader = new Thread(this::readAll, "command-monitor");
 
@@ -88,7 +85,7 @@ public final class CommandMonitor implements AutoCloseable {
 		}
 		this.executed++;
 		if (!parsed.inScript()) {
-			this.sent.merge(parsed.command(), 1L, Long::sum);
+			this.sent++;
 		}
 	}
 
@@ -101,31 +98,17 @@ public final class CommandMonitor implements AutoCloseable {
 	/**
 	 * The recorded commands.
 	 *
-	 * @param sent how often clients sent each command
+	 * @param sent how many commands clients sent
 	 * @param executed how many commands ran, including those in scripts
 	 */
-	public record Count(Map<String, Long> sent, long executed) {
+	public record Count(long sent, long executed) {
 
 		public double sentPer(double operations) {
-			return this.sent.values().stream().mapToLong(Long::longValue).sum() / operations;
+			return this.sent / operations;
 		}
 
 		public double executedPer(double operations) {
 			return this.executed / operations;
-		}
-
-		/** Returns the names of the relevant commands, the most frequent first. */
-		public String names(double operations) {
-			StringBuilder names = new StringBuilder();
-			this.sent.entrySet()
-				.stream()
-				.filter((entry) -> entry.getValue() >= operations / 1000)
-				.sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-				.forEach((entry) -> names.append(names.isEmpty() ? "" : ", ")
-					.append(entry.getKey())
-					.append(' ')
-					.append(Report.number(entry.getValue() / operations)));
-			return names.isEmpty() ? "-" : names.toString();
 		}
 
 	}

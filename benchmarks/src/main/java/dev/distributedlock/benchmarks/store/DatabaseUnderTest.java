@@ -40,7 +40,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 /**
  * A relational database. Each instance has a connection pool.
  */
-final class DatabaseUnderTest extends ServerUnderTest {
+final class DatabaseUnderTest extends StoreUnderTest {
 
 	/** Only available on PostgreSQL. */
 	private static final String ADVISORY = "advisory lock";
@@ -99,11 +99,6 @@ final class DatabaseUnderTest extends ServerUnderTest {
 	public List<String> peers() {
 		return this.server.equals(DatabaseServer.POSTGRESQL) ? List.of(ADVISORY)
 				: List.of(GET_LOCK, REGISTRY, SHEDLOCK);
-	}
-
-	@Override
-	public List<String> rivals() {
-		return List.of(OURS, REGISTRY, SHEDLOCK);
 	}
 
 	@Override

@@ -32,7 +32,7 @@ import io.etcd.jetcd.Client;
 /**
  * etcd. Each instance has a client.
  */
-final class EtcdUnderTest extends ServerUnderTest {
+final class EtcdUnderTest extends StoreUnderTest {
 
 	/** Longer than any run, so that it never needs to be renewed. */
 	private static final Duration LEASE = Duration.ofHours(1);
@@ -53,11 +53,6 @@ final class EtcdUnderTest extends ServerUnderTest {
 	@Override
 	public List<String> peers() {
 		return List.of("jetcd Lock");
-	}
-
-	@Override
-	public List<String> rivals() {
-		return List.of(OURS, "jetcd Lock");
 	}
 
 	/**

@@ -31,7 +31,7 @@ import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
 /**
  * MongoDB, a replica set of one server. Each instance has a client.
  */
-final class MongoUnderTest extends ServerUnderTest {
+final class MongoUnderTest extends StoreUnderTest {
 
 	/** With 32 instances, an attempt each millisecond would overload the server. */
 	private static final String POLLED = "ShedLock every 10 ms";
@@ -58,14 +58,9 @@ final class MongoUnderTest extends ServerUnderTest {
 	}
 
 	@Override
-	public List<String> rivals() {
-		return List.of(OURS, "ShedLock");
-	}
-
-	@Override
 	protected Lock open(String rival, String url) {
 		LockProvider provider = new MongoLockProvider(connect(url).getCollection("shedLock"));
-		return rival.equals(POLLED) ? LettuceLocks.shedLock(provider, 10) : LettuceLocks.shedLock(provider);
+		return LettuceLocks.shedLock(provider, 10);
 	}
 
 	@Override

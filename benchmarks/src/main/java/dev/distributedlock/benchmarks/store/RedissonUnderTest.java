@@ -30,7 +30,7 @@ import org.redisson.config.Config;
 /**
  * Redis. Each instance has a Redisson client, with the same configuration for all rivals.
  */
-public final class RedissonUnderTest extends ServerUnderTest {
+public final class RedissonUnderTest extends StoreUnderTest {
 
 	private final RedisServer server = closing(RedisServer.start());
 
@@ -51,11 +51,6 @@ public final class RedissonUnderTest extends ServerUnderTest {
 	@Override
 	public List<String> peers() {
 		return List.of("RLock", "RFairLock");
-	}
-
-	@Override
-	public List<String> rivals() {
-		return List.of(OURS, "RLock", "RFairLock");
 	}
 
 	@Override

@@ -41,8 +41,8 @@ public abstract class StoreUnderTest implements AutoCloseable {
 
 	public static final String OURS = "ours";
 
-	/** All names, in the order of their tables. */
-	public static final String NAMES = "postgresql,mariadb,mongodb,etcd,zookeeper,kafka,rabbitmq,raft";
+	/** All names, for messages. */
+	private static final String NAMES = "redis,postgresql,mysql,mariadb,mongodb,etcd,zookeeper";
 
 	/**
 	 * The response timeout, which is long so that a slow machine does not abort a run.
@@ -62,44 +62,35 @@ public abstract class StoreUnderTest implements AutoCloseable {
 			case "mongodb" -> new MongoUnderTest();
 			case "etcd" -> new EtcdUnderTest();
 			case "zookeeper" -> new ZooKeeperUnderTest();
-			case "kafka" -> new KafkaUnderTest();
-			case "rabbitmq" -> new RabbitUnderTest();
-			case "raft" -> new RaftUnderTest();
 			default -> throw new IllegalArgumentException("No store is named '" + name + "'. Available: " + NAMES);
 		};
 	}
 
-	/** Returns the names of all rivals, ours first. */
-	public abstract List<String> rivals();
+	/** Returns the address of the server, in the form that its clients accept. */
+	public abstract String url();
+
+	/** Returns the rivals that users of this store would most likely choose instead. */
+	public abstract List<String> peers();
 
 	/** Opens an instance of an application that uses another library. */
-	abstract Lock open(String rival) throws Exception;
+	protected abstract Lock open(String rival, String url) throws Exception;
 
 	/** Opens an instance of our store. */
-	public abstract LockStore open() throws Exception;
+	protected abstract LockStore openStore(String url) throws Exception;
 
-	/** Returns whether a new instance has to read a log before it responds. */
-	public boolean isLog() {
-		return false;
+	/** Returns how long a rival keeps the server busy after its last call. */
+	public Duration pauseAfter(String rival) {
+		return Duration.ZERO;
 	}
 
-	/**
-	 * Returns whether a rival elects a leader, which takes seconds. It is then only
-	 * measured when another instance takes over.
-	 */
-	public boolean isElection(String rival) {
-		return false;
-	}
-
-	/** Opens an instance of an application that locks here. */
-	public final Lock instance(String rival) throws Exception {
-		// Every waiting thread must get the lock eventually.
-		LockOptions patient = LockOptions.builder().waitTime(Duration.ofMinutes(10)).maxWaiting(0).build();
-		return rival.equals(OURS) ? ours(open(), patient) : open(rival);
+	/** Opens an instance of an application; this library gets the given wait time. */
+	public final Lock instance(String rival, String url, Duration waitTime) throws Exception {
+		return rival.equals(OURS) ? ours(openStore(url), LockOptions.builder().waitTime(waitTime).build())
+				: open(rival, url);
 	}
 
 	/** Opens an instance of an application that locks with this library. */
-	final Lock ours(LockStore store, LockOptions options) {
+	private Lock ours(LockStore store, LockOptions options) {
 		LockRegistry registry = closing(
 				DefaultLockRegistry.builder(closing(store)).settings(new LockSettings(options, Map.of())).build());
 		return (key) -> {

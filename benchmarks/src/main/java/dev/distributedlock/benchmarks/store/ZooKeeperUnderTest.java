@@ -30,7 +30,7 @@ import org.apache.curator.test.TestingServer;
 /**
  * ZooKeeper, in this JVM. Each instance has a client.
  */
-final class ZooKeeperUnderTest extends ServerUnderTest {
+final class ZooKeeperUnderTest extends StoreUnderTest {
 
 	private final TestingServer server;
 
@@ -57,11 +57,6 @@ final class ZooKeeperUnderTest extends ServerUnderTest {
 	@Override
 	public List<String> peers() {
 		return List.of("InterProcessMutex");
-	}
-
-	@Override
-	public List<String> rivals() {
-		return List.of(OURS, "InterProcessMutex");
 	}
 
 	@Override

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 import dev.distributedlock.benchmarks.harness.Rival.Client;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
@@ -39,8 +38,7 @@ class ContentionTests {
 	private static final Lock NO_LOCK = (key) -> () -> {
 	};
 
-	private static final Predicate<Tally> HAND_OVER = (tally) -> tally.acquisitions() > 0
-			&& tally.handOvers().length > 0;
+	private static final Predicate<Tally> SERVED = (tally) -> tally.acquisitions() > 0;
 
 	private static final Predicate<Tally> OVERLAP = (tally) -> tally.overlaps() > 0;
 
@@ -53,15 +51,11 @@ class ContentionTests {
 
 	@Test
 	void lockExcludesAndItsFiguresAddUp() {
-		Tally tally = runUntil(HAND_OVER, this.locked, Duration.ofMillis(1), 300);
+		Tally tally = runUntil(SERVED, this.locked, Duration.ofMillis(1), 300);
 		assertThat(tally.overlaps()).isZero();
 		assertThat(tally.acquisitions()).isBetween(1L, 300L);
-		assertThat(tally.insideNanos()).isBetween(TimeUnit.MILLISECONDS.toNanos(tally.acquisitions()),
-				TimeUnit.MILLISECONDS.toNanos(300));
 		assertThat(tally.finished()).isBetween(tally.acquisitions(), tally.acquisitions() + 4);
 		assertThat(tally.waits()).hasSize((int) tally.finished());
-		assertThat(LongStream.of(tally.handOvers())).isNotEmpty().allMatch((nanos) -> nanos > 0);
-		assertThat(tally.handOversToOtherJvm()).isEmpty();
 	}
 
 	@Test
@@ -99,7 +93,7 @@ class ContentionTests {
 	}
 
 	private static Tally run(Lock lock, Duration section, long millis) throws InterruptedException {
-		try (Contention contention = new Contention(4, 1, Section.inMemory(), section)) {
+		try (Contention contention = new Contention(4, section)) {
 			long start = System.nanoTime();
 			return contention.run(new Rival("tested", Client.NONE, lock), "key", start,
 					start + TimeUnit.MILLISECONDS.toNanos(millis));

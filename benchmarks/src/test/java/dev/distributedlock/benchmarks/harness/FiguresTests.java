@@ -88,7 +88,6 @@ class FiguresTests {
 	@Test
 	void whatWasNotMeasuredIsRefused() {
 		Figures figures = sizes(1, new double[] { 1 });
-		assertThat(figures.has("weight")).isFalse();
 		assertThatIllegalArgumentException().isThrownBy(() -> figures.median("weight", this.one))
 			.withMessageContaining("weight");
 		assertThatIllegalArgumentException().isThrownBy(() -> figures.median("size", this.two))

@@ -36,6 +36,7 @@ class SettingsTests {
 	void clear() {
 		System.clearProperty("rivals");
 		System.clearProperty("threads");
+		System.clearProperty("rounds");
 		System.clearProperty("rtt");
 		System.clearProperty("ours.handover.max-passes");
 	}
@@ -47,34 +48,34 @@ class SettingsTests {
 		assertThat(Settings.numbers("threads", "16")).containsExactly(4, 8);
 		assertThat(Settings.duration("rtt", "0")).isEqualTo(Duration.ofNanos(600_000));
 		assertThat(Settings.number("rounds", 9)).isEqualTo(9);
-		assertThat(Settings.duration("section", "0")).isZero();
+		assertThat(Settings.duration("window", "0")).isZero();
 	}
 
 	@Test
 	void settingsOfOursBecomePropertiesOfTheLibraryAndReachChildren() {
 		System.setProperty("ours.handover.max-passes", "0");
-		System.setProperty("threads", "4");
+		System.setProperty("rounds", "4");
 		assertThat(Settings.ofOurs()).containsExactly(Map.entry("distributed-lock.handover.max-passes", "0"));
-		assertThat(Settings.forChild()).containsExactlyInAnyOrder("-Dours.handover.max-passes=0", "-Dthreads=4");
+		assertThat(Settings.forChild()).containsExactlyInAnyOrder("-Dours.handover.max-passes=0", "-Drounds=4");
 	}
 
 	@Test
 	void everyRivalCanBeNamed() {
 		System.setProperty("rivals", Rivals.NAMES);
-		assertThat(Rivals.elsewhere("").all()).extracting(Rival::name).containsExactly(Rivals.NAMES.split(", "));
+		assertThat(Rivals.unopened("").all()).extracting(Rival::name).containsExactly(Rivals.NAMES.split(", "));
 	}
 
 	@Test
 	void unknownRivalIsRefusedWithTheNamesThereAre() {
 		System.setProperty("rivals", "ours,Jedis");
-		assertThatIllegalArgumentException().isThrownBy(() -> Rivals.elsewhere(""))
+		assertThatIllegalArgumentException().isThrownBy(() -> Rivals.unopened(""))
 			.withMessageContaining("'Jedis'")
 			.withMessageContaining(Rivals.NAMES);
 	}
 
 	@Test
 	void floorIsOnTheClientOfTheRival() {
-		Rivals rivals = Rivals.elsewhere("ours,RLock,Lettuce,PINGs,PINGs-small");
+		Rivals rivals = Rivals.unopened("ours,RLock,Lettuce,PINGs,PINGs-small");
 		assertThat(rivals.all()).extracting(rivals::floor)
 			.extracting((floor) -> (floor != null) ? floor.name() : "-")
 			.containsExactly("PINGs-small", "PINGs", "-", "PINGs", "PINGs-small");

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
-import dev.distributedlock.benchmarks.store.ServerUnderTest;
+import dev.distributedlock.benchmarks.store.StoreUnderTest;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
@@ -38,7 +38,7 @@ class HotKeyTests {
 
 	@Test
 	void instancesThatDoNotExcludeEachOtherEndTheRun() throws Exception {
-		try (ServerUnderTest store = new SeparateStores()) {
+		try (StoreUnderTest store = new SeparateStores()) {
 			HotKey hotKey = new HotKey(store, Duration.ZERO);
 			hotKey.growTo(2);
 			// The JVM may be paused for a whole turn, which then shows nothing.
@@ -52,7 +52,7 @@ class HotKeyTests {
 
 	@Test
 	void instancesWithDistinctKeysMayHoldTheirLocksAtTheSameTime() throws Exception {
-		try (ServerUnderTest store = new SeparateStores()) {
+		try (StoreUnderTest store = new SeparateStores()) {
 			HotKey hotKey = new HotKey(store, Duration.ZERO);
 			hotKey.growTo(2);
 			assertThat(hotKey.measure(Row.DISTINCT_KEYS, 1, Duration.ofMillis(100)))
@@ -62,7 +62,7 @@ class HotKeyTests {
 	}
 
 	/** Gives each instance a store of its own. */
-	private static final class SeparateStores extends ServerUnderTest {
+	private static final class SeparateStores extends StoreUnderTest {
 
 		@Override
 		public String url() {
@@ -72,11 +72,6 @@ class HotKeyTests {
 		@Override
 		public List<String> peers() {
 			return List.of();
-		}
-
-		@Override
-		public List<String> rivals() {
-			return List.of(OURS);
 		}
 
 		@Override

@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.benchmarks.store;
 
-import java.util.Map;
-
 import dev.distributedlock.benchmarks.store.CommandMonitor.Count;
 import dev.distributedlock.benchmarks.store.CommandMonitor.Line;
 import org.junit.jupiter.api.Tag;
@@ -45,11 +43,10 @@ class CommandMonitorTests {
 	}
 
 	@Test
-	void countIsPerOperationAndNamesTheFrequent() {
-		Count count = new Count(Map.of("evalsha", 2000L, "del", 1000L, "echo", 1L), 9000);
+	void countIsPerOperation() {
+		Count count = new Count(3001, 9000);
 		assertThat(count.sentPer(1000)).isEqualTo(3.001);
 		assertThat(count.executedPer(1000)).isEqualTo(9);
-		assertThat(count.names(1001)).isEqualTo("evalsha 2.00, del 0.999");
 	}
 
 }
