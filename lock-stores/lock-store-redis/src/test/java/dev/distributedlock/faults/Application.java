@@ -26,6 +26,7 @@ import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.store.redis.RedisLockStore;
 import dev.distributedlock.store.redis.autoconfigure.LettuceLockStoreAutoConfiguration;
 import dev.distributedlock.store.redis.autoconfigure.RedisLockStoreAutoConfiguration;
+import dev.distributedlock.testsupport.TcpProxy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,11 +43,11 @@ import org.springframework.context.annotation.Configuration;
  */
 final class Application implements AutoCloseable {
 
-	final FaultProxy proxy;
+	final TcpProxy proxy;
 
 	final ConfigurableApplicationContext context;
 
-	private Application(FaultProxy proxy, ConfigurableApplicationContext context) {
+	private Application(TcpProxy proxy, ConfigurableApplicationContext context) {
 		this.proxy = proxy;
 		this.context = context;
 	}
@@ -55,16 +56,16 @@ final class Application implements AutoCloseable {
 	 * Starts an application.
 	 * @param properties without the prefix {@code distributed-lock}
 	 */
-	static Application start(FaultProxy proxy, List<Class<?>> beans, String... properties) {
+	static Application start(TcpProxy proxy, List<Class<?>> beans, String... properties) {
 		return new Application(proxy,
 				new SpringApplicationBuilder(Locks.class).sources(beans.toArray(Class<?>[]::new))
 					.web(WebApplicationType.NONE)
 					.bannerMode(Banner.Mode.OFF)
 					.logStartupInfo(false)
 					.registerShutdownHook(false)
-					.properties("distributed-lock.redis.url=" + proxy.url(), "distributed-lock.shutdown-timeout=1s",
-							"distributed-lock.redis.connect-timeout=20s", "distributed-lock.redis.threads=1",
-							"distributed-lock.redis.netty-threads=1")
+					.properties("distributed-lock.redis.url=" + proxy.url("redis"),
+							"distributed-lock.shutdown-timeout=1s", "distributed-lock.redis.connect-timeout=20s",
+							"distributed-lock.redis.threads=1", "distributed-lock.redis.netty-threads=1")
 					.run(Stream.of(properties).map("--distributed-lock."::concat).toArray(String[]::new)));
 	}
 
@@ -94,7 +95,7 @@ final class Application implements AutoCloseable {
 	/** Moves to another server, as behind a load balancer. */
 	void moveTo(int port) {
 		this.proxy.leadTo(port);
-		this.proxy.cut();
+		this.proxy.reset();
 	}
 
 	/** Disappears without a word to Redis. */

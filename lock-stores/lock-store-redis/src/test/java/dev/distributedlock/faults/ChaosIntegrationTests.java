@@ -29,6 +29,7 @@ import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import dev.distributedlock.testsupport.SectionHistory;
 import dev.distributedlock.testsupport.SectionHistory.Section;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,12 +85,12 @@ class ChaosIntegrationTests {
 
 	private List<String> run(Duration time, long seed, boolean broken) throws Exception {
 		try (RedisServer redis = RedisServer.start(RedisVersion.REDIS_7);
-				FaultProxy proxy = new FaultProxy(redis.host(), redis.port())) {
+				TcpProxy proxy = new TcpProxy(redis.host(), redis.port())) {
 			try {
 				for (int i = 0; i < WORKERS; i++) {
 					String name = "w" + i;
 					this.workers.add(JavaProcess.start(this.directory, name, HEAP, RedisChaosProcess.class,
-							List.of(proxy.url(), this.keys.prefix(), name, Boolean.toString(broken))));
+							List.of(proxy.url("redis"), this.keys.prefix(), name, Boolean.toString(broken))));
 				}
 				for (JavaProcess worker : this.workers) {
 					worker.await(ChaosWorker.READY);
@@ -124,13 +125,13 @@ class ChaosIntegrationTests {
 
 		private final RedisServer redis;
 
-		private final FaultProxy proxy;
+		private final TcpProxy proxy;
 
 		private final Random random;
 
 		private int count;
 
-		private Faults(RedisServer redis, FaultProxy proxy, Random random) {
+		private Faults(RedisServer redis, TcpProxy proxy, Random random) {
 			this.redis = redis;
 			this.proxy = proxy;
 			this.random = random;
@@ -156,7 +157,7 @@ class ChaosIntegrationTests {
 					pause(50, 1500);
 					this.proxy.pass();
 				}
-				case 6 -> this.proxy.cut();
+				case 6 -> this.proxy.reset();
 				default -> this.redis.send("SCRIPT", "FLUSH");
 			}
 			pause(100, 800);

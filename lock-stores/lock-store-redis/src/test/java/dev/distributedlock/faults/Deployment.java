@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -51,14 +52,14 @@ final class Deployment implements AfterEachCallback {
 	}
 
 	/** Starts a replica that is connected through a proxy. */
-	RedisServer replica(FaultProxy link) {
+	RedisServer replica(TcpProxy link) {
 		RedisServer replica = server("--replicaof", "127.0.0.1", Integer.toString(link.port()));
 		await().until(() -> String.valueOf(replica.send("INFO", "replication")).contains("master_link_status:up"));
 		return replica;
 	}
 
-	FaultProxy proxy(RedisServer server) {
-		return own(new FaultProxy(server.host(), server.port()));
+	TcpProxy proxy(RedisServer server) {
+		return own(new TcpProxy(server.host(), server.port()));
 	}
 
 	Application application(RedisServer server, String... properties) {
@@ -66,7 +67,7 @@ final class Deployment implements AfterEachCallback {
 	}
 
 	/** Starts an application named {@code shop-1} and so on; the clients alternate. */
-	Application application(FaultProxy proxy, List<Class<?>> beans, String... properties) {
+	Application application(TcpProxy proxy, List<Class<?>> beans, String... properties) {
 		List<String> all = new ArrayList<>(List.of(properties));
 		all.add("instance-name=shop-" + ++this.applications);
 		if (all.stream().noneMatch((property) -> property.startsWith("redis.client"))) {

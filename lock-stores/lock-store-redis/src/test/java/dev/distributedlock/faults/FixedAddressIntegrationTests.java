@@ -32,6 +32,7 @@ import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import org.awaitility.Awaitility;
@@ -65,7 +66,7 @@ class FixedAddressIntegrationTests {
 	private final RedisServer successor = RedisServer.start("--replicaof", "127.0.0.1",
 			Integer.toString(this.master.port()), "--repl-diskless-sync-delay", "0");
 
-	private final FaultProxy address = new FaultProxy("127.0.0.1", this.master.port());
+	private final TcpProxy address = new TcpProxy("127.0.0.1", this.master.port());
 
 	@BeforeEach
 	void awaitReplica() {
@@ -112,13 +113,13 @@ class FixedAddressIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redisson", "lettuce" })
 	void releaseThatTheNewMasterLacksIsRepeated(String client) {
-		try (TestClient former = new TestClient(client, this.address.url());
+		try (TestClient former = new TestClient(client, this.address.url("redis"));
 				TestClient next = new TestClient(client, this.successor.url())) {
 			LockLease held = former.locks.acquire(request("held"));
 			awaitSubscription();
 			releaseAfterPromotion(List.of(held));
 			this.address.leadTo(this.successor.port());
-			this.address.cut();
+			this.address.reset();
 			former.locks.acquire(request("other")).close();
 			next.locks.acquire(request("held")).close();
 			this.keys.assertNoneLeft(this.successor);
@@ -128,7 +129,7 @@ class FixedAddressIntegrationTests {
 	/** Lettuce may notice the end of its subscription only after the last command. */
 	@Test
 	void subscriptionOfLettuceFollowsItsCommands() {
-		try (TestClient former = new TestClient("lettuce", this.address.url());
+		try (TestClient former = new TestClient("lettuce", this.address.url("redis"));
 				TestClient next = new TestClient("lettuce", this.successor.url())) {
 			LockLease held = former.locks.acquire(request("held"));
 			awaitSubscription();
@@ -150,11 +151,11 @@ class FixedAddressIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redisson", "lettuce" })
 	void instanceIsNotDeniedByGrantsThatItHasReleased(String client) {
-		try (TestClient former = new TestClient(client, this.address.url())) {
+		try (TestClient former = new TestClient(client, this.address.url("redis"))) {
 			List<LockRequest> requests = List.of(request("first"), request("second").shared(), request("third"));
 			releaseAfterPromotion(requests.stream().map(former.locks::acquire).toList());
 			this.address.leadTo(this.successor.port());
-			this.address.cut();
+			this.address.reset();
 			former.locks.acquire(request("first")).close();
 			former.locks.acquire(request("second")).close();
 			Awaitility.await("an attempt that does not wait")
@@ -170,7 +171,7 @@ class FixedAddressIntegrationTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redisson", "lettuce" })
 	void releasesAreRepeatedWhenCommandsHaveLeftADemotedMaster(String client) {
-		try (TestClient former = new TestClient(client, this.address.url());
+		try (TestClient former = new TestClient(client, this.address.url("redis"));
 				TestClient next = new TestClient(client, this.successor.url())) {
 			releaseAfterPromotion(List.of(former.locks.acquire(request("held"))));
 			this.master.send("REPLICAOF", "127.0.0.1", Integer.toString(this.successor.port()));
@@ -210,13 +211,13 @@ class FixedAddressIntegrationTests {
 		config.setThreads(2).setNettyThreads(2);
 		if (mode.equals("single")) {
 			config.useSingleServer()
-				.setAddress(this.address.url())
+				.setAddress(this.address.url("redis"))
 				.setConnectionMinimumIdleSize(1)
 				.setConnectionPoolSize(pool);
 		}
 		else {
 			config.useMasterSlaveServers()
-				.setMasterAddress(this.address.url())
+				.setMasterAddress(this.address.url("redis"))
 				.setReadMode(ReadMode.MASTER)
 				.setSubscriptionMode(SubscriptionMode.MASTER)
 				.setMasterConnectionMinimumIdleSize(1)

@@ -22,6 +22,7 @@ import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,8 @@ class NetworkFaultsIntegrationTests {
 	@Test
 	void validityIsCountedFromTheSendingOfASlowCommand() {
 		Duration lease = Duration.ofSeconds(6);
-		try (FaultProxy proxy = new FaultProxy(this.redis.host(), this.redis.port());
-				Node here = new Node(proxy.url(), this.keys.prefix(), "here", Duration.ofSeconds(1));
+		try (TcpProxy proxy = new TcpProxy(this.redis.host(), this.redis.port());
+				Node here = new Node(proxy.url("redis"), this.keys.prefix(), "here", Duration.ofSeconds(1));
 				Node there = new Node(this.redis.url(), this.keys.prefix(), "there", Duration.ofSeconds(1))) {
 			here.locks().acquire(ORDER).close();
 			proxy.delay(Duration.ofMillis(100));
@@ -74,13 +75,13 @@ class NetworkFaultsIntegrationTests {
 	@Test
 	void renewalsWhoseConnectionsAreResetAreRepeatedOnNewOnes() {
 		Duration lease = Duration.ofSeconds(9);
-		try (FaultProxy proxy = new FaultProxy(this.redis.host(), this.redis.port());
-				Node here = new Node(proxy.url(), this.keys.prefix(), "here", lease)) {
+		try (TcpProxy proxy = new TcpProxy(this.redis.host(), this.redis.port());
+				Node here = new Node(proxy.url("redis"), this.keys.prefix(), "here", lease)) {
 			LockLease held = here.locks().acquire(ORDER.leaseTime(lease));
 			for (int i = 0; i < 3; i++) {
 				proxy.holdRequests();
 				Awaitility.await("a renewal is under way").until(() -> held.remaining().toMillis() < 5_100);
-				proxy.cut();
+				proxy.reset();
 				proxy.pass();
 				Awaitility.await("a renewal gets through").until(() -> held.remaining().toMillis() > 7_500);
 			}

@@ -34,6 +34,7 @@ import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.leader.LeaderElection;
 import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -266,7 +267,7 @@ class RecoveryIntegrationTests {
 
 		private final RedisServer first;
 
-		private final FaultProxy link;
+		private final TcpProxy link;
 
 		private final RedisServer next;
 

@@ -28,6 +28,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RespClient;
+import dev.distributedlock.testsupport.TcpProxy;
 import dev.distributedlock.testsupport.Twemproxy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,9 +66,9 @@ class RecoveryLimitsIntegrationTests {
 	void withoutALocalGateLostReleasesAreStillRepeated(String text, String replacement, String state,
 			CapturedOutput output) {
 		RedisServer master = this.deployment.server();
-		FaultProxy link = this.deployment.proxy(master);
+		TcpProxy link = this.deployment.proxy(master);
 		RedisServer replica = this.deployment.replica(link);
-		FaultProxy proxy = this.deployment.proxy(master);
+		TcpProxy proxy = this.deployment.proxy(master);
 		proxy.rewrite((request) -> request.replace(text, replacement));
 		Application application = this.deployment.application(proxy, List.of(), LONG_GRACE);
 		assertThat(application.recovery()).isEqualTo(state);
@@ -89,8 +90,8 @@ class RecoveryLimitsIntegrationTests {
 	@Test
 	void behindAShardingProxyRecoveryIsOff(CapturedOutput output) {
 		Twemproxy shards = this.deployment.own(new Twemproxy(true));
-		Application application = this.deployment.application(
-				this.deployment.own(new FaultProxy("127.0.0.1", URI.create(shards.url()).getPort())), List.of());
+		Application application = this.deployment
+			.application(this.deployment.own(new TcpProxy("127.0.0.1", URI.create(shards.url()).getPort())), List.of());
 		IntStream.range(0, 100).forEach((i) -> application.locks().acquire(Deployment.patient(i)).close());
 		assertThat(application.recovery()).isEqualTo("off: the address leads to several shards");
 		Deployment.await().until(() -> output.getOut().contains("(recovery off: the address leads to several shards)"));
@@ -108,7 +109,7 @@ class RecoveryLimitsIntegrationTests {
 	@Test
 	void dataLossDuringTheCheckForShardsLeavesRecoveryOn() {
 		RedisServer server = this.deployment.server();
-		FaultProxy proxy = this.deployment.proxy(server);
+		TcpProxy proxy = this.deployment.proxy(server);
 		AtomicInteger requests = new AtomicInteger();
 		proxy.rewrite((request) -> {
 			// The first two create the keys, and the next ones look for them.
@@ -127,9 +128,9 @@ class RecoveryLimitsIntegrationTests {
 	void permissionsWithoutInfoAreSufficient() {
 		RedisServer server = this.deployment.server(("--user app " + ACL).split(" "));
 		List<Application> both = Stream.generate(() -> {
-			FaultProxy proxy = this.deployment.proxy(server);
+			TcpProxy proxy = this.deployment.proxy(server);
 			return this.deployment.application(proxy, List.of(), LONG_GRACE,
-					"redis.url=" + proxy.url().replace("//", "//app:secret@"));
+					"redis.url=" + proxy.url("redis").replace("//", "//app:secret@"));
 		}).limit(2).toList();
 		LockLease lease = both.get(0).locks().acquire(Deployment.patient(1));
 		Deployment.restart(server);

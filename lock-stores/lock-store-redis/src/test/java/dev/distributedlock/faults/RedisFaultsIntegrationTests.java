@@ -39,6 +39,7 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.tck.Pauses;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -274,8 +275,8 @@ class RedisFaultsIntegrationTests {
 	@Test
 	void attemptWhoseReplyIsLostIsGivenBackLongBeforeItsLeaseEnds() {
 		RedisServer redis = RedisServer.shared();
-		try (FaultProxy proxy = new FaultProxy(redis.host(), redis.port());
-				Node here = new Node(proxy.url(), this.keys.prefix(), "here", COMMAND_TIMEOUT)) {
+		try (TcpProxy proxy = new TcpProxy(redis.host(), redis.port());
+				Node here = new Node(proxy.url("redis"), this.keys.prefix(), "here", COMMAND_TIMEOUT)) {
 			here.locks().acquire(ORDER).close();
 			// The lock itself may be released before the test can see it.
 			List<?> before = counters(redis);
@@ -287,7 +288,7 @@ class RedisFaultsIntegrationTests {
 			assertThatExceptionOfType(CompletionException.class)
 				.isThrownBy(() -> caller.orTimeout(10, TimeUnit.SECONDS).join())
 				.withCauseInstanceOf(LockStoreException.class);
-			proxy.cut();
+			proxy.reset();
 			proxy.pass();
 			this.keys.assertNoneLeft(redis);
 		}
@@ -304,13 +305,13 @@ class RedisFaultsIntegrationTests {
 	@Test
 	void releaseWhoseReplyIsLostIsConfirmedLater() {
 		RedisServer redis = RedisServer.shared();
-		try (FaultProxy proxy = new FaultProxy(redis.host(), redis.port());
-				Node here = new Node(proxy.url(), this.keys.prefix(), "here", COMMAND_TIMEOUT)) {
+		try (TcpProxy proxy = new TcpProxy(redis.host(), redis.port());
+				Node here = new Node(proxy.url("redis"), this.keys.prefix(), "here", COMMAND_TIMEOUT)) {
 			LockLease lease = here.locks().acquire(ORDER);
 			proxy.holdRequests();
 			lease.close();
 			assertThat(this.keys.on(redis)).anyMatch((key) -> key.endsWith(":orders:42"));
-			proxy.cut();
+			proxy.reset();
 			proxy.pass();
 			this.keys.assertNoneLeft(redis);
 		}
@@ -319,8 +320,8 @@ class RedisFaultsIntegrationTests {
 	@Test
 	void holderThatIsCutOffIsToldBeforeTheStoreLetsGo() {
 		RedisServer redis = RedisServer.shared();
-		try (FaultProxy proxy = new FaultProxy(redis.host(), redis.port());
-				Node here = new Node(proxy.url(), this.keys.prefix(), "here", COMMAND_TIMEOUT);
+		try (TcpProxy proxy = new TcpProxy(redis.host(), redis.port());
+				Node here = new Node(proxy.url("redis"), this.keys.prefix(), "here", COMMAND_TIMEOUT);
 				Node there = node(redis, "there")) {
 			LockLease lease = here.locks().acquire(ORDER.leaseTime(Duration.ofSeconds(2)));
 			AtomicReference<Long> toldAt = new AtomicReference<>();
@@ -335,7 +336,7 @@ class RedisFaultsIntegrationTests {
 			assertThat(next.token()).isGreaterThan(lease.token());
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);
 			next.close();
-			proxy.cut();
+			proxy.reset();
 			proxy.pass();
 		}
 	}

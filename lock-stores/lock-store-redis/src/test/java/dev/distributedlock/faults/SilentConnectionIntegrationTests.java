@@ -23,6 +23,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.testsupport.RedisKeys;
 import dev.distributedlock.testsupport.RedisServer;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,13 +46,13 @@ class SilentConnectionIntegrationTests {
 	@Test
 	void silentConnectionsAreReplacedBeforeALeaseEnds() {
 		RedisServer redis = RedisServer.shared();
-		try (FaultProxy proxy = new FaultProxy(redis.host(), redis.port());
-				Node node = new Node(proxy.url(), this.keys.prefix(), "here", Duration.ofSeconds(1))) {
+		try (TcpProxy proxy = new TcpProxy(redis.host(), redis.port());
+				Node node = new Node(proxy.url("redis"), this.keys.prefix(), "here", Duration.ofSeconds(1))) {
 			List<LockLease> leases = new ArrayList<>();
 			for (int i = 0; i < 20; i++) {
 				leases.add(node.locks().acquire(LockRequest.of("held", i).leaseTime(LEASE)));
 			}
-			proxy.silenceExisting();
+			proxy.holdExisting();
 			// longer than a lease, so that only a renewal keeps them
 			Awaitility.await("more than a lease passes")
 				.atMost(Duration.ofSeconds(30))

@@ -23,18 +23,21 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 
 import javax.net.ServerSocketFactory;
 
 import dev.distributedlock.store.tck.LossyConnection;
 
 /**
- * A proxy between a client and a server. It can cut connections and hold back responses.
- * In the latter case, the client's commands reach the server, but the client never finds
- * out.
+ * A proxy between a client and a server that injects network faults. It can cut
+ * connections, drop responses, hold back or delay data, and change requests.
  */
 public final class TcpProxy implements AutoCloseable {
 
@@ -58,6 +61,12 @@ public final class TcpProxy implements AutoCloseable {
 	private final Set<String> partitioned = ConcurrentHashMap.newKeySet();
 
 	private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+	private final Gate gate = new Gate();
+
+	private volatile long delayNanos;
+
+	private volatile UnaryOperator<String> rewriter = UnaryOperator.identity();
 
 	private volatile boolean silent;
 
@@ -110,6 +119,15 @@ public final class TcpProxy implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the URL of the proxy.
+	 * @param scheme the protocol of the server, such as {@code redis}
+	 * @return the URL
+	 */
+	public String url(String scheme) {
+		return scheme + "://127.0.0.1:" + port();
+	}
+
+	/**
 	 * Routes new connections to another server on this machine. Existing ones stay.
 	 * @param other the port of that server
 	 */
@@ -140,10 +158,63 @@ public final class TcpProxy implements AutoCloseable {
 		});
 	}
 
+	/** Cuts all connections with a TCP reset instead of an orderly end of the stream. */
+	public void reset() {
+		for (Socket socket : this.open) {
+			try {
+				socket.setSoLinger(true, 0);
+			}
+			catch (IOException ex) {
+				// The socket is already closed.
+			}
+		}
+		cut();
+	}
+
+	/** Holds back requests until {@link #pass()}, and lets responses through. */
+	public void holdRequests() {
+		this.gate.hold((connection, responses) -> !responses);
+	}
+
+	/** Holds back responses until {@link #pass()}, and lets requests through. */
+	public void holdReplies() {
+		this.gate.hold((connection, responses) -> responses);
+	}
+
 	/**
-	 * Holds responses back, or lets them through again, which cuts the connections with
+	 * Holds back everything on existing connections and nothing on new ones, like a
+	 * firewall that has dropped their state.
+	 */
+	public void holdExisting() {
+		Set<Socket> existing = Set.copyOf(this.open);
+		this.gate.hold((connection, responses) -> existing.contains(connection));
+	}
+
+	/** Stops holding data back, and delivers what was held back. */
+	public void pass() {
+		this.gate.hold((connection, responses) -> false);
+	}
+
+	/**
+	 * Delays each request and response, one after the other.
+	 * @param delay the delay in each direction
+	 */
+	public void delay(Duration delay) {
+		this.delayNanos = delay.toNanos();
+	}
+
+	/**
+	 * Changes requests.
+	 * @param rewriter maps the bytes of a request, as ISO 8859-1, to as many other bytes
+	 */
+	public void rewrite(UnaryOperator<String> rewriter) {
+		this.rewriter = rewriter;
+	}
+
+	/**
+	 * Drops responses, or lets them through again, which cuts the connections with
 	 * dropped responses.
-	 * @param silent whether responses are held back
+	 * @param silent whether responses are dropped
 	 */
 	public synchronized void silent(boolean silent) {
 		this.silent = silent;
@@ -211,18 +282,21 @@ public final class TcpProxy implements AutoCloseable {
 		}
 	}
 
-	private void pump(Socket from, Socket to, boolean answers, StringBuffer handshake) {
-		byte[] buffer = new byte[8192];
+	private void pump(Socket from, Socket to, boolean responses, StringBuffer handshake) {
+		byte[] buffer = new byte[16 * 1024];
 		try (InputStream in = from.getInputStream(); OutputStream out = to.getOutputStream()) {
 			int length = in.read(buffer);
 			while (length >= 0) {
-				if (!answers && handshake.length() < HANDSHAKE_LENGTH) {
-					handshake
-						.append(new String(buffer, 0, Math.min(length, HANDSHAKE_LENGTH), StandardCharsets.ISO_8859_1));
+				long arrivedAt = System.nanoTime();
+				String data = new String(buffer, 0, length, StandardCharsets.ISO_8859_1);
+				if (!responses && handshake.length() < HANDSHAKE_LENGTH) {
+					handshake.append(data, 0, Math.min(length, HANDSHAKE_LENGTH));
 				}
 				blockIfPartitioned(handshake);
-				if (!answers || !isHeldBack(to)) {
-					out.write(buffer, 0, length);
+				this.gate.await(from, responses);
+				awaitDelay(arrivedAt);
+				if (!responses || !dropsResponse(to)) {
+					out.write((responses ? data : this.rewriter.apply(data)).getBytes(StandardCharsets.ISO_8859_1));
 					out.flush();
 				}
 				length = in.read(buffer);
@@ -232,12 +306,21 @@ public final class TcpProxy implements AutoCloseable {
 		catch (IOException ex) {
 			// One of the two sockets is closed; the other one is closed below.
 		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 		finally {
 			close(from);
 			close(to);
 			this.open.remove(from);
 			this.open.remove(to);
 			this.incomplete.remove(to);
+		}
+	}
+
+	private void awaitDelay(long arrivedAt) {
+		for (long left = this.delayNanos; left > 0; left = this.delayNanos - (System.nanoTime() - arrivedAt)) {
+			LockSupport.parkNanos(left);
 		}
 	}
 
@@ -250,7 +333,7 @@ public final class TcpProxy implements AutoCloseable {
 	/**
 	 * Must not run while responses are being re-enabled, or this connection would hang.
 	 */
-	private synchronized boolean isHeldBack(Socket client) {
+	private synchronized boolean dropsResponse(Socket client) {
 		if (this.silent) {
 			this.incomplete.add(client);
 		}
@@ -281,7 +364,27 @@ public final class TcpProxy implements AutoCloseable {
 			throw new UncheckedIOException(ex);
 		}
 		cut();
+		// Only now: what was held back must not reach the server after the test.
+		pass();
 		this.closed.complete(true);
+	}
+
+	/** Blocks the threads whose data is held back. */
+	private static final class Gate {
+
+		private BiPredicate<Socket, Boolean> held = (connection, responses) -> false;
+
+		synchronized void hold(BiPredicate<Socket, Boolean> held) {
+			this.held = held;
+			notifyAll();
+		}
+
+		synchronized void await(Socket connection, boolean responses) throws InterruptedException {
+			while (this.held.test(connection, responses)) {
+				wait();
+			}
+		}
+
 	}
 
 }
