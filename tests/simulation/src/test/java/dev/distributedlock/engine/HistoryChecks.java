@@ -307,7 +307,8 @@ final class HistoryChecks {
 	void end(List<SimulatedNode> nodes) {
 		for (SimulatedNode node : nodes) {
 			if (!node.engine().locks().all().isEmpty() || !node.engine().pendingReleases().isEmpty()) {
-				violation("left in a node: " + Diagnostics.of(node.engine()));
+				violation("left in a node: " + node.engine().locks().all().size() + " locks, "
+						+ node.engine().pendingReleases().size() + " pending releases");
 			}
 		}
 		if (this.store.size() > 0) {

@@ -22,7 +22,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.Ticker;
-import dev.distributedlock.UndeclaredFailure;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -46,7 +45,13 @@ class LogReaderTests {
 
 	@Test
 	void readerStartsOverAfterAnUndeclaredException() {
-		startsOverAfter(UndeclaredFailure::occurs);
+		startsOverAfter(LogReaderTests::throwUndeclared);
+	}
+
+	/** Throws a checked exception that no method declares, as code in Kotlin does. */
+	@SuppressWarnings("unchecked")
+	private static <X extends Exception> void throwUndeclared() throws X {
+		throw (X) new IOException("planned by test");
 	}
 
 	private void startsOverAfter(Runnable failure) {
@@ -90,7 +95,7 @@ class LogReaderTests {
 				throw new OutOfMemoryError("planned by test");
 			}
 			if (message.equals("undeclared")) {
-				UndeclaredFailure.occurs();
+				throwUndeclared();
 			}
 			return CompletableFuture.completedStage(message);
 		}
