@@ -287,8 +287,7 @@ class DeadlockDetectorTests {
 		CompletableFuture<? extends LockLeases> mail;
 		CompletableFuture<LockLease> report;
 		try (LockLease job = one.acquire(Call.request("orders"))) {
-			mail = one.sequence(List.of(Call.request("mailbox"))).acquireForCall(Runnable::run, (locks, failure) -> {
-			});
+			mail = one.acquireAllAsync(List.of(Call.request("mailbox"))).toCompletableFuture();
 			report = second.wants("orders");
 			this.time.advance(LONG_ENOUGH.multipliedBy(2));
 		}

@@ -106,20 +106,6 @@ public final class KotlinFunctions {
 	}
 
 	/**
-	 * Returns the types of the declared parameters as seen from an inheriting class.
-	 * @param method the method
-	 * @param type the bean class, which may resolve type variables
-	 * @return the types, without the continuation
-	 */
-	public static Class<?>[] parameterTypes(Method method, Class<?> type) {
-		Class<?>[] parameters = parameterTypes(method);
-		for (int i = 0; i < parameters.length; i++) {
-			parameters[i] = ResolvableType.forMethodParameter(method, i, type).resolve(parameters[i]);
-		}
-		return parameters;
-	}
-
-	/**
 	 * Returns the arguments of a call that belong to declared parameters.
 	 * @param invocation the call
 	 * @return the arguments, without the continuation

@@ -27,7 +27,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 import dev.distributedlock.LockBusyException;
@@ -100,15 +99,6 @@ final class AsyncLockSequence {
 	CompletableFuture<LeaseGroup> start() {
 		next();
 		return this.result;
-	}
-
-	/**
-	 * Starts the sequence. The outcome is processed by the executor, not by the caller.
-	 */
-	CompletableFuture<LeaseGroup> start(BiConsumer<@Nullable LeaseGroup, @Nullable Throwable> use) {
-		CompletionStage<LeaseGroup> outcome = this.result;
-		outcome.whenComplete(use);
-		return start();
 	}
 
 	// A lock that is re-entered is granted within its step. The next step then runs in

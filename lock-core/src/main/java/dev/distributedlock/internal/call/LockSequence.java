@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -291,19 +290,6 @@ public final class LockSequence {
 	 */
 	public CompletableFuture<LeaseGroup> acquireForCall(Executor user) {
 		return new AsyncLockSequence(this, (lease) -> true, CallContext.heldWhileWaiting(), user).start();
-	}
-
-	/**
-	 * Acquires all locks as {@link #acquireForCall(Executor)} does, and always processes
-	 * the outcome on the executor, never on the calling thread.
-	 * @param user runs the code that uses the locks
-	 * @param use processes the leases or the failure
-	 * @return a future, as for {@code acquireForCall(Executor)}
-	 */
-	public CompletableFuture<LeaseGroup> acquireForCall(Executor user,
-			BiConsumer<@Nullable LeaseGroup, @Nullable Throwable> use) {
-		// The caller may release its own locks without waiting for this call.
-		return new AsyncLockSequence(this, (lease) -> true, HeldLeases.NONE, user).start(use);
 	}
 
 	/**

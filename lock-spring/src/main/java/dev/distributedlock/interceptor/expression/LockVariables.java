@@ -86,10 +86,6 @@ final class LockVariables {
 		return this.indexes.getOrDefault(name, AMBIGUOUS);
 	}
 
-	int parameterCount() {
-		return this.parameterCount;
-	}
-
 	/**
 	 * Returns whether the class files contain parameter names.
 	 */

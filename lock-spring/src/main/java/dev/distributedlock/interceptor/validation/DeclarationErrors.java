@@ -57,10 +57,6 @@ final class DeclarationErrors {
 		this.found.add(mistake);
 	}
 
-	boolean isEmpty() {
-		return this.found.isEmpty();
-	}
-
 	void throwIfAny() {
 		if (!this.found.isEmpty()) {
 			throw InvalidLockDeclarationException.ofAll(this.found);

@@ -141,11 +141,6 @@ final class RedisKeys {
 		return this.prefix + ":grants:" + id;
 	}
 
-	/** Returns the channel of an instance in the slot of a bucket. */
-	String channel(int bucket, String id) {
-		return bucket(bucket) + ":grants:" + id;
-	}
-
 	static int bucket(LockKey key) {
 		CRC32 hash = new CRC32();
 		hash.update(key.value().getBytes(StandardCharsets.UTF_8));
