@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -34,6 +33,7 @@ import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.concurrent.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -225,7 +225,8 @@ final class AsyncLockSequence {
 
 	private void attempted(@Nullable LockLease lease, @Nullable Throwable failure) {
 		if (lease == null) {
-			fail(unwrap(failure));
+			fail((failure != null) ? Futures.unwrapCompletion(failure)
+					: new IllegalStateException("Neither granted nor rejected"));
 			return;
 		}
 		this.leases.add(lease);
@@ -234,7 +235,7 @@ final class AsyncLockSequence {
 
 	private void stepEnded(@Nullable Throwable failure) {
 		if (failure != null) {
-			fail(unwrap(failure));
+			fail(Futures.unwrapCompletion(failure));
 		}
 		else if (this.result.isDone()) {
 			fail(new CancellationException());
@@ -272,13 +273,6 @@ final class AsyncLockSequence {
 				this.result.completeExceptionally(cause);
 			}
 		}
-	}
-
-	static Throwable unwrap(@Nullable Throwable failure) {
-		if (failure instanceof CompletionException && failure.getCause() != null) {
-			return failure.getCause();
-		}
-		return (failure != null) ? failure : new IllegalStateException("Neither granted nor rejected");
 	}
 
 }

@@ -225,7 +225,7 @@ public final class LeaseGroup implements LockLeases {
 	private static Throwable firstWithOthers(List<CompletableFuture<Void>> ends) {
 		List<Throwable> failures = ends.stream()
 			.filter(CompletableFuture::isCompletedExceptionally)
-			.map((end) -> AsyncLockSequence.unwrap(end.handle((done, failure) -> failure).join()))
+			.map((end) -> Futures.unwrapCompletion(end.handle((done, failure) -> failure).join()))
 			.toList();
 		Throwable first = failures.get(0);
 		failures.stream().filter((other) -> other != first).forEach(first::addSuppressed);
@@ -235,7 +235,7 @@ public final class LeaseGroup implements LockLeases {
 	private static CompletionStage<Void> addingTo(Throwable cause, CompletionStage<Void> end) {
 		return end.exceptionally((failure) -> {
 			// The caller cannot do anything about a further failure, such as a lost lock.
-			Throwable further = AsyncLockSequence.unwrap(failure);
+			Throwable further = Futures.unwrapCompletion(failure);
 			if (further != cause) {
 				cause.addSuppressed(further);
 			}
@@ -249,7 +249,7 @@ public final class LeaseGroup implements LockLeases {
 			Futures.join(end.toCompletableFuture());
 		}
 		catch (CompletionException ex) {
-			Throwable failure = AsyncLockSequence.unwrap(ex);
+			Throwable failure = Futures.unwrapCompletion(ex);
 			if (failure instanceof Error error) {
 				throw error;
 			}

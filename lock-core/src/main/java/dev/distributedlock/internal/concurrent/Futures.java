@@ -54,6 +54,17 @@ public final class Futures {
 	}
 
 	/**
+	 * Removes only the wrapper that a dependent stage adds. Unlike {@link #unwrap}, this
+	 * preserves an {@link ExecutionException} that application code has thrown.
+	 * @param failure the failure of a stage
+	 * @return the cause of a {@link CompletionException} that has one, otherwise the
+	 * failure itself
+	 */
+	public static Throwable unwrapCompletion(Throwable failure) {
+		return (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause() : failure;
+	}
+
+	/**
 	 * Waits for a future on a thread that may hold locks. On a thread of a
 	 * {@link ForkJoinPool}, {@link CompletableFuture#get(long, TimeUnit)} may run other
 	 * tasks meanwhile. Those tasks would be treated as holders of the waiting task's
