@@ -33,7 +33,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -108,7 +107,7 @@ final class OurApplication implements AutoCloseable {
 	// is the one that users get.
 	RedissonClient client() {
 		Object holder = this.context.getBean("dev.distributedlock.redisClient");
-		var accessor = ClassUtils.getMethod(holder.getClass(), "client");
+		var accessor = Objects.requireNonNull(ReflectionUtils.findMethod(holder.getClass(), "client"));
 		ReflectionUtils.makeAccessible(accessor);
 		return (RedissonClient) Objects.requireNonNull(ReflectionUtils.invokeMethod(accessor, holder));
 	}
