@@ -46,7 +46,8 @@ final class OwnerIds {
 		if (prefix == null) {
 			prefix = this.ownerPrefix.updateAndGet((known) -> (known != null) ? known : this.instanceIds.get() + '-');
 		}
-		return Objects.requireNonNull(prefix) + Long.toString(this.ownerNumbers.incrementAndGet(), 36);
+		// Before JIT warm-up, this is faster than a StringBuilder that has to grow.
+		return Objects.requireNonNull(prefix).concat(Long.toString(this.ownerNumbers.incrementAndGet(), 36));
 	}
 
 	boolean isOwn(String owner) {
