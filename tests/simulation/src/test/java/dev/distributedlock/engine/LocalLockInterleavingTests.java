@@ -74,7 +74,8 @@ class LocalLockInterleavingTests {
 	void plantedBugIsFound(String type, String original, @Nullable String replacement) throws Exception {
 		Class<?> gate = ChangedEngine.of(type, original, (replacement != null) ? replacement : "")
 			.loadClass(Gate.class.getName());
-		assertThatExceptionOfType(LincheckAssertionError.class).isThrownBy(() -> options(gate).check(gate));
+		assertThatExceptionOfType(LincheckAssertionError.class).isThrownBy(() -> options(gate).check(gate))
+			.withMessageNotContaining("has hung");
 	}
 
 	private static ModelCheckingOptions options(Class<?> gate) {
@@ -140,6 +141,13 @@ class LocalLockInterleavingTests {
 		private final OneLock store = new OneLock();
 
 		private final Engine engine = engine(this.store);
+
+		/**
+		 * Makes Lincheck instrument this class and its monitor. It does not see the locks
+		 * that are created within an atomic step of the map.
+		 */
+		@SuppressWarnings("unused")
+		private final LocalLock instrumented = this.engine.newLock(KEY, KEY);
 
 		private final List<Waiter> callers = IntStream.range(0, 3).mapToObj((number) -> waiter()).toList();
 
