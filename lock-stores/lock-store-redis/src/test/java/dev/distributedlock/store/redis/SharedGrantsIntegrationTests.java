@@ -16,11 +16,14 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
@@ -195,16 +198,13 @@ class SharedGrantsIntegrationTests {
 	@Test
 	void thousandsOfWaitersThatGiveUpTogetherDoNotCauseQueueScans() throws Exception {
 		granted(alone("holder", false));
-		for (int i = 0; i < 2000; i++) {
-			assertThat(get(this.store.acquire(alone("waiter-" + i, true)))).isInstanceOf(Denied.class);
-		}
+		assertThat(pipelined(2000, (i) -> this.store.acquire(alone("waiter-" + i, true))))
+			.hasOnlyElementsOfType(Denied.class);
 		String queue = new RedisKeys("lock").queue(KEY);
 		assertThat(this.server.send("ZCARD", queue)).isEqualTo(2000L);
 		this.server.send("CONFIG", "RESETSTAT");
-		for (int i = 1999; i >= 0; i--) {
-			assertThat(get(this.store.release(KEY, "waiter-" + i))).isFalse();
-			assertThat(get(this.store.release(KEY, "waiter-" + i))).as("a second look").isFalse();
-		}
+		// Each waiter is released twice.
+		assertThat(pipelined(4000, (i) -> this.store.release(KEY, "waiter-" + (1999 - i % 2000)))).containsOnly(false);
 		assertThat((String) this.server.send("INFO", "commandstats")).doesNotContain("cmdstat_zrange:");
 		assertThat(this.server.send("EXISTS", queue)).isEqualTo(0L);
 		assertThat(get(this.store.release(KEY, "holder"))).isTrue();
@@ -232,6 +232,17 @@ class SharedGrantsIntegrationTests {
 		assertThat(this.server.send("HLEN", keys.lock(KEY))).isEqualTo(901L);
 		assertThat(this.server.send("EXISTS", keys.queue(KEY))).isEqualTo(0L);
 		somebody.close();
+	}
+
+	/** One at a time, a busy machine would take longer than queue entries last. */
+	private static <T> List<T> pipelined(int count, IntFunction<CompletionStage<T>> command) throws Exception {
+		List<T> results = new ArrayList<>();
+		for (int from = 0; from < count; from += 100) {
+			for (CompletionStage<T> response : IntStream.range(from, from + 100).mapToObj(command).toList()) {
+				results.add(get(response));
+			}
+		}
+		return results;
 	}
 
 	private List<Object> attempt(String owner, String channel, int maxHolders) {

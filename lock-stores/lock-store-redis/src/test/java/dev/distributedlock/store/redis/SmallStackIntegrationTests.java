@@ -18,6 +18,7 @@ package dev.distributedlock.store.redis;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import io.netty.util.concurrent.EventExecutor;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.redisson.Redisson;
@@ -82,10 +84,12 @@ class SmallStackIntegrationTests {
 			store.shorten(LockKey.of("first"), "owner", Duration.ofMinutes(1)).toCompletableFuture().join();
 			MasterSlaveEntry master = (MasterSlaveEntry) RedissonDemotedMaster.masterOf(client,
 					RedissonNameMapper.DIRECT, "");
-			master.getEntry()
-				.getConnectionsHolder()
-				.getAllConnections()
-				.forEach((connection) -> connection.closeAsync().awaitUninterruptibly());
+			var pool = master.getEntry().getConnectionsHolder();
+			for (var connection : List.copyOf(pool.getAllConnections())) {
+				// Redisson 3 would hand out a closed connection.
+				Awaitility.await("the connection is idle").until(() -> pool.remove(connection));
+				connection.closeAsync().awaitUninterruptibly();
+			}
 			// No connection is opened until all commands have been submitted.
 			CompletableFuture<Void> resumed = new CompletableFuture<>();
 			for (EventExecutor thread : ((Redisson) client).getServiceManager().getGroup()) {
@@ -98,8 +102,7 @@ class SmallStackIntegrationTests {
 					.toCompletableFuture();
 			}
 			// Whether a long queue overflows the stack depends on timing.
-			assertThat(master.getEntry().getConnectionsHolder().getFreeConnectionsCounter().queueSize())
-				.as("commands that wait for a connection")
+			assertThat(pool.getFreeConnectionsCounter().queueSize()).as("commands that wait for a connection")
 				.isBetween(1, 16);
 			resumed.complete(null);
 			CompletableFuture.allOf(results).get(30, TimeUnit.SECONDS);

@@ -109,7 +109,8 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 			release(context, LockKey.of("a"));
 			Set<Thread> added = threads();
 			added.removeAll(before);
-			assertThat(added).hasSizeBetween(1, 8);
+			// Five of Redisson, the heartbeat, and three of the application's client.
+			assertThat(added).hasSizeBetween(1, 9);
 			subscription.close();
 		});
 		Awaitility.await("threads end after the context was closed").atMost(Duration.ofSeconds(20)).until(() -> {
