@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  * The Redis or Valkey that is installed on this machine, or Redis from conda-forge.
  *
  * @param port its port
- * @param durable whether it writes each lock to disk before it responds; otherwise its
- * locks are lost in a restart
+ * @param durable whether it writes each lock to disk before it responds; otherwise it
+ * restarts without its data
  */
 record RedisProgram(int port, boolean durable) implements ServerProgram {
 

@@ -37,7 +37,7 @@
  * lock to the first waiter in the same write. PostgreSQL notifies the instance of the new
  * holder with {@code NOTIFY}, in the same statement. With other databases, and where a
  * pooler drops notifications, each instance with waiters polls for grants, with one query
- * for all of them every 25 ms.</li>
+ * for all of them.</li>
  * </ul>
  * A statement is never part of an application transaction: it runs in auto-commit mode on
  * one of the store's own connections and threads.
@@ -53,10 +53,10 @@
  * waiters has a large row, which their instances read many times a second.
  * <p>
  * <b>Requires</b> PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016 or Oracle
- * 12.2. The contract is tested on PostgreSQL, MariaDB and H2. The statements for MySQL
- * are those for MariaDB; those for SQL Server and Oracle have not been run. The database
- * user needs select, insert, update and delete on the table. Scripts that create it are
- * in this package: {@code schema-<database>.sql}.
+ * 12.2. The contract is tested on PostgreSQL, MySQL, MariaDB and H2. The statements for
+ * SQL Server and Oracle have not been run. The database user needs select, insert, update
+ * and delete on the table. Scripts that create it are in this package:
+ * {@code schema-<database>.sql}.
  */
 @NullMarked
 package dev.distributedlock.store.jdbc;

@@ -52,10 +52,9 @@ public final class RedissonLockStore extends RedisLockStore {
 	}
 
 	/**
-	 * Creates a store whose grants count only when replicas have them, so that a failover
-	 * to one of those replicas does not lose them. Two simultaneous holders are ruled out
-	 * only if all replicas must confirm. This costs a round trip to the replicas for each
-	 * grant and renewal.
+	 * Creates a store whose grants count only when replicas have them. If all replicas
+	 * must confirm, a failover loses no grant even without recovery. This costs a round
+	 * trip to the replicas for each grant and renewal.
 	 * @param client the client to use, with any codec; its
 	 * {@link org.redisson.config.Config#setSlavesSyncTimeout slavesSyncTimeout} is how
 	 * long to wait for the replicas

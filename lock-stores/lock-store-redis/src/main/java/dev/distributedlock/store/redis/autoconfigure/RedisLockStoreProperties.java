@@ -40,10 +40,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * disabled, it starts and reports the store as down, and locks work as soon as Redis is
  * available.
  * @param connectTimeout how long to wait for a connection to Redis
- * @param replicas number of replicas that must have a lock before it counts as held, so
- * that a failover to one of them does not lose it. Two simultaneous holders are ruled out
- * only if this is the total number of replicas. Must be the same for all instances;
- * requires Redisson.
+ * @param replicas number of replicas that must have a lock before it counts as held. If
+ * this is the total number of replicas, a failover loses no lock even without recovery.
+ * Must be the same for all instances; requires Redisson.
  * @param threads number of threads that deliver lock release notifications
  * @param nettyThreads number of threads that serve the connections to Redis
  * @param connectionPoolSize maximum number of command connections to each Redis master
