@@ -281,7 +281,7 @@ final class LocalLock {
 		// For a caller that has waited behind others, the lock was busy, unless the store
 		// has had enough time to respond since then.
 		boolean silent = awaitsFirstResponse(waiter)
-				&& (!waiter.waiting || (bid != null && now - bid.startedAt >= this.policy.timeout));
+				&& (!waiter.hasWaited() || (bid != null && now - bid.startedAt >= this.policy.timeout));
 		LockStoreException lastFailure = (bid != null) ? bid.lastFailure : null;
 		return (silent || lastFailure != null) ? this.rejections.storeFailure(waiter, now, lastFailure)
 				: this.rejections.busy(waiter.call, (bid != null) ? bid.holder : null,

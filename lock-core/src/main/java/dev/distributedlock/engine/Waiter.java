@@ -120,6 +120,11 @@ final class Waiter implements StoreGateway.Recipient {
 		return next;
 	}
 
+	/** Returns whether its call has spent time on more than the first response. */
+	boolean hasWaited() {
+		return this.waiting || this.repeated;
+	}
+
 	/**
 	 * Returns whether it has taken longer than the given time to reach its line. The wait
 	 * of an earlier waiter is no such delay.

@@ -158,6 +158,27 @@ class CallerPauseTests {
 	}
 
 	@Test
+	void retryEndsWithItsWaitTimeAndDoesNotBlameTheStore() {
+		this.moment = () -> {
+			this.line.always(Operation.ACQUIRE, FaultyStore.Fault.REPLY_HELD_BACK);
+			return true;
+		};
+		this.asynchronous = true;
+		LockRequest request = ORDER.waitTime(LEASE.multipliedBy(2).plusMillis(100));
+		CompletableFuture<LockLease> call = this.registry.acquireAsync(request).toCompletableFuture();
+		Awaitility.await("the second attempt").until(this.line::isHoldingBack);
+		// The caller's thread may not have set its timer yet.
+		Awaitility.await("the end of the wait").until(() -> {
+			this.time.advance(Duration.ofMillis(10));
+			return call.isDone();
+		});
+		this.line.heal();
+		this.line.deliver();
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(call::join)
+			.withCauseInstanceOf(LockBusyException.class);
+	}
+
+	@Test
 	void continuationRunsOnAThreadThatNobodyElseNeeds() {
 		LockLease holder = this.registry.acquireAsync(ORDER).toCompletableFuture().join();
 		CompletableFuture<String> thread = this.registry.acquireAsync(ORDER)
