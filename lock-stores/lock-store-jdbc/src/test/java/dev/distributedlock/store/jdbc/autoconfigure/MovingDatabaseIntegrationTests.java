@@ -169,6 +169,11 @@ class MovingDatabaseIntegrationTests {
 			.untilAsserted(() -> assertThatExceptionOfType(LockStoreException.class)
 				.isThrownBy(() -> locks.acquire(ONCE).close()));
 		bean.setTargetDataSource(pool(second.url(), user(second)));
+		// A login of the unknown user may be in flight, and fails the queued commands.
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(15))
+			.ignoreException(LockStoreException.class)
+			.untilAsserted(() -> locks.acquire(LockRequest.of("other").waitTime(Duration.ZERO)).close());
 		assertExcludes(locks, second);
 	}
 
