@@ -17,12 +17,14 @@ package dev.distributedlock.sample;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import dev.distributedlock.testsupport.CassandraServer;
 import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.DatabaseServer;
@@ -219,8 +221,10 @@ class StoreProfilesTests {
 				.addContactPoint(new InetSocketAddress(server.getHost(), server.getPort()))
 				.withLocalDatacenter("datacenter1")
 				.build()) {
-				session.execute("create keyspace shop with replication = "
-						+ "{'class': 'SimpleStrategy', 'replication_factor': 1}");
+				session.execute(SimpleStatement
+					.newInstance("create keyspace shop with replication = "
+							+ "{'class': 'SimpleStrategy', 'replication_factor': 1}")
+					.setTimeout(Duration.ofMinutes(1)));
 			}
 			List<String> options = profile("cassandra");
 			options.add("--spring.cassandra.contact-points=" + server.getAuthority());

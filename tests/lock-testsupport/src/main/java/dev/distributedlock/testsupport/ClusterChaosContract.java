@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostEvent;
@@ -54,6 +55,8 @@ public abstract class ClusterChaosContract {
 	protected static final int SIZE = 3;
 
 	private static final int HEAP = 256;
+
+	private static final int MIN_SECTIONS = 100;
 
 	private static final Duration KEPT_LEASE = Duration.ofMinutes(1);
 
@@ -203,10 +206,14 @@ public abstract class ClusterChaosContract {
 
 	private static List<String> violations(List<String> lines) {
 		SectionHistory history = new SectionHistory();
-		// The last line of a killed process may be incomplete.
-		lines.stream().filter((line) -> line.matches("S( \\S+){6}")).map(Section::of).forEach(history::add);
-		assertThat(history.size()).as("sections").isGreaterThan(100);
+		sections(lines).map(Section::of).forEach(history::add);
+		assertThat(history.size()).as("sections").isGreaterThan(MIN_SECTIONS);
 		return history.violations();
+	}
+
+	private static Stream<String> sections(List<String> lines) {
+		// The last line of a killed process may be incomplete.
+		return lines.stream().filter((line) -> line.matches("S( \\S+){6}"));
 	}
 
 	private List<String> lines() {
@@ -223,7 +230,7 @@ public abstract class ClusterChaosContract {
 				kept.onLost(lost::add);
 				Faults faults = new Faults(locks, new Random(seed));
 				long start = System.nanoTime();
-				while (System.nanoTime() - start < time.toNanos()) {
+				while (!isLongEnough(Duration.ofNanos(System.nanoTime() - start), time)) {
 					faults.next();
 					assertThat(lost).as("seed %d", seed).isEmpty();
 				}
@@ -241,6 +248,11 @@ public abstract class ClusterChaosContract {
 			}
 		}
 		this.workers.forEach(ClusterChaosContract::finish);
+	}
+
+	/** A busy machine gets more time for a history that is worth checking. */
+	private boolean isLongEnough(Duration elapsed, Duration planned) {
+		return elapsed.compareTo((sections(lines()).count() > MIN_SECTIONS) ? planned : planned.plus(PATIENCE)) >= 0;
 	}
 
 	private static void finish(JavaProcess worker) {
