@@ -111,9 +111,13 @@ abstract class SeveralInstancesContract {
 	@Test
 	void lockedPurchasesThroughAllSellExactlyTheStock() {
 		Buyers buyers = startRace();
-		List<Integer> answers = buyers.buyAtOnce(200, PRODUCT + "/purchases");
-		assertThat(answers).filteredOn((status) -> status == 201).hasSize(100);
-		assertThat(answers).filteredOn((status) -> status == 409).hasSize(100);
+		List<HttpResponse<String>> responses = buyers.startBuying(200, PRODUCT + "/purchases")
+			.stream()
+			.map(CompletableFuture::join)
+			.toList();
+		assertThat(responses)
+			.allSatisfy((response) -> assertThat(response.statusCode()).as(response::body).isIn(201, 409));
+		assertThat(responses).filteredOn((response) -> response.statusCode() == 201).hasSize(100);
 		assertSoldOut(buyers);
 	}
 
