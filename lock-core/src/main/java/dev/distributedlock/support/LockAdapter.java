@@ -35,6 +35,7 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.call.LeaseHooks;
 import dev.distributedlock.internal.call.LockSequence;
 
 /**
@@ -170,10 +171,18 @@ public final class LockAdapter implements Lock {
 			if (lease == null) {
 				throw LockSequence.nullFromRegistry(this.request);
 			}
+			// The lock may also have been lost since the check above.
+			if (outer != null) {
+				ensureValid(outer, lease);
+			}
 			add(lease);
 			return true;
 		}
 		catch (LockBusyException ex) {
+			if (outer != null) {
+				// After "false", a caller would not know that it still has to unlock.
+				outer.ensureValid();
+			}
 			return false;
 		}
 		catch (LockInterruptedException ex) {
@@ -181,6 +190,16 @@ public final class LockAdapter implements Lock {
 			InterruptedException interruption = new InterruptedException(ex.getMessage());
 			interruption.initCause(ex);
 			throw interruption;
+		}
+	}
+
+	private static void ensureValid(LockLease outer, LockLease nested) {
+		try {
+			outer.ensureValid();
+		}
+		catch (RuntimeException | Error ex) {
+			LeaseHooks.of(nested).releaseUnused();
+			throw ex;
 		}
 	}
 

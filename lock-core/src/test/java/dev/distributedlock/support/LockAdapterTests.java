@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 
+import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockOptions;
@@ -40,6 +41,8 @@ import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -231,6 +234,35 @@ class LockAdapterTests {
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(brief::unlock);
 		assertThat(this.lock.tryLock()).isTrue();
 		this.lock.unlock();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void lossDuringANestedAttemptIsReported(boolean takenOver) {
+		Lock other = new LockAdapter(this.there, ORDER);
+		LockRegistry losing = (LockRegistry) Proxy.newProxyInstance(getClass().getClassLoader(),
+				new Class<?>[] { LockRegistry.class }, (proxy, method, arguments) -> {
+					if (method.getName().equals("acquire") && !this.here.held().isEmpty()) {
+						LockLease outer = LockContext.current();
+						this.there.revokeGrant(outer.key(), outer.token());
+						assertThatExceptionOfType(LockLostException.class)
+							.isThrownBy(() -> outer.extend(Duration.ofMinutes(1)));
+						if (takenOver) {
+							other.lock();
+						}
+					}
+					return method.getName().equals("acquire") ? this.here.acquire(ORDER, Duration.ZERO)
+							: method.invoke(this.here, arguments);
+				});
+		LockAdapter adapter = new LockAdapter(losing, ORDER);
+		adapter.lock();
+		assertThatExceptionOfType(LockLostException.class).as("nested").isThrownBy(adapter::tryLock);
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(adapter::unlock);
+		assertThat(adapter.getHoldCount()).isZero();
+		if (takenOver) {
+			other.unlock();
+		}
+		assertThat(this.store.size()).isZero();
 	}
 
 	@Test
