@@ -204,7 +204,7 @@ class StoreProfilesTests {
 		List<String> options(List<Integer> ports) {
 			MongoServer.SHARED.assumePresent();
 			List<String> options = profile("mongodb");
-			options.add("--spring.mongodb.uri=" + MongoServer.SHARED.url());
+			options.add("--spring.mongodb.uri=" + MongoServer.SHARED.url().replace("/?", "/shop?"));
 			return options;
 		}
 
