@@ -30,6 +30,7 @@ import dev.distributedlock.LockKey;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.config.CronTask;
+import org.springframework.scheduling.config.DelayedTask;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.IntervalTask;
@@ -71,6 +72,15 @@ record Schedule(List<Task> tasks, Instant triggered) {
 	/** The maximum time that a run waits for the store or for an earlier run. */
 	private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
+	/**
+	 * The longest default lease of a run. It is renewed after a third, so the run
+	 * survives an outage of six minutes.
+	 */
+	private static final Duration MAX_LEASE = Duration.ofMinutes(10);
+
+	/** How far the clock of a failing instance may be ahead of the others. */
+	private static final Duration MAX_HEAD_START = Duration.ofSeconds(5);
+
 	/** A stall of the store that even a frequent job waits for. */
 	private static final Duration STALL = Duration.ofSeconds(30);
 
@@ -102,7 +112,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 			return (claimTime(interval).compareTo(common) <= 0) ? List.of(shared)
 					: List.of(claim(due, interval.multipliedBy(3), claimTime(interval)), shared);
 		}
-		String id = this.tasks.stream().map(Schedule::describe).sorted().collect(Collectors.joining(","));
+		String id = this.tasks.stream().map(Schedule::idOf).sorted().collect(Collectors.joining(","));
 		Claim next = new Claim(id, Kind.INTERVAL, this::keptUntil);
 		// Spring does not say which of several schedules has triggered a run.
 		boolean cron = crons().findAny().isPresent() && this.triggered.isBefore(due.plus(CORRECTION));
@@ -118,7 +128,15 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return longer(interval.multipliedBy(2), MIN_CLAIM);
 	}
 
-	private static String describe(Task task) {
+	/** Returns a schedule in the words of {@code @Scheduled}. */
+	static String describe(Task task) {
+		if (task instanceof IntervalTask interval) {
+			return ((task instanceof FixedRateTask) ? "fixedRate " : "fixedDelay ") + interval.getIntervalDuration();
+		}
+		return (task instanceof CronTask cron) ? "cron " + cron.getExpression() : "once";
+	}
+
+	private static String idOf(Task task) {
 		if (task instanceof IntervalTask interval) {
 			return ((task instanceof FixedRateTask) ? "rate=" : "delay=") + interval.getIntervalDuration();
 		}
@@ -211,6 +229,98 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return Duration.between(now, keptUntil(now, now));
 	}
 
+	/** Returns the shortest time between runs around this one, or else a fallback. */
+	Duration period(Duration fallback) {
+		Instant due = due();
+		Stream<Duration> cron = crons().limit(1)
+			.map((any) -> shorter(interval(due), interval(due.plus(interval(due)))));
+		return Stream.concat(cron, fixedIntervals())
+			.min(Comparator.naturalOrder())
+			.orElse(this.tasks.isEmpty() ? fallback : DEPLOYMENT);
+	}
+
+	private Stream<Duration> fixedIntervals() {
+		return this.tasks.stream()
+			.filter(IntervalTask.class::isInstance)
+			.map((task) -> ((IntervalTask) task).getIntervalDuration());
+	}
+
+	/**
+	 * Returns a lease for which the next run can wait after a crash, and still begin well
+	 * before the run after it.
+	 */
+	Duration lease(Duration fallbackPeriod) {
+		return shorter(period(fallbackPeriod).dividedBy(2), MAX_LEASE);
+	}
+
+	/** Limits a duration so that it ends by the next cron time. */
+	Duration untilNextTime(Duration time) {
+		return crons().map((cron) -> next(cron, notEarly(cron, this.triggered)))
+			.filter(Objects::nonNull)
+			.map((next) -> Duration.between(this.triggered, next))
+			.reduce(time, Schedule::shorter);
+	}
+
+	/** Returns the interval that a run claims, zero if it claims only its time. */
+	Duration claimedInterval() {
+		return fixedIntervals().min(Comparator.naturalOrder())
+			.orElse((this.tasks.isEmpty() || areAll(CronTask.class)) ? Duration.ZERO : DEPLOYMENT);
+	}
+
+	/** Returns how long this run can let other instances go first; may be negative. */
+	Duration headStart(Instant now) {
+		if (!areAll(CronTask.class)) {
+			// Longer than the gap between two claims of the same instance.
+			return shorter(claimedInterval().dividedBy(10), Duration.ofSeconds(1)).multipliedBy(3).dividedBy(2);
+		}
+		Instant due = due();
+		return Duration.between(now, due.plus(shorter(interval(due).dividedBy(2), MAX_HEAD_START)));
+	}
+
+	/** Returns whether a cron time since the given moment is that far in the past. */
+	boolean isHalfAnIntervalLate(Instant idleSince) {
+		return crons().map((cron) -> next(cron, idleSince))
+			.filter(Objects::nonNull)
+			.anyMatch((due) -> this.triggered.isAfter(due.plus(interval(due).dividedBy(2))));
+	}
+
+	/** Returns the schedule of the previous cron time. */
+	Schedule previous() {
+		Instant before = due().minusSeconds(1);
+		return new Schedule(this.tasks,
+				crons().map((cron) -> latest(cron, before))
+					.filter(Objects::nonNull)
+					.max(Comparator.naturalOrder())
+					.orElse(this.triggered));
+	}
+
+	/**
+	 * Returns the first time after a given one at which a punctual scheduler calls the
+	 * job.
+	 * @param since when the scheduler started
+	 * @param lastCallEnded when its last call returned, if there was one
+	 */
+	@Nullable Instant nextCall(Instant since, @Nullable Instant lastCallEnded, Instant after) {
+		return this.tasks.stream()
+			.map((task) -> nextCall(task, since, lastCallEnded, after))
+			.filter((time) -> time != null && time.isAfter(after))
+			.min(Comparator.naturalOrder())
+			.orElse(null);
+	}
+
+	private static @Nullable Instant nextCall(Task task, Instant since, @Nullable Instant lastCallEnded,
+			Instant after) {
+		if (task instanceof IntervalTask interval) {
+			Duration step = longer(interval.getIntervalDuration(), Duration.ofMillis(1));
+			Instant first = (task instanceof FixedDelayTask && lastCallEnded != null) ? lastCallEnded
+					: since.plus(interval.getInitialDelayDuration());
+			return first.isAfter(after) ? first
+					: first.plus(step.multipliedBy(Duration.between(first, after).dividedBy(step) + 1));
+		}
+		return (task instanceof CronTask cron) ? next(cron, after)
+				: since.plus(((DelayedTask) task).getInitialDelayDuration());
+	}
+
 	/** Returns how long a run waits for an earlier run of the same job. */
 	static Duration maxWait(Duration timeToNext) {
 		return shorter(timeToNext.dividedBy(10), MAX_WAIT);
@@ -261,11 +371,11 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return next.minus(shorter(interval.dividedBy(10), max));
 	}
 
-	private static Duration shorter(Duration one, Duration other) {
+	static Duration shorter(Duration one, Duration other) {
 		return (one.compareTo(other) < 0) ? one : other;
 	}
 
-	private static Duration longer(Duration one, Duration other) {
+	static Duration longer(Duration one, Duration other) {
 		return (one.compareTo(other) > 0) ? one : other;
 	}
 

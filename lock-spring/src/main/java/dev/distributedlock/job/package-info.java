@@ -17,10 +17,17 @@
  * Scheduled jobs.
  *
  * <pre>
- * JobLocks       claims a run, and runs the job under the lock of its name
- * JobSchedules   finds the schedule of a job
- * Schedule       derives the claims and wait times of a run from it
- * ScheduledRun   distinguishes a scheduled call from a manual one
+ * JobLocks        the jobs of an application
+ * ScheduleParser  finds their schedules
+ * Job             the identity and schedule of one job; JobOptions has its options
+ * Caller          distinguishes a scheduled call from a manual one
+ * JobRun          one call: claims the run, and runs the method under the job's lock
+ * Schedule        derives the claims, wait times and lease of a run
+ * RunClaims       acquires and keeps these claims
+ * RunLock         acquires the job's lock
+ * StoreRetry      repeats both while the store is unavailable
+ * FailureBackoff  lets other instances take over a job that fails here, with a HeadStart
+ * JobActivity     what this instance knows about a job's runs; JobStatus is its snapshot
  * </pre>
  */
 @Internal

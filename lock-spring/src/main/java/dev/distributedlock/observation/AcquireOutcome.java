@@ -23,6 +23,7 @@ import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.TooManyWaitersException;
+import dev.distributedlock.job.JobCall;
 
 /**
  * The outcome of an acquisition. The lower-case names are the values of the tag
@@ -36,7 +37,7 @@ enum AcquireOutcome {
 	/** Another holder kept the lock for the whole wait time. */
 	TIMEOUT,
 
-	/** The lock was busy, and the call did not wait, as for a job on other instances. */
+	/** The lock was busy, and the call did not wait or was that of a job. */
 	SKIPPED,
 
 	/** The lock was busy, and too many callers were already waiting. */
@@ -53,7 +54,8 @@ enum AcquireOutcome {
 
 	static AcquireOutcome of(LockRequest request, DistributedLockException failure) {
 		AcquireOutcome outcome = of(failure);
-		return (outcome == TIMEOUT && Duration.ZERO.equals(request.options().waitTime())) ? SKIPPED : outcome;
+		return (outcome == TIMEOUT && (Duration.ZERO.equals(request.options().waitTime()) || JobCall.isAcquiring()))
+				? SKIPPED : outcome;
 	}
 
 	static AcquireOutcome of(DistributedLockException failure) {

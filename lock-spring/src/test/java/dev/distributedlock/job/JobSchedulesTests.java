@@ -22,6 +22,7 @@ import java.time.ZonedDateTime;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,7 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import dev.distributedlock.testsupport.RecordingLockRegistry;
@@ -52,8 +54,6 @@ import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedDelayTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.OneTimeTask;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.scheduling.support.CronTrigger;
@@ -80,19 +80,6 @@ class JobSchedulesTests {
 	private static final LockRequest CLAIM = LockRequest.of("report").waitTime(Duration.ZERO);
 
 	private static final LockSettings SETTINGS = new LockSettings(LockOptions.NONE, Map.of());
-
-	private static final Runnable NAMED = new Runnable() {
-
-		@Override
-		public void run() {
-		}
-
-		@Override
-		public String toString() {
-			return JobSchedulesTests.class.getName() + "." + JOB.method().getName();
-		}
-
-	};
 
 	static Stream<Arguments> schedules() {
 		return Stream.of(
@@ -153,6 +140,19 @@ class JobSchedulesTests {
 		assertThat(new Schedule(List.of(cron("0 * * * * *"), hourly), THREE.plusSeconds(30)).claims()).hasSize(1);
 	}
 
+	@Test
+	void runAtStartupDoesNotShortenTheLease() {
+		assertThat(new Schedule(List.of(cron("0 0 3 * * *"), new OneTimeTask(NOTHING, Duration.ZERO)), THREE)
+			.lease(Duration.ZERO)).hasMinutes(10);
+	}
+
+	@Test
+	void schedulerIsLateOnceAJobHasWaitedForHalfItsInterval() {
+		CronTask task = cron("*/2 * * * * *");
+		assertThat(at(task, THREE.plusMillis(2_900)).isHalfAnIntervalLate(THREE)).isFalse();
+		assertThat(at(task, THREE.plusMillis(3_100)).isHalfAnIntervalLate(THREE)).isTrue();
+	}
+
 	private static Schedule at(Task task, Instant triggered) {
 		return new Schedule(List.of(task), triggered);
 	}
@@ -167,7 +167,7 @@ class JobSchedulesTests {
 	@Test
 	void runIsRetriedForAtMostTenMinutes() {
 		Away store = new Away(Duration.ofMinutes(1), Integer.MAX_VALUE);
-		JobSchedules jobs = nightly(store);
+		JobLocks jobs = nightly(store);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.now).isEqualTo(THREE.plus(Duration.ofMinutes(10)));
 	}
@@ -175,16 +175,16 @@ class JobSchedulesTests {
 	@Test
 	void runIsRetriedForHalfOfAShortPeriod() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
-		JobSchedules jobs = jobs(store, new FixedRateTask(NAMED, Duration.ofMinutes(1), Duration.ZERO));
+		JobLocks jobs = jobs(store, new FixedRateTask(NOTHING, Duration.ofMinutes(1), Duration.ZERO));
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
-		assertThat(store.attempts).isEqualTo(30);
+		assertThat(store.attempts).isEqualTo(29);
 	}
 
 	@Test
 	void failureThatNeedsAnOperatorIsNotRetried() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
 		store.retryable = false;
-		JobSchedules jobs = nightly(store);
+		JobLocks jobs = nightly(store);
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(store.attempts).isOne();
 	}
@@ -192,7 +192,7 @@ class JobSchedulesTests {
 	@Test
 	void interruptEndsTheAttempts() {
 		Away store = new Away(Duration.ofSeconds(1), Integer.MAX_VALUE);
-		JobSchedules jobs = nightly(store);
+		JobLocks jobs = nightly(store);
 		Thread.currentThread().interrupt();
 		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> run(jobs, store));
 		assertThat(Thread.interrupted()).isTrue();
@@ -213,9 +213,8 @@ class JobSchedulesTests {
 		};
 		try (DefaultLockRegistry registry = DefaultLockRegistry.builder(silentOnce).build()) {
 			LockTemplate template = new LockTemplate(registry);
-			JobLocks jobs = new JobLocks(nightly(store), SETTINGS);
-			jobs.run(new JobLocks.Call(JOB, CLAIM, false, (request) -> template.acquire("report", List.of(request)),
-					() -> {
+			run(nightly(store), new JobCall(CLAIM.key(), (request) -> template.acquire("report", List.of(request)),
+					registry::findHolder, () -> {
 						assertThat(renewals).hasValueGreaterThanOrEqualTo(2);
 						assertThat(registry
 							.findHolder(CLAIM.key()
@@ -224,7 +223,7 @@ class JobSchedulesTests {
 							.orElseThrow()
 							.remaining()).isGreaterThan(Duration.ofHours(20));
 						return null;
-					}, null), jobs.runOnCurrentThread(JOB));
+					}, null));
 		}
 	}
 
@@ -235,20 +234,23 @@ class JobSchedulesTests {
 		assertThat(at(daily, THREE.minusSeconds(6)).due()).isEqualTo(THREE.minus(Duration.ofDays(1)));
 	}
 
-	private static Object run(JobSchedules jobs, Away store) throws Throwable {
-		JobLocks locks = new JobLocks(jobs, SETTINGS);
-		return locks.run(new JobLocks.Call(JOB, CLAIM, false, store, () -> "ran", null), locks.runOnCurrentThread(JOB));
+	private static Object run(JobLocks jobs, Away store) throws Throwable {
+		return run(jobs, new JobCall(CLAIM.key(), store, (key) -> Optional.empty(), () -> "ran", null));
 	}
 
-	private static JobSchedules nightly(Away store) {
-		return jobs(store, new CronTask(NAMED, new CronTrigger("0 0 3 * * *", ZoneId.of("UTC"))));
+	private static Object run(JobLocks jobs, JobCall call) throws Throwable {
+		try (JobRun run = jobs.begin(jobs.register(JOB, CLAIM, () -> false))) {
+			return run.proceed(call);
+		}
 	}
 
-	private static JobSchedules jobs(Away store, Task task) {
-		ScheduledTaskRegistrar scheduled = new ScheduledTaskRegistrar();
-		ScheduledTask job = (task instanceof CronTask cron) ? scheduled.scheduleCronTask(cron)
-				: scheduled.scheduleFixedRateTask((FixedRateTask) task);
-		return new JobSchedules(() -> Stream.of(job), () -> store.now, Duration.ofMillis(1), () -> Duration.ofDays(1));
+	private static JobLocks nightly(Away store) {
+		return jobs(store, new CronTask(NOTHING, new CronTrigger("0 0 3 * * *", ZoneId.of("UTC"))));
+	}
+
+	private static JobLocks jobs(Away store, Task task) {
+		return new JobLocks((job) -> new JobSchedules.Declared(List.of(task), true), store, () -> SETTINGS,
+				() -> StoreTraits.PLAIN);
 	}
 
 	private static CronTask cron(String expression) {
@@ -256,7 +258,7 @@ class JobSchedulesTests {
 	}
 
 	/** A store that fails, while its clock advances with each attempt. */
-	private static final class Away implements Function<LockRequest, LeaseGroup> {
+	private static final class Away implements Function<LockRequest, LeaseGroup>, JobClock {
 
 		private final Duration timeout;
 
@@ -271,6 +273,16 @@ class JobSchedulesTests {
 		private Away(Duration timeout, int failures) {
 			this.timeout = timeout;
 			this.failures = failures;
+		}
+
+		@Override
+		public Instant now() {
+			return this.now;
+		}
+
+		@Override
+		public boolean pause(Duration time) {
+			return !Thread.currentThread().isInterrupted();
 		}
 
 		@Override

@@ -15,10 +15,12 @@
  */
 package dev.distributedlock.job;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
@@ -36,6 +39,7 @@ import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.hook.LockTransactions;
+import dev.distributedlock.store.StoreTraits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
@@ -44,20 +48,15 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.config.CronTask;
-import org.springframework.scheduling.config.FixedDelayTask;
-import org.springframework.scheduling.config.FixedRateTask;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import org.springframework.scheduling.support.CronExpression;
-import org.springframework.scheduling.support.CronTrigger;
+import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Three instances that run two jobs with the real advice and engine, for one seed.
  * Halfway through, a rolling deployment changes the schedules, renames a job, or adds one
- * with the same name. Each instance has its own clock, and a thread for each job.
+ * with the same name. Each instance has its own clock, and a thread for each job. For
+ * half of the seeds, the jobs always fail on one instance.
  */
 final class JobSimulation {
 
@@ -86,10 +85,22 @@ final class JobSimulation {
 
 	private final boolean faults;
 
-	JobSimulation(long seed, boolean faults) {
+	private final boolean outage;
+
+	private final Map<String, LockOptions> configured;
+
+	JobSimulation(long seed, Faults faults) {
+		// Frequent jobs need a lease of their own to survive an outage.
+		this(seed, faults, (faults == Faults.OUTAGE && seed % 2 == 0) ? Duration.ofMinutes(10) : null);
+	}
+
+	JobSimulation(long seed, Faults faults, @Nullable Duration leaseTime) {
+		this.configured = (leaseTime != null) ? Map.of("report", LockOptions.builder().leaseTime(leaseTime).build())
+				: Map.of();
+		this.outage = faults == Faults.OUTAGE;
 		this.random = new Random(seed * 0x9E3779B97F4A7C15L);
 		this.store = new UnreliableStore(this.time, new Random(seed));
-		this.faults = faults;
+		this.faults = faults != Faults.NONE;
 	}
 
 	/** Records that the current thread has logged a warning. */
@@ -97,18 +108,32 @@ final class JobSimulation {
 		Optional.ofNullable(current.get()).ifPresent((call) -> call.warned = true);
 	}
 
+	/**
+	 * Records a skipped run, for which an earlier warning of this instance must exist.
+	 */
+	static void warnedBefore() {
+		Call call = current.get();
+		call.warned = call.instance.hasWarned(call.job);
+	}
+
 	/** Runs the simulation, and returns the violated rules. */
 	List<String> run() {
 		Release before = release(null);
 		Release after = release(before);
+		int broken = this.random.nextInt(6);
 		for (int i = 0; i < 3; i++) {
 			Duration replaced = between(Duration.ofMinutes(8), Duration.ofMinutes(13));
 			Duration restarted = between(Duration.ofMinutes(15), Duration.ofMinutes(20));
-			new Instance(before, Duration.ZERO, replaced);
-			new Instance(after, replaced, restarted);
-			new Instance(after, restarted, LENGTH);
+			new Instance(before, Duration.ZERO, replaced, i == broken);
+			new Instance(after, replaced, restarted, i == broken);
+			new Instance(after, restarted, LENGTH, i == broken);
 		}
-		if (this.faults) {
+		if (this.outage) {
+			Duration length = between(Duration.ofSeconds(35), Duration.ofMinutes(5));
+			this.time.after(between(Duration.ofMinutes(9), Duration.ofMinutes(16)).toNanos(),
+					() -> this.store.disconnect(length));
+		}
+		else if (this.faults) {
 			this.store.loseReplies(this.random.nextBoolean() ? 0.05 : 0);
 			for (int minute = 1; minute < LENGTH.toMinutes(); minute++) {
 				if (minute % 5 == 0 || this.random.nextInt(3) == 0) {
@@ -168,7 +193,7 @@ final class JobSimulation {
 			if (call.due != null || call.ran || call.isExcused()) {
 				continue;
 			}
-			Duration near = interval(call.schedule).plusSeconds(1);
+			Duration near = SimulatedClock.interval(call.schedule).plusSeconds(1);
 			if (this.calls.stream()
 				.filter((other) -> other.job == call.job && other.schedule.equals(call.schedule))
 				.filter((other) -> other.ran || other.isExcused())
@@ -180,10 +205,6 @@ final class JobSimulation {
 		}
 	}
 
-	private static Duration interval(String schedule) {
-		return Duration.parse(schedule.substring(schedule.indexOf(' ') + 1));
-	}
-
 	private Duration between(Duration min, Duration max) {
 		return Duration.ofMillis(this.random.nextLong(min.toMillis(), max.toMillis()));
 	}
@@ -192,9 +213,12 @@ final class JobSimulation {
 
 		private final VirtualScheduler time = JobSimulation.this.time;
 
-		private final Duration skew = between(Duration.ofSeconds(-2), Duration.ofSeconds(2));
+		private final SimulatedClock clock = new SimulatedClock(this.time,
+				START.plus(between(Duration.ofSeconds(-2), Duration.ofSeconds(2))));
 
-		private final List<ScheduledTask> tasks = new ArrayList<>();
+		private final Map<Class<?>, Task> tasks = new HashMap<>();
+
+		private final boolean broken;
 
 		private final long stop;
 
@@ -202,80 +226,64 @@ final class JobSimulation {
 
 		private final DefaultLockRegistry registry;
 
-		Instance(Release release, Duration start, Duration stop) {
+		Instance(Release release, Duration start, Duration stop, boolean broken) {
+			this.broken = broken;
 			this.stop = stop.toNanos();
 			this.crashes = JobSimulation.this.faults && JobSimulation.this.random.nextBoolean();
 			this.registry = DefaultLockRegistry.builder(JobSimulation.this.store.connect(this::isAlive))
 				.ticker(this.time)
 				.build();
-			JobLocks locks = new JobLocks(
-					new JobSchedules(this.tasks::stream, this::now, Duration.ZERO, () -> Duration.ofDays(1)),
-					new LockSettings(LockOptions.NONE, Map.of()));
+			JobLocks locks = new JobLocks((job) -> new JobSchedules.Declared(List.of(this.tasks.get(job.type())), true),
+					this.clock, () -> new LockSettings(LockOptions.NONE, JobSimulation.this.configured),
+					() -> StoreTraits.PLAIN);
 			Advisor advisor = new DistributedLockAdvisor(
 					new LockedMethodSource(new MockEnvironment(), new StaticListableBeanFactory()), () -> this.registry,
 					() -> LockTransactions.NONE, () -> null, () -> locks, null, 0);
-			Job first = add(0, release.renamed() ? new Renamed() : new Report(), release, advisor, start);
+			Work first = add(0, release.renamed() ? new Renamed() : new Report(), release, advisor, start);
 			if (release.shared()) {
 				add(1, new Other(), release, advisor, start);
 			}
 			this.time.start(between(start, stop), () -> callManually(first));
 		}
 
-		private Job add(int index, Job target, Release release, Advisor advisor, Duration start) {
+		private Work add(int index, Work target, Release release, Advisor advisor, Duration start) {
 			target.work = this::work;
 			ProxyFactory factory = new ProxyFactory(target);
 			factory.setProxyTargetClass(true);
 			factory.addAdvisor(advisor);
-			Job proxy = (Job) factory.getProxy();
+			Work proxy = (Work) factory.getProxy();
 			Runnable task = new ScheduledMethodRunnable(proxy, ReflectionUtils.findMethod(target.getClass(), "run"));
 			String schedule = release.schedules().get(index);
-			this.tasks.add(register(task, schedule));
+			this.tasks.put(target.getClass(), SimulatedClock.task(schedule));
 			// As at startup, all jobs are known before the first one runs.
 			AopUtils.canApply(advisor, target.getClass());
 			this.time.start(start, () -> schedule(index, schedule, task));
 			return proxy;
 		}
 
-		private ScheduledTask register(Runnable task, String schedule) {
-			ScheduledTaskRegistrar registrar = new ScheduledTaskRegistrar();
-			if (schedule.startsWith("rate")) {
-				return registrar.scheduleFixedRateTask(new FixedRateTask(task, interval(schedule), Duration.ZERO));
-			}
-			if (schedule.startsWith("delay")) {
-				return registrar.scheduleFixedDelayTask(new FixedDelayTask(task, interval(schedule), Duration.ZERO));
-			}
-			return registrar.scheduleCronTask(new CronTask(task, new CronTrigger(schedule, ZoneOffset.UTC)));
-		}
-
-		/** Calls a job at the same times as Spring's scheduler. */
 		private void schedule(int job, String schedule, Runnable task) {
-			boolean cron = !schedule.contains("PT");
-			Instant due = cron ? next(schedule) : now();
-			while (this.time.nanos() + Duration.between(now(), due).toNanos() < this.stop) {
-				this.time.pass(Duration.between(now(), due).plus(between(Duration.ZERO, Duration.ofMillis(300))));
-				Call call = new Call(this, job, schedule, cron ? due : null, this.time.nanos());
+			this.clock.follow(schedule, this.stop, (due) -> {
+				this.time.pass(between(Duration.ZERO, Duration.ofMillis(300)));
+				Call call = new Call(this, job, schedule, due, this.time.nanos());
 				JobSimulation.this.calls.add(call);
 				current.set(call);
 				try {
 					task.run();
 				}
-				catch (DistributedLockException ex) {
+				catch (DistributedLockException | UncheckedIOException ex) {
 					// Spring logs it.
 					call.warned = true;
 				}
 				call.ended = this.time.nanos();
-				due = cron ? next(schedule) : (schedule.startsWith("rate") ? due : now()).plus(interval(schedule));
-				if (this.time.nanos() >= this.stop) {
-					return;
-				}
-			}
+			});
 		}
 
-		private Instant next(String cron) {
-			return CronExpression.parse(cron).next(now().atZone(ZoneOffset.UTC)).toInstant();
+		boolean hasWarned(int job) {
+			return JobSimulation.this.calls.stream()
+				.anyMatch((call) -> call.instance == this && call.job == job && call.warned && !call.ran);
 		}
 
-		private void callManually(Job job) {
+		private void callManually(Work job) {
 			try {
 				if (JobSimulation.this.random.nextBoolean()) {
 					job.run();
@@ -285,7 +293,7 @@ final class JobSimulation {
 					work();
 				}
 			}
-			catch (DistributedLockException ex) {
+			catch (DistributedLockException | UncheckedIOException ex) {
 				// The caller gets the exception.
 			}
 		}
@@ -298,20 +306,47 @@ final class JobSimulation {
 			if (JobSimulation.this.holders.stream().anyMatch(Instance::isAlive)) {
 				JobSimulation.this.violations.add("overlap after " + Duration.ofNanos(this.time.nanos()));
 			}
-			JobSimulation.this.holders.add(this);
+			boolean safe = !JobSimulation.this.outage || survivesOutage(current.get());
+			if (safe) {
+				JobSimulation.this.holders.add(this);
+			}
 			// Without faults, the work fits into the time that a run waits.
 			boolean brief = !JobSimulation.this.faults || JobSimulation.this.random.nextInt(10) > 0;
-			this.time.pass(between(Duration.ZERO, brief ? Duration.ofMillis(600) : Duration.ofSeconds(50)));
-			JobSimulation.this.holders.remove(this);
+			boolean lengthy = JobSimulation.this.outage && JobSimulation.this.random.nextInt(3) == 0;
+			this.time.pass(between(Duration.ZERO,
+					lengthy ? Duration.ofMinutes(8) : brief ? Duration.ofMillis(600) : Duration.ofSeconds(50)));
+			if (safe) {
+				JobSimulation.this.holders.remove(this);
+			}
+			// Any lost lease of the thread would roll back the job's transactions.
+			if (JobSimulation.this.outage && safe && isAlive()
+					&& !LockContext.leases().stream().allMatch(LockLease::isValid)) {
+				JobSimulation.this.violations.add("lost after " + Duration.ofNanos(this.time.nanos()));
+			}
+			if (this.broken) {
+				throw new UncheckedIOException(new IOException("planned by test"));
+			}
+		}
+
+		private boolean survivesOutage(@Nullable Call call) {
+			return call != null && (!JobSimulation.this.configured.isEmpty() || call.schedule.matches("0 \\d .*|.*H"));
 		}
 
 		private boolean isAlive() {
 			return !this.crashes || this.time.nanos() < this.stop;
 		}
 
-		private Instant now() {
-			return START.plusNanos(this.time.nanos()).plus(this.skew);
-		}
+	}
+
+	enum Faults {
+
+		NONE,
+
+		/** Crashes, lost replies, and stalls of a few seconds. */
+		STALLS,
+
+		/** Crashes, long runs, and an outage of up to five minutes. */
+		OUTAGE
 
 	}
 
@@ -353,13 +388,13 @@ final class JobSimulation {
 	}
 
 	/** The schedules in the annotations are replaced by those of the release. */
-	abstract static class Job implements Runnable {
+	abstract static class Work implements Runnable {
 
 		Runnable work;
 
 	}
 
-	static class Report extends Job {
+	static class Report extends Work {
 
 		@Override
 		@Scheduled
@@ -370,7 +405,7 @@ final class JobSimulation {
 
 	}
 
-	static class Renamed extends Job {
+	static class Renamed extends Work {
 
 		@Override
 		@Scheduled
@@ -381,7 +416,7 @@ final class JobSimulation {
 
 	}
 
-	static class Other extends Job {
+	static class Other extends Work {
 
 		@Override
 		@Scheduled

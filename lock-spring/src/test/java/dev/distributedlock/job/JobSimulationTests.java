@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.job;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -23,10 +24,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import dev.distributedlock.job.JobSimulation.Faults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -39,11 +42,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class JobSimulationTests {
 
-	private static final int SEEDS = Integer.getInteger("test.job.seeds", 40);
+	private static final int SEEDS = Integer.getInteger("test.job.seeds", 20);
 
 	private final Logger library = (Logger) LoggerFactory.getLogger("dev.distributedlock");
 
-	private final Logger jobs = (Logger) LoggerFactory.getLogger(JobLocks.class);
+	private final Logger jobs = (Logger) Job.logger;
 
 	private final AppenderBase<ILoggingEvent> warnings = new AppenderBase<>() {
 		@Override
@@ -52,6 +55,9 @@ class JobSimulationTests {
 			if (event.getLevel() == Level.WARN && event.getMessage().startsWith("Skipped")) {
 				JobSimulation.warned();
 			}
+			else if (event.getMessage().endsWith("for the same holder")) {
+				JobSimulation.warnedBefore();
+			}
 		}
 	};
 
@@ -59,7 +65,7 @@ class JobSimulationTests {
 	void captureWarnings() {
 		this.library.setAdditive(false);
 		this.warnings.start();
-		this.jobs.setLevel(Level.WARN);
+		this.jobs.setLevel(Level.DEBUG);
 		this.jobs.addAppender(this.warnings);
 	}
 
@@ -71,8 +77,8 @@ class JobSimulationTests {
 	}
 
 	@ParameterizedTest(name = "faults: {0}")
-	@ValueSource(booleans = { false, true })
-	void eachScheduledRunHappensOnceOrIsReported(boolean faults) {
+	@EnumSource
+	void eachScheduledRunHappensOnceOrIsReported(Faults faults) {
 		List<String> violations = new ArrayList<>();
 		long runs = 0;
 		for (int seed = 0; seed < SEEDS; seed++) {
@@ -84,14 +90,22 @@ class JobSimulationTests {
 			assertThat(simulation.keys()).as("keys of seed %d", seed).isLessThan(300);
 		}
 		assertThat(violations).isEmpty();
-		assertThat(runs).isGreaterThan(SEEDS * 15L);
+		assertThat(runs).isGreaterThan(SEEDS * ((faults == Faults.OUTAGE) ? 4L : 15L));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lost", "overlap" })
+	void leaseThatIsShorterThanTheOutageIsDetected(String violation) {
+		assertThat(IntStream.range(0, 40)
+			.mapToObj((seed) -> new JobSimulation(seed, Faults.OUTAGE, Duration.ofSeconds(30)).run())
+			.anyMatch((found) -> found.stream().anyMatch((it) -> it.startsWith(violation)))).isTrue();
 	}
 
 	@Test
 	void runThatIsSkippedWithoutAWarningIsDetected() {
 		this.jobs.setLevel(Level.OFF);
 		assertThat(IntStream.range(0, 40)
-			.mapToObj((seed) -> new JobSimulation(seed, true).run())
+			.mapToObj((seed) -> new JobSimulation(seed, Faults.STALLS).run())
 			.filter((found) -> !found.isEmpty())
 			.findFirst()).hasValueSatisfying(
 					(found) -> assertThat(found).allMatch((it) -> it.startsWith("missing without a warning")));

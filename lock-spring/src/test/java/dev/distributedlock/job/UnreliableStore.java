@@ -37,8 +37,8 @@ import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 
 /**
- * An in-memory store behind a network with latency, stalls and lost replies. Commands
- * that arrive during a stall are executed after it, in any order.
+ * An in-memory store behind a network with latency, stalls, outages and lost replies.
+ * Commands that arrive during a stall are executed after it, in any order.
  */
 final class UnreliableStore {
 
@@ -52,6 +52,8 @@ final class UnreliableStore {
 
 	private long stalledUntil;
 
+	private long downUntil;
+
 	private double lostReplies;
 
 	UnreliableStore(VirtualScheduler time, Random random) {
@@ -62,6 +64,11 @@ final class UnreliableStore {
 
 	void stall(Duration duration) {
 		this.stalledUntil = Math.max(this.stalledUntil, this.time.nanos() + duration.toNanos());
+	}
+
+	/** Drops all commands for some time, and keeps the data. */
+	void disconnect(Duration duration) {
+		this.downUntil = this.time.nanos() + duration.toNanos();
 	}
 
 	void loseReplies(double probability) {
@@ -124,7 +131,7 @@ final class UnreliableStore {
 		private <T> CompletionStage<T> send(Supplier<CompletionStage<T>> command) {
 			UnreliableStore store = UnreliableStore.this;
 			CompletableFuture<T> reply = new CompletableFuture<>();
-			if (this.alive.getAsBoolean()) {
+			if (this.alive.getAsBoolean() && store.time.nanos() >= store.downUntil) {
 				store.time.after(Math.max(0, store.stalledUntil - store.time.nanos()) + latency(), () -> {
 					T result = command.get().toCompletableFuture().join();
 					if (store.random.nextDouble() >= store.lostReplies) {

@@ -16,8 +16,10 @@
 package dev.distributedlock.actuate.endpoint;
 
 import java.time.Duration;
+import java.util.List;
 
 import dev.distributedlock.LockHolder;
+import dev.distributedlock.job.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -30,17 +32,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param key the identity of the lock or its fingerprint
  * @param held whether the lock is held, {@code null} if the store does not report it
  * @param holder the holder, {@code null} if there is none or it is unknown
+ * @param jobs the jobs that run under the lock, {@code null} if there are none
  */
-record HolderDescriptor(String name, String key, @Nullable Boolean held,
-		HolderDescriptor.@Nullable Holder holder) implements OperationResponseBody {
-
-	static HolderDescriptor of(String name, String key, LockHolder holder) {
-		return new HolderDescriptor(name, key, true, Holder.of(holder, holder.others()));
-	}
-
-	static HolderDescriptor none(String name, String key, @Nullable Boolean held) {
-		return new HolderDescriptor(name, key, held, null);
-	}
+record HolderDescriptor(String name, String key, @Nullable Boolean held, HolderDescriptor.@Nullable Holder holder,
+		@Nullable List<JobStatus> jobs) implements OperationResponseBody {
 
 	/**
 	 * The holder of a lock, as reported by the store.

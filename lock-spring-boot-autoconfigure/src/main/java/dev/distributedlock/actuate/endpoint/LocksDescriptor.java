@@ -25,6 +25,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.job.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -35,6 +36,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param store the name of the store
  * @param instance the name of this instance, {@code null} if it has none
+ * @param jobs the jobs, whose claims are not listed as locks; {@code null} if there are
+ * none
  * @param definitions the declared locks, with the options that are in effect
  * @param held the grants currently held, longest first, at most 1000
  * @param waiting the pending acquisitions, longest first, at most 1000
@@ -51,9 +54,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param deadlocks the latest deadlocks that this instance has detected, newest first;
  * {@code null} if there are none
  */
-record LocksDescriptor(String store, @Nullable String instance, List<DefinitionDescriptor> definitions,
-		List<HeldDescriptor> held, List<WaitingDescriptor> waiting, @Nullable List<String> instances,
-		@Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
+record LocksDescriptor(String store, @Nullable String instance, @Nullable List<JobStatus> jobs,
+		List<DefinitionDescriptor> definitions, List<HeldDescriptor> held, List<WaitingDescriptor> waiting,
+		@Nullable List<String> instances, @Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
 		@Nullable List<String> unavailableStores, @Nullable Integer heldTotal, @Nullable Integer waitingTotal,
 		@Nullable List<Deadlock> deadlocks) implements OperationResponseBody {
 
@@ -74,12 +77,17 @@ record LocksDescriptor(String store, @Nullable String instance, List<DefinitionD
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
 			@Nullable String whenBusy, LockOptions options, LockOptions configured, LockOptions declared) {
 
-		static DefinitionDescriptor of(LockDefinition definition, LockSettings settings) {
+		static DefinitionDescriptor of(LockDefinition definition, LockSettings settings, List<JobStatus> jobs) {
+			LockOptions ofSchedule = jobs.stream()
+				.filter((job) -> job.location().equals(definition.location()) && job.name().equals(definition.name()))
+				.map((job) -> LockOptions.builder().leaseTime(job.leaseTime()).build())
+				.findAny()
+				.orElse(LockOptions.NONE);
 			LockDefinition.Behavior behavior = definition.behavior();
 			return new DefinitionDescriptor(definition.name(), definition.location(), definition.key(), behavior.mode(),
 					behavior.fair(), textOrNull(behavior.whenBusy()),
-					settings.resolve(definition.name(), definition.options()), settings.configured(definition.name()),
-					definition.options());
+					settings.resolve(definition.name(), definition.options().orElse(ofSchedule)),
+					settings.configured(definition.name()), definition.options());
 		}
 
 		private static @Nullable String textOrNull(String text) {

@@ -17,11 +17,13 @@ package dev.distributedlock.actuate.endpoint;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -39,6 +41,8 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
 import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.job.Job;
+import dev.distributedlock.job.JobStatus;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreFeature;
 
@@ -52,9 +56,9 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.lang.Nullable;
 
 /**
- * {@link Endpoint @Endpoint} that shows the declared locks and the locks that this
- * instance or any other holds or waits for. With {@code unrestricted} access, it can also
- * revoke grants, provided that revocation is enabled.
+ * {@link Endpoint @Endpoint} that shows the jobs, the declared locks, and the locks that
+ * this instance or any other holds or waits for. With {@code unrestricted} access, it can
+ * also revoke grants, provided that revocation is enabled.
  * <p>
  * Keys may be personal data. Unless values are shown, each key appears as a fingerprint;
  * equal keys have equal fingerprints (see {@link LockKeyDisplay}).
@@ -70,6 +74,8 @@ public final class LocksEndpoint {
 
 	static final String REVOCATION_DISABLED = "Revoking a lock requires distributed-lock.revocation.enabled=true";
 
+	private static final int CLAIMS_PER_JOB = 60;
+
 	private final LockStore store;
 
 	private final LockMonitor monitor;
@@ -77,6 +83,8 @@ public final class LocksEndpoint {
 	private final LockSettings settings;
 
 	private final Supplier<List<LockDefinition>> definitions;
+
+	private final Supplier<List<Job>> jobs;
 
 	private final @Nullable String instance;
 
@@ -90,17 +98,19 @@ public final class LocksEndpoint {
 	 * @param monitor provides the held locks and the pending acquisitions
 	 * @param settings resolve the effective options of the declared locks
 	 * @param definitions provides the locks declared so far
+	 * @param jobs provides the jobs
 	 * @param instance the name of this instance, or {@code null} if it has none
 	 * @param showValues when to show keys
 	 * @param revocation revokes grants
 	 */
 	public LocksEndpoint(LockStore store, LockMonitor monitor, LockSettings settings,
-			Supplier<List<LockDefinition>> definitions, @Nullable String instance, Show showValues,
-			LockRevocation revocation) {
+			Supplier<List<LockDefinition>> definitions, Supplier<List<Job>> jobs, @Nullable String instance,
+			Show showValues, LockRevocation revocation) {
 		this.store = Objects.requireNonNull(store, "'store' must not be null");
 		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
 		this.settings = settings.orElse(LockOptions.builder().leaseTime(store.traits().defaultLease()).build());
 		this.definitions = Objects.requireNonNull(definitions, "'definitions' must not be null");
+		this.jobs = Objects.requireNonNull(jobs, "'jobs' must not be null");
 		this.instance = instance;
 		this.showValues = Objects.requireNonNull(showValues, "'showValues' must not be null");
 		this.revocation = Objects.requireNonNull(revocation, "'revocation' must not be null");
@@ -130,7 +140,8 @@ public final class LocksEndpoint {
 	}
 
 	/**
-	 * Queries the store for the holder of a lock.
+	 * Queries the store for the holder of a lock, and for the state of the jobs that use
+	 * it.
 	 * <p>
 	 * A named lock is addressed by its name and the value of its key, such as
 	 * {@code locks/orders?key=42}, or by the name alone if it has no key. A lock without
@@ -178,7 +189,7 @@ public final class LocksEndpoint {
 
 	RevocationDescriptor revoke(String name, long token, @Nullable String key, @Nullable String identity,
 			boolean showKeys, @Nullable String principal) {
-		LockKey lockKey = lockKey(name, key, identity);
+		LockKey lockKey = addressed(name, key, identity);
 		String shown = display(showKeys).identity(name, lockKey);
 		// Without a key, the given name may itself be the key of a lock without a name.
 		KnownNames names = names((key != null) ? LockKey.of(name).value() : null);
@@ -217,17 +228,20 @@ public final class LocksEndpoint {
 		List<StoredLockDescriptor> stored = describe(found, state, page != null, names(name), display);
 		List<LockMonitor.Held> held = this.monitor.held()
 			.stream()
+			.filter((grant) -> !Job.isClaim(grant.key()))
 			.filter((grant) -> state != State.WAITING && (name == null || name.equals(grant.name())))
 			.toList();
 		List<LockMonitor.Waiting> waiting = this.monitor.waiting()
 			.stream()
+			.filter((waiter) -> !Job.isClaim(waiter.key()))
 			.filter((waiter) -> state != State.HELD && (name == null || name.equals(waiter.name())))
 			.toList();
-		return new LocksDescriptor(this.store.name(), this.instance,
+		List<JobStatus> jobs = status(jobsNamed(name), all ? this.monitor::findHolder : (key) -> Optional.empty());
+		return new LocksDescriptor(this.store.name(), this.instance, jobs.isEmpty() ? null : jobs,
 				this.definitions.get()
 					.stream()
 					.filter((definition) -> name == null || name.equals(definition.name()))
-					.map((definition) -> DefinitionDescriptor.of(definition, this.settings))
+					.map((definition) -> DefinitionDescriptor.of(definition, this.settings, jobs))
 					.toList(),
 				held.stream().limit(MAX_LIMIT).map((grant) -> HeldDescriptor.of(grant, display)).toList(),
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
@@ -235,6 +249,14 @@ public final class LocksEndpoint {
 				all ? stored.size() > before + max || found.values().stream().anyMatch((locks) -> locks.size() >= asked)
 						: null,
 				unavailable.isEmpty() ? null : unavailable, totalIfMore(held), totalIfMore(waiting), deadlocks(name));
+	}
+
+	private List<Job> jobsNamed(@Nullable String name) {
+		return this.jobs.get().stream().filter((job) -> name == null || name.equals(job.name())).toList();
+	}
+
+	private List<JobStatus> status(List<Job> jobs, Function<LockKey, Optional<LockHolder>> holders) {
+		return jobs.stream().map((job) -> job.status(this.instance, holders)).toList();
 	}
 
 	private @Nullable List<Deadlock> deadlocks(@Nullable String name) {
@@ -284,7 +306,24 @@ public final class LocksEndpoint {
 		return sorted.values();
 	}
 
+	/** Lists locks other than claims, which must not use up the limit. */
 	private Map<String, List<StoredLock>> stored(@Nullable String name, int limit, List<String> unavailable) {
+		for (int asked = limit + CLAIMS_PER_JOB * jobsNamed(name).size();; asked *= 4) {
+			unavailable.clear();
+			Map<String, List<StoredLock>> found = new LinkedHashMap<>(storedWithClaims(name, asked, unavailable));
+			boolean complete = true;
+			for (Map.Entry<String, List<StoredLock>> store : found.entrySet()) {
+				List<StoredLock> all = store.getValue();
+				store.setValue(all.stream().filter((lock) -> !Job.isClaim(lock.key())).limit(limit).toList());
+				complete &= all.size() < asked || store.getValue().size() == limit;
+			}
+			if (complete) {
+				return found;
+			}
+		}
+	}
+
+	private Map<String, List<StoredLock>> storedWithClaims(@Nullable String name, int limit, List<String> unavailable) {
 		try {
 			return this.monitor.stored((name != null) ? lockKey(name, null, null) : null, limit,
 					(store, failure) -> unavailable.add(store));
@@ -303,14 +342,21 @@ public final class LocksEndpoint {
 	}
 
 	HolderDescriptor holder(String name, @Nullable String key, @Nullable String identity, boolean showKeys) {
-		LockKey lockKey = lockKey(name, key, identity);
+		LockKey lockKey = addressed(name, key, identity);
 		String shown = display(showKeys).identity(name, lockKey);
 		Optional<LockHolder> holder = this.monitor.findHolder(lockKey);
-		if (holder.isEmpty()) {
-			return HolderDescriptor.none(name, shown,
-					this.store.traits().has(StoreFeature.HOLDER) ? Boolean.FALSE : null);
-		}
-		return HolderDescriptor.of(name, shown, holder.get());
+		List<JobStatus> jobs = status(jobsNamed(name).stream().filter((job) -> job.key().equals(lockKey)).toList(),
+				(other) -> other.equals(lockKey) ? holder : this.monitor.findHolder(other));
+		boolean known = holder.isPresent() || this.store.traits().has(StoreFeature.HOLDER);
+		return new HolderDescriptor(name, shown, known ? holder.isPresent() : null,
+				holder.map((it) -> HolderDescriptor.Holder.of(it, it.others())).orElse(null),
+				jobs.isEmpty() ? null : jobs);
+	}
+
+	/** A job without a declared name is listed under a shorter name than its key. */
+	private LockKey addressed(String name, @Nullable String key, @Nullable String identity) {
+		List<Job> jobs = (key == null && identity == null) ? jobsNamed(name) : List.of();
+		return jobs.isEmpty() ? lockKey(name, key, identity) : jobs.get(0).key();
 	}
 
 	private static LockKeyDisplay display(boolean showKeys) {

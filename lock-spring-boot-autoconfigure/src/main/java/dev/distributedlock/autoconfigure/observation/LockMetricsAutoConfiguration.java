@@ -22,7 +22,9 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.definition.LockDefinitions;
+import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.leader.LeaderElection;
+import dev.distributedlock.observation.JobMetrics;
 import dev.distributedlock.observation.LockMetrics;
 import dev.distributedlock.store.LockStore;
 import io.micrometer.core.instrument.Gauge;
@@ -69,6 +71,11 @@ public final class LockMetricsAutoConfiguration {
 			.forEach(names::add);
 		settings.ifAvailable((configured) -> names.addAll(configured.overrides().keySet()));
 		return names;
+	}
+
+	@Bean("dev.distributedlock.jobMeters")
+	MeterBinder distributedLockJobMeters(ObjectProvider<JobLocks> jobs) {
+		return (registry) -> jobs.ifAvailable((all) -> new JobMetrics(all).bindTo(registry));
 	}
 
 	@Bean("dev.distributedlock.leaderMeters")

@@ -63,7 +63,7 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param transactions determine when locks acquired in a transaction are released;
 	 * requested once, by the first call that needs them
 	 * @param reactiveTransactions the same for the reactive transactions
-	 * @param jobs runs scheduled jobs; requested once, by the first run
+	 * @param jobs runs scheduled jobs; requested once, for the first job
 	 * @param locksInTransaction acquires transaction-scoped locks, further down the
 	 * advice chain
 	 * @param order the order among other advisors; lower values run first
@@ -94,8 +94,8 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 		}
 		return switch (operation.returns()) {
 			case VALUE ->
-				operation.job() ? JobCalls.run(template(invocation), jobs(), this.operations, operation, invocation)
-						: BlockingCall.run(() -> template(invocation), operation, invocation);
+				operation.job() ? JobCalls.run(this.registry.get(), template(invocation), jobs(), this.operations,
+						operation, invocation) : BlockingCall.run(() -> template(invocation), operation, invocation);
 			case STAGE -> (REACTOR_IS_PRESENT && Schedulers.isInNonBlockingThread())
 					? PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation)
 					: StageCall.run(this.registry, SingletonSupplier.of(() -> transactionsOf(invocation)), operation,

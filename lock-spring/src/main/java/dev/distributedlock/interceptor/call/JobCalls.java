@@ -19,17 +19,21 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 import dev.distributedlock.LockLostException;
-import dev.distributedlock.LockRequest;
+import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.call.LockLosses;
+import dev.distributedlock.job.Job;
+import dev.distributedlock.job.JobCall;
 import dev.distributedlock.job.JobLocks;
-import dev.distributedlock.job.ScheduledRun;
+import dev.distributedlock.job.JobRun;
 import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -42,8 +46,8 @@ import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 
 /**
- * Handles calls to scheduled jobs. As a post-processor, adds the advice that
- * distinguishes scheduled runs from manual calls.
+ * Handles calls to scheduled jobs. As a post-processor, registers them and adds the
+ * advice that distinguishes scheduled runs from manual calls.
  */
 // That advice must be the outermost one: behind @Async, both kinds of calls look the
 // same.
@@ -51,7 +55,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 // @Retryable.
 public final class JobCalls implements BeanPostProcessor {
 
-	private static final String RUN = ScheduledRun.class.getName();
+	private static final String RUN = JobRun.class.getName();
 
 	private final LockedMethodSource operations;
 
@@ -65,8 +69,15 @@ public final class JobCalls implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof Advised advised && !advised.isFrozen()
-				&& advisorOfJobs(advised) instanceof DistributedLockAdvisor locks) {
+		if (!(bean instanceof Advised advised) || !(advisorOfJobs(advised) instanceof DistributedLockAdvisor locks)) {
+			return bean;
+		}
+		this.operations.of(Objects.requireNonNull(advised.getTargetClass()))
+			.values()
+			.stream()
+			.filter(LockedMethod::job)
+			.forEach((operation) -> register(locks.jobs(), this.operations, operation));
+		if (!advised.isFrozen()) {
 			MethodInterceptor advice = (invocation) -> noteCaller(locks.jobs(), invocation);
 			advised.addAdvisor(0, new StaticMethodMatcherPointcutAdvisor(advice) {
 
@@ -90,25 +101,33 @@ public final class JobCalls implements BeanPostProcessor {
 	}
 
 	private @Nullable Object noteCaller(JobLocks jobs, MethodInvocation invocation) throws Throwable {
-		((ProxyMethodInvocation) invocation).setUserAttribute(RUN,
-				Optional.ofNullable(jobs.runOnCurrentThread(site(this.operations.of(invocation)))));
-		return invocation.proceed();
+		try (JobRun run = jobs.begin(register(jobs, this.operations, this.operations.of(invocation)))) {
+			((ProxyMethodInvocation) invocation).setUserAttribute(RUN, run);
+			return invocation.proceed();
+		}
 	}
 
-	static @Nullable Object run(LockTemplate template, JobLocks jobs, LockedMethodSource operations,
-			LockedMethod operation, MethodInvocation invocation) throws Throwable {
-		DeclarationSite job = site(operation);
-		ScheduledRun run = (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof Optional<?> noted)
-				? (ScheduledRun) noted.orElse(null) : jobs.runOnCurrentThread(job);
-		LockRequest declared = operation.requestsFor(invocation).get(0);
+	static @Nullable Object run(LockRegistry registry, LockTemplate template, JobLocks jobs,
+			LockedMethodSource operations, LockedMethod operation, MethodInvocation invocation) throws Throwable {
+		JobCall call = new JobCall(operation.requestsFor(invocation).get(0).key(),
+				(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
+				(key) -> (registry instanceof LockMonitor monitor) ? monitor.findHolder(key) : Optional.empty(),
+				() -> operation.results().check(invocation.proceed()), operation.whenBusy().value());
 		try {
-			return jobs.run(new JobLocks.Call(job, declared, sharesName(operations, operation),
-					(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
-					() -> operation.results().check(invocation.proceed()), operation.whenBusy().value()), run);
+			if (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof JobRun noted) {
+				return noted.proceed(call);
+			}
+			try (JobRun run = jobs.begin(register(jobs, operations, operation))) {
+				return run.proceed(call);
+			}
 		}
 		catch (LockLostException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
+	}
+
+	private static Job register(JobLocks jobs, LockedMethodSource operations, LockedMethod job) {
+		return jobs.register(site(job), job.locks().get(0).request(), () -> sharesName(operations, job));
 	}
 
 	private static boolean sharesName(LockedMethodSource operations, LockedMethod job) {

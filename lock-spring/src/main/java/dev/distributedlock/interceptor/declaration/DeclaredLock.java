@@ -99,6 +99,14 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 	}
 
 	/**
+	 * Returns the request of a lock without a key expression.
+	 * @return the request, or the request for the name if the key varies
+	 */
+	public LockRequest request() {
+		return request(this.keys.constantKey().orElseGet(() -> LockKey.of(this.definition.name())));
+	}
+
+	/**
 	 * Returns the request for a key, with the declared options.
 	 * @param key the key
 	 * @return the request

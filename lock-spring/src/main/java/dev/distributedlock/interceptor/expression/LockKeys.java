@@ -16,6 +16,7 @@
 package dev.distributedlock.interceptor.expression;
 
 import java.util.List;
+import java.util.Optional;
 
 import dev.distributedlock.LockKey;
 import org.aopalliance.intercept.MethodInvocation;
@@ -45,13 +46,33 @@ public interface LockKeys {
 	}
 
 	/**
+	 * Returns the key if it is the same for all calls.
+	 * @return the key, empty if it comes from an expression
+	 */
+	default Optional<LockKey> constantKey() {
+		return Optional.empty();
+	}
+
+	/**
 	 * Returns an instance that provides the same key for all calls.
 	 * @param key the key of the lock
 	 * @return the keys
 	 */
 	static LockKeys constant(LockKey key) {
 		List<LockKey> keys = List.of(key);
-		return (invocation) -> keys;
+		return new LockKeys() {
+
+			@Override
+			public List<LockKey> of(MethodInvocation invocation) {
+				return keys;
+			}
+
+			@Override
+			public Optional<LockKey> constantKey() {
+				return Optional.of(key);
+			}
+
+		};
 	}
 
 }

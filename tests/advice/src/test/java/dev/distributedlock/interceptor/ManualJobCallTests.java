@@ -16,7 +16,6 @@
 package dev.distributedlock.interceptor;
 
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +28,9 @@ import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.ScheduledLock;
-import dev.distributedlock.job.JobSchedules;
+import dev.distributedlock.job.JobClock;
+import dev.distributedlock.job.JobLocks;
+import dev.distributedlock.job.JobOutcome;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,13 +38,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.core.task.TaskExecutor;
 import org.springframework.resilience.annotation.EnableResilientMethods;
@@ -52,7 +53,6 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -235,6 +235,7 @@ class ManualJobCallTests {
 		this.runner.withBean(RetriedReport.class).run((context) -> {
 			schedule(context.getBean(RetriedReport.class));
 			assertThat(runs).hasValue(2);
+			assertThat(context.getBean(JobLocks.class).all().get(0).activity().count(JobOutcome.FAILED)).isZero();
 			schedule(context.getBean(RetriedReport.class));
 			assertThat(runs).hasValue(2);
 		});
@@ -269,11 +270,8 @@ class ManualJobCallTests {
 	static class Scheduling {
 
 		@Bean
-		@Primary
-		JobSchedules jobs(ScheduledTaskHolder tasks) {
-			InstantSource clock = () -> now.toInstant();
-			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), clock, Duration.ZERO,
-					() -> Duration.ofDays(1));
+		JobClock clock() {
+			return () -> now.toInstant();
 		}
 
 		/** Runs each task on another thread, and waits for it. */
@@ -329,11 +327,14 @@ class ManualJobCallTests {
 
 		static final AtomicInteger leases = new AtomicInteger();
 
+		@Autowired
+		private LockMonitor monitor;
+
 		@Async
 		@Scheduled(fixedDelay = 3_600_000, initialDelay = 3_600_000)
 		@ScheduledLock(name = "report")
 		public void run() {
-			leases.set(LockContext.leases().size());
+			leases.set(this.monitor.held().size());
 		}
 
 	}

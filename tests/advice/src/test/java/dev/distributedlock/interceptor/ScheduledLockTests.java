@@ -32,7 +32,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.internal.hook.LockTransactions;
-import dev.distributedlock.job.JobSchedules;
+import dev.distributedlock.job.JobClock;
 import dev.distributedlock.store.DelegatingLockStore;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.StoreTraits;
@@ -46,10 +46,8 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Primary;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -162,10 +160,20 @@ class ScheduledLockTests {
 	}
 
 	@Test
+	void leaseOfAManualCallEndsByTheNextScheduledTime() {
+		this.runner.withBean(Namesake.class).run((context) -> {
+			context.getBean(Scheduling.class).now = THREE.minusMinutes(2);
+			assertThat(context.getBean(Namesake.class).archive()).isBetween(Duration.ofMinutes(1),
+					Duration.ofMinutes(2));
+		});
+	}
+
+	@Test
 	void failedRunCountsAsARun() {
 		this.runner.run((context) -> {
 			Jobs jobs = context.getBean(Jobs.class);
 			assertThatIllegalStateException().isThrownBy(() -> run(jobs, "failing"));
+			context.getBean(Scheduling.class).now = THREE.plusMinutes(1);
 			run(jobs, "failing");
 		});
 	}
@@ -203,10 +211,8 @@ class ScheduledLockTests {
 		private Duration responseTime = Duration.ZERO;
 
 		@Bean
-		@Primary
-		JobSchedules jobs(ScheduledTaskHolder tasks, LockStore store) {
-			return new JobSchedules(() -> tasks.getScheduledTasks().stream(), () -> this.now.toInstant(), Duration.ZERO,
-					() -> store.traits().maxLease());
+		JobClock clock() {
+			return () -> this.now.toInstant();
 		}
 
 		@Override
@@ -222,8 +228,9 @@ class ScheduledLockTests {
 
 		@Scheduled(cron = "0 0 3 1 1 *")
 		@ScheduledLock(name = "report")
-		public void archive() {
+		public Duration archive() {
 			this.locks.add(LockContext.current().key());
+			return LockContext.current().remaining();
 		}
 
 		public List<LockKey> locks() {
@@ -267,8 +274,11 @@ class ScheduledLockTests {
 		@ScheduledLock(name = "report")
 		public void report() {
 			this.runs.incrementAndGet();
-			this.remaining = LockContext.find((lease) -> lease.key().equals(CLAIM))
-				.map(LockLease::remaining)
+			this.remaining = this.monitor.held()
+				.stream()
+				.filter((held) -> held.key().equals(CLAIM))
+				.findAny()
+				.map(LockMonitor.Held::remaining)
 				.or(() -> this.monitor.findHolder(CLAIM).map(LockHolder::remaining))
 				.orElse(Duration.ZERO);
 		}

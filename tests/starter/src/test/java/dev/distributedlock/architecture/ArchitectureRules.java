@@ -297,13 +297,13 @@ final class ArchitectureRules {
 	}
 
 	/**
-	 * The exceptions poll on the calling thread: a database in its transaction, and a
-	 * store that is unavailable when a job is due.
+	 * The exceptions poll on the calling thread: a database in its transaction, and a job
+	 * that cannot start yet.
 	 */
 	ArchRule nobodySleeps() {
 		return ArchRuleDefinition.noClasses()
 			.that()
-			.haveNameNotMatching(".*\\.(TransactionLocks|JobLocks\\$Run)")
+			.haveNameNotMatching(".*\\.(TransactionLocks|JobClock)")
 			.should()
 			.accessTargetWhere(target("sleeps",
 					(target) -> target.getName().equals("sleep") && (target.getOwner().isEquivalentTo(Thread.class)

@@ -26,6 +26,7 @@ import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.definition.LockDefinitions;
+import dev.distributedlock.job.JobLocks;
 import dev.distributedlock.store.LockStore;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -63,11 +64,13 @@ public final class LocksEndpointAutoConfiguration {
 	@Bean("dev.distributedlock.locksEndpoint")
 	@ConditionalOnMissingBean
 	LocksEndpoint distributedLocksEndpoint(LockStore store, LockMonitor monitor, ObjectProvider<LockSettings> settings,
-			ObjectProvider<LockDefinitions> definitions, DistributedLockProperties lockProperties,
-			LocksEndpointProperties properties, LockRevocation revocation, Environment environment) {
+			ObjectProvider<LockDefinitions> definitions, ObjectProvider<JobLocks> jobs,
+			DistributedLockProperties lockProperties, LocksEndpointProperties properties, LockRevocation revocation,
+			Environment environment) {
 		return new LocksEndpoint(store, monitor,
 				settings.getIfAvailable(() -> new LockSettings(LockOptions.NONE, Map.of())),
 				() -> definitions.orderedStream().flatMap((some) -> some.all().stream()).toList(),
+				() -> jobs.stream().flatMap((some) -> some.all().stream()).toList(),
 				InstanceName.of(lockProperties, environment), properties.showValues(), revocation);
 	}
 

@@ -67,7 +67,7 @@ class LocksEndpointAutoConfigurationTests {
 	void userBeanWins() {
 		FixedLocks locks = new FixedLocks();
 		LocksEndpoint own = new LocksEndpoint(locks, locks, new LockSettings(LockOptions.NONE, Map.of()), List::of,
-				null, Show.NEVER, new LockRevocation(false, locks, LockKeyDisplay.PLAIN, (event) -> {
+				List::of, null, Show.NEVER, new LockRevocation(false, locks, LockKeyDisplay.PLAIN, (event) -> {
 				}));
 		this.exposed.withBean("own", LocksEndpoint.class, () -> own)
 			.run((context) -> assertThat(context.getBean(LocksEndpoint.class)).isSameAs(own));

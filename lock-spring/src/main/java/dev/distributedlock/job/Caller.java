@@ -18,9 +18,7 @@ package dev.distributedlock.job;
 import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.Iterator;
-
-import dev.distributedlock.interceptor.DeclarationSite;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 import org.springframework.aop.SpringProxy;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -30,51 +28,56 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A call to a job by its scheduler, as opposed to a manual call. Thread-safe.
+ * What has called a job.
  */
-public final class ScheduledRun {
-
-	private final Thread scheduler = Thread.currentThread();
-
-	/** Read immediately, because an asynchronous run may outlive its task. */
-	private final Schedule schedule;
-
-	private volatile boolean claimed;
-
-	private ScheduledRun(Schedule schedule) {
-		this.schedule = schedule;
-	}
+enum Caller {
 
 	/**
-	 * Returns the run that the current thread is starting.
-	 * @param site the method of the job, whose proxy is being called
-	 * @param schedules provides its schedule
-	 * @return a new run, or {@code null} if code other than the scheduler calls the job.
-	 * If the method is not scheduled by Spring, every call counts as a run
+	 * The job's scheduler. If the method has no {@code @Scheduled}, that is any caller.
 	 */
+	SCHEDULER,
+
+	/** Another method with {@code @Scheduled}. */
+	SCHEDULED_METHOD,
+
+	/** A repeating task whose schedule is not known. */
+	REPEATING_TASK,
+
+	/** Any other code. */
+	APPLICATION;
+
+	/** The frames through which Spring and the JDK run repeating tasks. */
+	private static final Set<String> REPEATING = Set.of(
+			"org.springframework.scheduling.config.Task$OutcomeTrackingRunnable.run",
+			"org.springframework.scheduling.concurrent.ReschedulingRunnable.run",
+			"java.util.concurrent.FutureTask.runAndReset");
+
+	/** Returns the caller of a job whose proxy the current thread has just entered. */
 	// Spring passes nothing from the scheduler to the bean. The alternatives to reading
 	// the stack would replace the scheduler or the observation registry of the
 	// application.
-	static @Nullable ScheduledRun onCurrentThread(DeclarationSite site, JobSchedules schedules) {
-		Method job = site.method();
-		boolean run = !isScheduled(job) || StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-			.walk((frames) -> isCalledByScheduler(job, frames.iterator()));
-		return run ? new ScheduledRun(schedules.of(site)) : null;
+	static Caller of(Method job) {
+		return !isScheduled(job) ? SCHEDULER : StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+			.walk((frames) -> of(job, frames.iterator()));
 	}
 
-	private static boolean isCalledByScheduler(Method job, Iterator<StackFrame> frames) {
+	private static Caller of(Method job, Iterator<StackFrame> frames) {
 		String callee = "";
 		while (frames.hasNext()) {
 			StackFrame frame = frames.next();
-			if (frame.getDeclaringClass() == ScheduledMethodRunnable.class) {
-				return callee.equals(job.getName());
+			if (ScheduledMethodRunnable.class.isAssignableFrom(frame.getDeclaringClass())
+					&& callee.equals(job.getName())) {
+				return SCHEDULER;
 			}
-			if (isBodyOfAnotherJob(frame, job)) {
-				return false;
+			if (frame.getDeclaringClass() == ScheduledMethodRunnable.class || isBodyOfAnotherJob(frame, job)) {
+				return SCHEDULED_METHOD;
 			}
 			callee = frame.getMethodName();
+			if (REPEATING.contains(frame.getClassName() + "." + callee)) {
+				return REPEATING_TASK;
+			}
 		}
-		return false;
+		return APPLICATION;
 	}
 
 	/** Needed for jobs whose methods have the same name, such as {@code run}. */
@@ -87,24 +90,8 @@ public final class ScheduledRun {
 		return method != null && isScheduled(method);
 	}
 
-	private static boolean isScheduled(Method method) {
+	static boolean isScheduled(Method method) {
 		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(Scheduled.class);
-	}
-
-	Schedule schedule() {
-		return this.schedule;
-	}
-
-	boolean isOnSchedulerThread() {
-		return this.scheduler.equals(Thread.currentThread());
-	}
-
-	boolean isClaimed() {
-		return this.claimed;
-	}
-
-	void markClaimed() {
-		this.claimed = true;
 	}
 
 }

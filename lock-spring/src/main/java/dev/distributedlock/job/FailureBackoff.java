@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+/**
+ * Lets other instances take over a job whose last scheduled run has failed here.
+ * Thread-safe.
+ */
+final class FailureBackoff {
+
+	/*-
+	 * The same instance tends to win every run: its clock is ahead, or its claim of an interval
+	 * ends just before its own next call. It cannot simply skip runs after a failure, because
+	 * the others may be gone by then. Instead, it gives them a HeadStart. That is too short for
+	 * an interval whose instances are out of phase, so from the second failure on, it keeps
+	 * the claim of an interval only once the run has succeeded.
+	 */
+
+	/**
+	 * How many runs of other instances end the backoff. Without an end, an instance that
+	 * failed once could never overtake one that always fails.
+	 */
+	private static final int RUNS_ELSEWHERE = 10;
+
+	/** The failures since the last success. */
+	private long failures;
+
+	/** The runs of other instances since the last failure. */
+	private long elsewhere;
+
+	synchronized void record(JobOutcome outcome) {
+		if (outcome == JobOutcome.SUCCEEDED) {
+			this.failures = 0;
+		}
+		else if (outcome == JobOutcome.FAILED) {
+			this.failures++;
+			this.elsewhere = 0;
+		}
+		else if (outcome == JobOutcome.ELSEWHERE) {
+			this.elsewhere++;
+		}
+	}
+
+	synchronized boolean isActive() {
+		return this.failures > 0 && this.elsewhere < RUNS_ELSEWHERE;
+	}
+
+	synchronized boolean isTakenOver() {
+		return this.elsewhere > 0;
+	}
+
+	synchronized boolean defersIntervalClaims() {
+		return this.failures > 1;
+	}
+
+}

@@ -1,0 +1,105 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.call.LeaseGroup;
+
+/**
+ * Delays a run during a {@link FailureBackoff}, so that another instance can claim it.
+ *
+ * @param schedulerIsLate whether another job needs the scheduler's thread
+ */
+record HeadStart(Job job, Schedule schedule, JobClock clock, BooleanSupplier schedulerIsLate) {
+
+	/*-
+	 * The delay occupies a scheduler thread, which a single instance must not do in vain. But an
+	 * instance that wins every run never sees the others. One of those therefore holds a standby
+	 * claim, which blocks nothing and only shows that it exists.
+	 */
+
+	private static final Duration STEP = Duration.ofMillis(100);
+
+	private static final int STANDBY_PERIODS = 5;
+
+	/** Shows that this instance could have run the job, unless another one does. */
+	void request(JobCall call) {
+		if (!usesStandbyClaim() || this.job.backoff().isActive() || this.job.activity().hasStandby(this.clock.now())) {
+			return;
+		}
+		Duration time = standbyTime();
+		try (LeaseGroup held = call.acquire(this.job.options().claim(standbyKey(call)).waitTime(Duration.ZERO))) {
+			held.all().get(0).holdAtLeast(time);
+		}
+		catch (LockBusyException ex) {
+			// A claim that was granted just now may not have its final length yet.
+			time = Schedule.shorter(time, ex.holder().map(LockHolder::remaining).orElse(Duration.ZERO));
+		}
+		catch (DistributedLockException ex) {
+			// The next call tries again.
+			return;
+		}
+		this.job.activity().standbyUntil(this.clock.now().plus(time));
+	}
+
+	/** Waits for another instance to claim the run, and returns whether one has. */
+	boolean give(JobCall call, RunClaims claims) {
+		if (!this.job.backoff().isActive()) {
+			return false;
+		}
+		try {
+			boolean alone = usesStandbyClaim() && !this.job.backoff().isTakenOver()
+					&& call.holders().apply(standbyKey(call)).isEmpty();
+			Duration left = alone ? Duration.ZERO : this.schedule.headStart(this.clock.now());
+			while (left.compareTo(Duration.ZERO) > 0 && !this.schedulerIsLate.getAsBoolean()) {
+				Instant asked = this.clock.now();
+				if (claims.lookUpOtherClaimant(call)) {
+					return true;
+				}
+				left = left.minus(Duration.between(asked, this.clock.now()));
+				left = this.clock.pause(Schedule.shorter(left, STEP)) ? left.minus(STEP) : Duration.ZERO;
+			}
+		}
+		catch (LockStoreException ex) {
+			// The claim is retried while the store is unavailable.
+		}
+		return false;
+	}
+
+	/**
+	 * A rare job always gives the head start, because no claim lasts until its next run.
+	 */
+	private boolean usesStandbyClaim() {
+		return standbyTime().compareTo(this.schedule.period(Duration.ZERO)) > 0;
+	}
+
+	private Duration standbyTime() {
+		return this.job.options().allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERIODS));
+	}
+
+	private static LockKey standbyKey(JobCall call) {
+		return call.key().with(Job.CLAIM_PART).with("standby");
+	}
+
+}

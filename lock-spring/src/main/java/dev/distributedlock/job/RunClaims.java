@@ -1,0 +1,331 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockLostException;
+import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.call.CallContext;
+import dev.distributedlock.internal.call.LeaseGroup;
+import dev.distributedlock.internal.call.LeaseHooks;
+import dev.distributedlock.job.ClaimOutcome.Claimed;
+import dev.distributedlock.job.ClaimOutcome.NotNeeded;
+import dev.distributedlock.job.ClaimOutcome.Skipped;
+import dev.distributedlock.job.JobActivity.OwnClaim;
+import dev.distributedlock.job.Schedule.Claim;
+import dev.distributedlock.job.Schedule.Kind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The claims of one run (see {@link Schedule}), which stay taken afterwards. Used by one
+ * thread at a time.
+ */
+final class RunClaims {
+
+	/*-
+	 * An instance that has asked the store for a claim, and may have got it, either runs the
+	 * job or says that it has not. Another instance can therefore skip the run silently if it
+	 * finds the claim taken, unless it has such an attempt itself.
+	 *
+	 * Only the job's lock protects the work. A claim that is lost during the run therefore
+	 * fails neither the run nor its transactions, and is acquired again afterwards.
+	 */
+
+	/** The time that a store may need to expire a claim. */
+	private static final Duration RELEASE = Duration.ofSeconds(1);
+
+	/** How long one attempt waits for an abandoned claim to be released. */
+	private static final Duration ABANDONED = Duration.ofSeconds(2);
+
+	private final Job job;
+
+	private final JobOptions options;
+
+	private final Schedule schedule;
+
+	private final JobClock clock;
+
+	private final BooleanSupplier synchronous;
+
+	/** The claims that are renewed during the run. */
+	private final Map<Taken, LeaseGroup> open = new LinkedHashMap<>();
+
+	/** The claims that are acquired again if the run succeeds. */
+	private final List<Taken> missing = new ArrayList<>();
+
+	private boolean acquired;
+
+	RunClaims(Job job, Schedule schedule, JobClock clock, BooleanSupplier synchronous) {
+		this.job = job;
+		this.options = job.options();
+		this.schedule = schedule;
+		this.clock = clock;
+		this.synchronous = synchronous;
+	}
+
+	boolean areAcquired() {
+		return this.acquired;
+	}
+
+	/** Asks the store whether another instance has the first claim, without taking it. */
+	boolean lookUpOtherClaimant(JobCall call) {
+		LockKey key = this.job.claims(call.key(), this.schedule).keySet().iterator().next();
+		Optional<LockHolder> other = call.holders()
+			.apply(key)
+			.filter((holder) -> timeLeftOfOwnClaim(key, holder) == null);
+		other.ifPresent((holder) -> this.job.activity().claimedBy(holder, this.clock.now()));
+		return other.isPresent();
+	}
+
+	/**
+	 * Acquires all claims, unless an earlier attempt of this run has done so.
+	 * @param interval the time until the next run
+	 * @return whether the run is skipped, or needs nothing more
+	 */
+	ClaimOutcome acquire(JobCall call, Duration interval, StoreRetry retry) {
+		Map<LockKey, Claim> claims = this.acquired ? Map.of() : this.job.claims(call.key(), this.schedule);
+		boolean backsOff = this.job.backoff().defersIntervalClaims();
+		for (Map.Entry<LockKey, Claim> claim : claims.entrySet()) {
+			boolean deferred = backsOff && claim.getValue().kind() == Kind.INTERVAL;
+			ClaimOutcome outcome = claim(call, claim.getKey(), claim.getValue(), interval, retry);
+			if (outcome instanceof Skipped) {
+				return outcome;
+			}
+			if (outcome instanceof Claimed claimed) {
+				Taken taken = new Taken(claim.getKey(), claim.getValue(), this.clock.now());
+				if (deferred) {
+					release(claimed.held());
+					this.missing.add(taken);
+				}
+				else if (isHeldDuringTheRun(taken.claim(), interval)) {
+					claimed.held().all().forEach(CallContext::detach);
+					this.open.put(taken, claimed.held());
+				}
+				else {
+					// The minimum hold time keeps the claim held.
+					claimed.held().close();
+				}
+			}
+		}
+		this.acquired = true;
+		return new NotNeeded();
+	}
+
+	/**
+	 * A delay counts from the end of the run, unless the run is asynchronous. A claim
+	 * that is longer than the store allows is renewed for as long as possible.
+	 */
+	private boolean isHeldDuringTheRun(Claim claim, Duration interval) {
+		boolean countsFromEnd = claim.kind() == Kind.INTERVAL && this.schedule.hasFixedDelay()
+				&& this.synchronous.getAsBoolean();
+		Duration needed = Schedule.shorter(interval, timeLeft(claim, this.clock.now()));
+		return countsFromEnd || !this.options.allowed(needed).equals(needed);
+	}
+
+	private ClaimOutcome claim(JobCall call, LockKey key, Claim claim, Duration interval, StoreRetry retry) {
+		Duration wait = Duration.ZERO;
+		Instant doubtUntil = null;
+		while (!this.schedule.isTooLate(this.clock.now())) {
+			if (timeLeft(claim, this.clock.now()).isZero()) {
+				return new NotNeeded();
+			}
+			try {
+				return confirm(call.acquire(this.options.claim(key).waitTime(wait)), claim);
+			}
+			catch (LockStoreException ex) {
+				retry.pauseOrThrow(ex);
+				// The store may have granted this attempt, or that of another instance.
+				wait = ABANDONED;
+				doubtUntil = Collections.min(List.of(retry.deadline(), this.clock.now().plus(longerThanALease())));
+			}
+			catch (LockBusyException ex) {
+				Duration own = timeLeftOfOwnClaim(key, ex.holder().orElse(null));
+				if (own == null && (doubtUntil == null || isConfirmed(ex))) {
+					return claimedElsewhere(ex);
+				}
+				if (doubtUntil != null) {
+					if (this.clock.now().isAfter(doubtUntil)) {
+						return skip("the store has failed, and it is not known whether another instance has run it");
+					}
+				}
+				else if (own != null && wait.isZero() && endsSoon(claim, own, interval)) {
+					wait = RELEASE.plus(own);
+				}
+				else {
+					return claimedHere(claim);
+				}
+			}
+		}
+		return skipLate();
+	}
+
+	/** Returns {@code null} if the holder is not an earlier run of this instance. */
+	private @Nullable Duration timeLeftOfOwnClaim(LockKey key, @Nullable LockHolder holder) {
+		OwnClaim last = this.job.activity().ownClaim(key);
+		if (last == null) {
+			return null;
+		}
+		Duration left = until(last.until());
+		return ((holder != null) ? holder.token() == last.token() : !left.isZero()) ? left : null;
+	}
+
+	/** If the previous run was late, its claim may not quite have ended. */
+	private boolean endsSoon(Claim claim, Duration left, Duration interval) {
+		Duration length = Schedule.shorter(interval, timeLeft(claim, this.clock.now()));
+		return claim.kind() != Kind.TIME && left.compareTo(Schedule.maxWait(length)) <= 0;
+	}
+
+	/** An abandoned attempt holds a claim only for one lease. */
+	private boolean isConfirmed(LockBusyException busy) {
+		return busy.holder()
+			.map(LockHolder::remaining)
+			.filter((time) -> time.compareTo(longerThanALease()) > 0)
+			.isPresent();
+	}
+
+	private Duration longerThanALease() {
+		return this.options.claimLease().plusSeconds(5);
+	}
+
+	/**
+	 * The store must confirm the whole time of a claim before the run begins: instances
+	 * that have not received a response yet retry later, possibly after the lease has
+	 * expired.
+	 */
+	private ClaimOutcome confirm(LeaseGroup held, Claim claim) {
+		try {
+			if (this.schedule.isTooLate(this.clock.now())) {
+				held.close();
+				return skipLate();
+			}
+			keep(held, claim, this.clock.now());
+			return new Claimed(held);
+		}
+		catch (RuntimeException ex) {
+			release(held);
+			throw ex;
+		}
+	}
+
+	private static void release(LeaseGroup claim) {
+		try {
+			LeaseHooks.of(claim.all().get(0)).releaseUnused();
+		}
+		catch (LockLostException ex) {
+			// The claim has ended either way.
+		}
+	}
+
+	private void keep(LeaseGroup held, Claim claim, Instant started) {
+		LockLease lease = held.all().get(0);
+		Duration time = this.options.allowed(timeLeft(claim, started));
+		// Recorded first, because the store may keep the claim without confirming it.
+		this.job.activity().claimed(lease.key(), new OwnClaim(lease.token(), this.clock.now().plus(time)));
+		if (!time.isZero()) {
+			lease.holdAtLeast(time);
+		}
+	}
+
+	/** Leaves the claims to the store after an attempt. Never fails the run. */
+	void end(JobCall call, JobOutcome outcome) {
+		this.open.forEach((taken, held) -> {
+			if (!prolong(taken, () -> held)) {
+				this.missing.add(taken);
+			}
+		});
+		this.open.clear();
+		if (outcome == JobOutcome.SUCCEEDED) {
+			for (Taken taken : this.missing) {
+				if (!prolong(taken, () -> call.acquire(this.options.claim(taken.key()).waitTime(Duration.ZERO)))) {
+					break;
+				}
+			}
+			this.missing.clear();
+		}
+	}
+
+	/** Returns {@code false} if this instance does not have the claim. */
+	private boolean prolong(Taken taken, Supplier<LeaseGroup> claim) {
+		try (LeaseGroup held = claim.get()) {
+			keep(held, taken.claim(), taken.at());
+		}
+		catch (LockLostException | LockBusyException ex) {
+			return false;
+		}
+		catch (DistributedLockException ex) {
+			Job.logger.warn("The store has not confirmed that it will keep the lock for job '{}' until the next run: "
+					+ "another instance may repeat this run. {}", this.job.name(), ex.getMessage());
+		}
+		return true;
+	}
+
+	private Duration timeLeft(Claim claim, Instant started) {
+		// Spring counts the delay of an asynchronous run from its start.
+		return until(claim.end().apply(started, this.synchronous.getAsBoolean() ? this.clock.now() : started));
+	}
+
+	private Duration until(Instant end) {
+		return Schedule.longer(Duration.between(this.clock.now(), end), Duration.ZERO);
+	}
+
+	private ClaimOutcome claimedElsewhere(LockBusyException busy) {
+		busy.holder().ifPresent((holder) -> this.job.activity().claimedBy(holder, this.clock.now()));
+		Job.logger.debug("Skipped a run of job {}, because another instance has claimed it", this.job.site().label());
+		return new Skipped(JobOutcome.ELSEWHERE);
+	}
+
+	private ClaimOutcome claimedHere(Claim claim) {
+		if (claim.kind() == Kind.MINIMUM) {
+			if (this.job.activity().markReported("holdAtLeast", true)) {
+				Job.logger.info("Skipped a run of job {}, because its previous run was more recent than holdAtLeast. "
+						+ "Further such runs are not logged", this.job.site().label());
+			}
+			return new Skipped(JobOutcome.SKIPPED);
+		}
+		// After a late run at a fixed rate, its claim still blocks the others.
+		return (claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()) ? new NotNeeded() : skip(
+				"its previous run on this instance was too recent for its @Scheduled. For additional runs, call the "
+						+ "method directly instead of through a ScheduledMethodRunnable");
+	}
+
+	private ClaimOutcome skipLate() {
+		return skip("it is so late that a later one is due");
+	}
+
+	private ClaimOutcome skip(String reason) {
+		Job.logger.warn("Skipped a run of job {}, because {}", this.job.site().label(), reason);
+		return new Skipped(JobOutcome.SKIPPED);
+	}
+
+	private record Taken(LockKey key, Claim claim, Instant at) {
+	}
+
+}

@@ -1,0 +1,152 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import dev.distributedlock.interceptor.DeclarationSite;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotationPredicates;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.Task;
+import org.springframework.util.StringValueResolver;
+
+/**
+ * Lets Spring parse the {@link Scheduled @Scheduled} annotations of jobs. Thread-safe.
+ */
+public final class ScheduleParser implements JobSchedules {
+
+	/*-
+	 * Spring's tasks do not reveal their method, so the annotation is parsed a second time.
+	 * A placeholder or an expression may then have another value, so the result is compared
+	 * with those tasks. It is kept until another one is confirmed, as after a configuration
+	 * refresh, and therefore also during a shutdown, when Spring forgets its tasks.
+	 */
+
+	private static final Logger logger = LoggerFactory.getLogger(ScheduleParser.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Map<DeclarationSite, Parsed> parsed = new ConcurrentHashMap<>();
+
+	/**
+	 * Creates a parser.
+	 * @param beans resolves placeholders and expressions, and provides Spring's tasks
+	 */
+	public ScheduleParser(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
+
+	@Override
+	public Declared of(DeclarationSite job) {
+		Set<String> scheduled = processors().flatMap((processor) -> processor.getScheduledTasks().stream())
+			.map((task) -> Schedule.describe(task.getTask()))
+			.collect(Collectors.toSet());
+		Parsed last = this.parsed.get(job);
+		if (last == null || !last.scheduled().equals(scheduled)) {
+			last = new Parsed((last != null) ? update(job, last.result(), scheduled) : first(job, scheduled),
+					scheduled);
+			this.parsed.put(job, last);
+		}
+		return last.result();
+	}
+
+	private Declared first(DeclarationSite job, Set<String> scheduled) {
+		// Without scheduling, the placeholders need not have values.
+		List<Task> tasks = processors().findAny().flatMap((enabled) -> parse(job)).orElse(List.of());
+		return new Declared(tasks, areAmong(scheduled, tasks));
+	}
+
+	private Declared update(DeclarationSite job, Declared last, Set<String> scheduled) {
+		boolean current = areAmong(scheduled, last.tasks());
+		return parse(job).filter((tasks) -> tasks.isEmpty() ? !current : areAmong(scheduled, tasks))
+			.map((tasks) -> new Declared(tasks, true))
+			.orElse(new Declared(last.tasks(), last.confirmed() || current));
+	}
+
+	private static boolean areAmong(Set<String> scheduled, List<Task> tasks) {
+		return tasks.stream().map(Schedule::describe).allMatch(scheduled::contains);
+	}
+
+	@Override
+	public boolean isCustomized() {
+		return processors().anyMatch((processor) -> processor.getClass() != ScheduledAnnotationBeanPostProcessor.class);
+	}
+
+	private Stream<ScheduledAnnotationBeanPostProcessor> processors() {
+		// No bean can be created during a shutdown.
+		return Arrays.stream(this.beans.getBeanNamesForType(ScheduledAnnotationBeanPostProcessor.class, true, false))
+			.flatMap((name) -> Stream.ofNullable(this.beans.getSingleton(name)))
+			.filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
+			.map(ScheduledAnnotationBeanPostProcessor.class::cast);
+	}
+
+	private Optional<List<Task>> parse(DeclarationSite job) {
+		try {
+			return Optional.of(new Processor().parse(job.method(), new EmbeddedValueResolver(this.beans)));
+		}
+		catch (RuntimeException ex) {
+			// Spring reports invalid schedules, and a run without one causes a warning.
+			logger.debug("The schedule of job {} could not be parsed", job.label(), ex);
+			return Optional.empty();
+		}
+	}
+
+	private record Parsed(Declared result, Set<String> scheduled) {
+	}
+
+	/** Has no scheduler, so its tasks never run. */
+	private static final class Processor extends ScheduledAnnotationBeanPostProcessor {
+
+		List<Task> parse(Method job, StringValueResolver values) {
+			setEmbeddedValueResolver(values);
+			// The schedules of a method replace those of the method that it overrides.
+			MergedAnnotations.from(job, SearchStrategy.TYPE_HIERARCHY)
+				.stream(Scheduled.class)
+				.filter(MergedAnnotationPredicates.firstRunOf(MergedAnnotation::getAggregateIndex))
+				.map(MergedAnnotation::synthesize)
+				.distinct()
+				.forEach((schedule) -> processScheduled(schedule, job, this));
+			return getScheduledTasks().stream().map(ScheduledTask::getTask).toList();
+		}
+
+		@Override
+		protected Runnable createRunnable(Object target, Method method, @Nullable String qualifier) {
+			return () -> {
+			};
+		}
+
+	}
+
+}

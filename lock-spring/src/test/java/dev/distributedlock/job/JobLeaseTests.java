@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.time.Duration;
+
+import dev.distributedlock.LockContext;
+import dev.distributedlock.LockLease;
+import dev.distributedlock.job.JobCluster.Instance;
+import dev.distributedlock.store.StoreTraits;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the lease of a run outlasts an outage, but costs no run after a crash.
+ */
+class JobLeaseTests {
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 * * * *,", "0 0 3 * * *,", "0 0 3 * * TUE,", "rate PT1H,", "delay PT1H,", "delay PT48H,",
+			"*/5 * * * * *, PT10M", "delay PT5S, PT10M" })
+	void runSurvivesFiveMinutesWithoutItsStore(String schedule, Duration leaseTime) {
+		// The worst moment is just before a renewal.
+		for (int seconds : new int[] { 1, 170, 199, 399 }) {
+			JobCluster cluster = new JobCluster(schedule, Duration.ofSeconds(11));
+			cluster.declared = (leaseTime != null) ? cluster.declared.leaseTime(leaseTime) : cluster.declared;
+			Instance instance = cluster.start(Duration.ZERO, (it) -> {
+				it.clock.pause(Duration.ofSeconds(seconds));
+				cluster.store.disconnect(Duration.ofMinutes(5));
+				it.clock.pause(Duration.ofMinutes(12));
+				assertThat(LockContext.leases()).isNotEmpty().allMatch(LockLease::isValid);
+			});
+			cluster.time.run();
+			assertThat(instance.count(JobOutcome.SUCCEEDED)).isOne();
+		}
+	}
+
+	@Test
+	void delayCountsFromTheEndOfARunThatHasLostItsClaim() {
+		JobCluster cluster = new JobCluster("delay PT1H", Duration.ofMinutes(100));
+		cluster.start(Duration.ZERO, (it) -> {
+			it.clock.pause(Duration.ofMinutes(62));
+			cluster.store.disconnect(Duration.ofMinutes(5));
+			it.clock.pause(Duration.ofMinutes(8));
+		});
+		Instance other = cluster.start(Duration.ofMinutes(20), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isOne();
+		assertThat(other.count(JobOutcome.ELSEWHERE)).isEqualTo(2);
+	}
+
+	/** With a lease of 30 seconds, each of these crashes lets the next run happen. */
+	@ParameterizedTest
+	@CsvSource({ "0 0 * * * *, PT1H, PT1M", "0 0 * * * *, PT1H, PT58M", "0 0 * * * *, PT1H, PT65M",
+			"0 */5 * * * *, PT5M, PT290S", "0 */2 * * * *, PT2M, PT95S", "rate PT1H, PT1H, PT59M",
+			"delay PT1H, PT1H, PT59M", "'0 0,2 3 * * *', PT2M, PT90S" })
+	void crashDoesNotCostTheNextRun(String schedule, Duration period, Duration crash) {
+		JobCluster cluster = new JobCluster(schedule, period.plusSeconds(20));
+		cluster.start(Duration.ZERO, (it) -> {
+			it.clock.pause(crash);
+			it.crashed = true;
+		});
+		Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(other.runs).hasSize(1);
+	}
+
+	@Test
+	void runStopsWaitingOnceTheEarlierRunRenewsItsLease() {
+		JobCluster cluster = new JobCluster("0 0 * * * *", Duration.ofMinutes(61));
+		cluster.start(Duration.ZERO, (it) -> {
+			it.clock.pause(Duration.ofMinutes(70));
+			assertThat(cluster.count(JobOutcome.SKIPPED)).isOne();
+		});
+		Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(other.runs).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 3 * * *, PT0S, P1D, PT10M", "0 0 3 * * *, PT2M, P1D, PT2M", "0 0 3 * * *, PT0S, PT1M, PT1M",
+			"0 */5 * * * *, PT0S, P1D, PT150S", "rate PT20S, PT0S, P1D, PT30S" })
+	void defaultLeaseFollowsTheScheduleWithinItsLimits(String schedule, Duration maxHold, Duration maxLease,
+			Duration expected) {
+		JobCluster cluster = new JobCluster(schedule, Duration.ofSeconds(11));
+		cluster.declared = cluster.declared.maxHold(maxHold);
+		cluster.traits = StoreTraits.builder().leases(Duration.ofMillis(1), maxLease).build();
+		cluster.start(Duration.ZERO,
+				(it) -> assertThat(LockContext.current().remaining()).isCloseTo(expected, expected.dividedBy(50)));
+		cluster.time.run();
+		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isOne();
+	}
+
+}
