@@ -37,6 +37,8 @@ import dev.distributedlock.LockLostEvent;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.StaleTokenException;
+import dev.distributedlock.job.Job;
+import dev.distributedlock.job.JobCall;
 import dev.distributedlock.live.LockEventsDescriptor.EventDescriptor;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +97,8 @@ final class LockEventRing implements LockListener {
 	public void notAcquired(LockRequest request, DistributedLockException failure, Duration waited) {
 		// The exception itself is not kept, as its stack trace uses a lot of memory.
 		LockHolder holder = (failure instanceof LockBusyException timeout) ? timeout.holder().orElse(null) : null;
-		boolean skipped = holder != null && Duration.ZERO.equals(request.options().waitTime());
+		boolean skipped = holder != null
+				&& (Duration.ZERO.equals(request.options().waitTime()) || JobCall.isAcquiring());
 		add(new Entry(this.clock.instant(), skipped ? "skipped" : "not_acquired", request.name(), request.key(), null,
 				waited, null, skipped ? "busy" : reason(failure), (holder != null) ? holder.instance() : null));
 	}
@@ -115,6 +118,10 @@ final class LockEventRing implements LockListener {
 	}
 
 	private void add(Entry entry) {
+		// The page shows jobs instead of their claims.
+		if (Job.isClaim(entry.key)) {
+			return;
+		}
 		// Nothing between these steps can fail, so each number gets its event.
 		entry.number = this.newest.incrementAndGet();
 		// A thread that was paused here must not replace an event that was written after

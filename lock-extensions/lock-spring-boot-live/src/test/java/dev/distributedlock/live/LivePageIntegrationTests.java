@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.annotation.ScheduledLock;
 import org.assertj.core.api.SoftAssertions;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,8 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,6 +111,18 @@ class LivePageIntegrationTests {
 				.evaluate("for (let i = 0; i < 600; i++) laneOf('a', 'a:' + i).callers.set(own, 1);" + drawn))
 				.contains("\"8\"");
 			assertThat(browser.evaluate("combine();" + drawn)).contains("\"0\"");
+		}
+	}
+
+	@Test
+	void jobIsListedWithItsLastRunInsteadOfItsClaims() {
+		try (ConfigurableApplicationContext context = application().sources(Report.class).run()) {
+			browser.show(context);
+			browser.await("document.getElementById('jobs').innerText", "failed after");
+			assertThat(browser.evaluate("document.body.innerText"))
+				.contains("Report.write()", "fixedRate PT1H", "IllegalStateException")
+				.doesNotContain(".claim");
+			browser.await("document.getElementById('held').innerText", "\"0 held");
 		}
 	}
 
@@ -253,6 +268,17 @@ class LivePageIntegrationTests {
 	@EnableAutoConfiguration(
 			excludeName = "org.springframework.boot.cassandra.autoconfigure.CassandraAutoConfiguration")
 	static class Application {
+
+	}
+
+	@EnableScheduling
+	static class Report {
+
+		@Scheduled(fixedRate = 3_600_000)
+		@ScheduledLock(name = "report")
+		public void write() {
+			throw new IllegalStateException("planned by test");
+		}
 
 	}
 
