@@ -3,7 +3,8 @@ groups:
   - name: distributed-locks
     rules:
       - alert: DistributedLockLost
-        expr: sum by (job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown"}[10m])) > 0
+        # The claim of a job protects no work.
+        expr: sum by (job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown", lock_name!~".+[.]claim"}[10m])) > 0
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
@@ -88,3 +89,52 @@ groups:
         annotations:
           summary: "No instance of {{ $labels.job }} is the leader of {{ $labels.lock_name }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#no-instance-is-the-leader
+
+  # An instance knows only its own runs, and forgets them when it stops. These recording rules carry their own last value forward, so that
+  # it survives a deployment. They must stay in this order, and in one group.
+  - name: distributed-lock-jobs
+    rules:
+      # A job that no instance has reported for two days is forgotten.
+      - record: job_name:lock_job_last_success:max
+        expr: |
+          max by (job, lock_name, job_name) (last_over_time(distributed_lock_job_last_success_seconds[2d]) or last_over_time(job_name:lock_job_last_success:max[1h]))
+            and on (job, lock_name, job_name) last_over_time(distributed_lock_job_last_success_seconds[2d])
+
+      - record: job_name:lock_job_last_failure:max
+        expr: |
+          max by (job, lock_name, job_name) (distributed_lock_job_last_failure_seconds or last_over_time(job_name:lock_job_last_failure:max[1h]))
+            and job_name:lock_job_last_success:max
+
+      # The time since which the job must have run. It is taken from the next time just before the instances replace that.
+      - record: job_name:lock_job_due:max
+        expr: |
+          ((job_name:lock_job_next:min <= time() + 30) - max by (job, lock_name, job_name) (last_over_time(distributed_lock_job_spacing_seconds[2d]))
+            or last_over_time(job_name:lock_job_due:max[1h]))
+            and job_name:lock_job_last_success:max
+
+      # The job stays due while all instances are down, but not if they run without it.
+      - record: job_name:lock_job_next:min
+        expr: |
+          (min by (job, lock_name, job_name) (distributed_lock_job_next_seconds > 0) or (clamp_min(job_name:lock_job_next:min, time()) unless on (job) up == 1))
+            and job_name:lock_job_last_success:max
+
+      # Fires until a run has succeeded, and for at least ten minutes.
+      - alert: DistributedLockJobFailed
+        expr: |
+          job_name:lock_job_last_failure:max > job_name:lock_job_last_success:max
+            or job_name:lock_job_last_failure:max > time() - 600 > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Job {{ $labels.job_name }} of {{ $labels.job }} has failed"
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-has-failed
+
+      # Two minutes allow for clocks and scrapes. A run in progress also stands for the runs that are due in its first two hours.
+      - alert: DistributedLockJobMissed
+        expr: |
+          job_name:lock_job_due:max - 120 > job_name:lock_job_last_success:max > job_name:lock_job_last_failure:max
+            unless job_name:lock_job_due:max < time() - min by (job, lock_name, job_name) (distributed_lock_job_running_seconds > 0) + 2 * 3600
+        for: 15m
+        labels: { severity: critical }
+        annotations:
+          summary: "Job {{ $labels.job_name }} of {{ $labels.job }} did not run when it was due"
+          runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-did-not-run
