@@ -77,6 +77,10 @@ final class Deployment implements AutoCloseable {
 		this.redisson = Redisson.create(config);
 	}
 
+	String url() {
+		return this.url;
+	}
+
 	JdbcClient jdbc() {
 		return this.jdbc;
 	}

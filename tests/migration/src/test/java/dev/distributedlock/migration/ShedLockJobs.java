@@ -104,13 +104,11 @@ final class ShedLockJobs {
 		}
 
 		@Override
-		// tag::before[]
 		@Scheduled(cron = "${report.cron}")
 		@SchedulerLock(name = "report", lockAtLeastFor = "PT5M", lockAtMostFor = "PT1H")
 		public void report() {
 			this.reports.write();
 		}
-		// end::before[]
 
 		@Override
 		@SchedulerLock(name = "import", lockAtLeastFor = "PT30M")
@@ -140,8 +138,8 @@ final class ShedLockJobs {
 		@Override
 		// tag::both[]
 		@Scheduled(cron = "${report.cron}")
-		@ScheduledLock(name = "report")
-		@SchedulerLock(name = "report", lockAtLeastFor = "PT5M", lockAtMostFor = "PT1H")
+		@ScheduledLock(name = "report", leaseTime = "PT1H") // new
+		@SchedulerLock(name = "report", lockAtLeastFor = "PT5M", lockAtMostFor = "PT1H") // old
 		public void report() {
 			this.reports.write();
 		}
@@ -180,13 +178,11 @@ final class ShedLockJobs {
 		}
 
 		@Override
-		// tag::after[]
 		@Scheduled(cron = "${report.cron}")
-		@ScheduledLock(name = "report")
+		@ScheduledLock(name = "report", leaseTime = "PT1H")
 		public void report() {
 			this.reports.write();
 		}
-		// end::after[]
 
 		@Override
 		@DistributedLock(name = "import", waitTime = "0", whenBusy = WhenBusy.SKIP, holdAtLeast = "PT30M")

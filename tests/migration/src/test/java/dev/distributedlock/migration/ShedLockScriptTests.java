@@ -29,7 +29,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,19 +46,22 @@ class ShedLockScriptTests {
 	@TempDir
 	private Path project;
 
-	/** Each form, with the name that the script must copy. */
+	/** Each form, with the attributes that the script must copy. */
 	static Stream<Arguments> forms() {
 		return Stream.of(Arguments.of("@SchedulerLock(name = \"a\")", "\"a\""),
-				Arguments.of("@SchedulerLock(name=\"a\",lockAtMostFor=\"5m\")", "\"a\""),
+				Arguments.of("@SchedulerLock(name=\"a\",lockAtMostFor=\"5m\")", "\"a\", leaseTime = \"5m\""),
 				Arguments.of("@SchedulerLock (\n\t\tname = \"a:b\",\n\t\tlockAtLeastFor = \"${x:PT30M}\"\n\t)",
 						"\"a:b\""),
-				Arguments.of("@SchedulerLock(lockAtLeastFor = \"0\", lockAtMostFor = \"2m\", name = \"a\")", "\"a\""),
+				Arguments.of("@SchedulerLock(lockAtLeastFor = \"0\", lockAtMostFor = \"2m\", name = \"a\")",
+						"\"a\", leaseTime = \"2m\""),
 				Arguments.of("@SchedulerLock(lockAtLeastFor = \"1m\",\n\t\tname = Names.JOB\n\t)", "Names.JOB"),
-				Arguments.of("@SchedulerLock(name = PREFIX +\n\t\t\"a\", lockAtMostFor = MAX)", "PREFIX +\n\t\t\"a\""),
+				Arguments.of("@SchedulerLock(name = PREFIX +\n\t\t\"a\", lockAtMostFor = MAX)",
+						"PREFIX +\n\t\t\"a\", leaseTime = MAX"),
 				Arguments.of("@SchedulerLock(name = (A + B))", "(A + B)"),
 				Arguments.of("@SchedulerLock(name = \"${job.name:a}\")", "\"${job.name:a}\""),
 				Arguments.of("@SchedulerLock(name = \"a (b), \\\"c)\\\" //d\")", "\"a (b), \\\"c)\\\" //d\""),
-				Arguments.of("@SchedulerLock(lockAtMostFor = \"${name=x}\", name = \"a\")", "\"a\""),
+				Arguments.of("@SchedulerLock(lockAtMostFor = \"${name=x}\", name = \"a\")",
+						"\"a\", leaseTime = \"${name=x}\""),
 				Arguments.of("@SchedulerLock( // name = \"old\", 1)\n\t\tname = \"任务\" /* (, */ // 5\" :)\n\t)",
 						"\"任务\""),
 				Arguments.of("@Scheduled(cron = \"0 */5 * * * *\") @SchedulerLock(name = \"a\")", "\"a\""),
@@ -85,6 +90,31 @@ class ShedLockScriptTests {
 		}
 		runScript();
 		expected.forEach((file, text) -> assertThat(file).content(StandardCharsets.UTF_8).isEqualTo(text));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			fixedDelay = 1000        | ''                        | ''                             | true
+			fixedRateString = "${r}" | , lockAtLeastFor = "PT0S" | , defaultLockAtLeastFor = "1m" | true
+			fixedRate = 1000         | , lockAtLeastFor = "1s"   | ''                             | false
+			fixedRate = 1000         | ''                        | , defaultLockAtLeastFor = "1m" | false
+			cron = "0 */5 * * * *"   | ''                        | ''                             | false
+			""")
+	void intervalJobWithoutAMinimumTimeBecomesAPoller(String schedule, String own, String defaults, boolean polls)
+			throws Exception {
+		write("Configuration.java",
+				"@EnableSchedulerLock(defaultLockAtMostFor = \"10m\"" + defaults + ")\nclass C { }");
+		String scheduled = "\t@Scheduled(" + schedule + ") // not fixedDelay\n\t@Transactional\n";
+		String lock = "\t@SchedulerLock(name = \"a\"" + own + ")\n";
+		Path file = write("A.java",
+				IMPORT + ";\n" + scheduled + lock + "\tvoid a() { }\n" + lock + scheduled + "\tvoid b() { }\n");
+		runScript();
+		String added = polls
+				? "\t@DistributedLock(name = \"a\", leaseTime = \"10m\", waitTime = \"0\", whenBusy = WhenBusy.SKIP)\n"
+				: "\t@ScheduledLock(name = \"a\", leaseTime = \"10m\")\n";
+		assertThat(file).content()
+			.contains(added + scheduled + lock, added + lock + scheduled,
+					"import dev.distributedlock.annotation." + (polls ? "WhenBusy;" : "ScheduledLock;"));
 	}
 
 	@Test
