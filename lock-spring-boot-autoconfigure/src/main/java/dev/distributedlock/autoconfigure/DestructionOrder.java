@@ -143,8 +143,8 @@ final class DestructionOrder {
 		return TypeHierarchy.of(bean.getClass())
 			.stream()
 			.anyMatch((type) -> type.getName().equals("javax.sql.DataSource") || (!type.isInterface()
-					&& !isOwn(type, packages) && !AnnotatedElementUtils.hasAnnotation(type, Component.class)
-					&& STORE_LIBRARIES.matcher(type.getPackageName()).find()));
+					&& !isOwn(type, packages) && STORE_LIBRARIES.matcher(type.getPackageName()).find()
+					&& !AnnotatedElementUtils.hasAnnotation(type, Component.class)));
 	}
 
 	private static boolean isOwn(Class<?> type, List<String> packages) {

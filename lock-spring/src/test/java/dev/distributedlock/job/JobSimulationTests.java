@@ -27,6 +27,7 @@ import ch.qos.logback.core.AppenderBase;
 import dev.distributedlock.job.JobSimulation.Faults;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -40,9 +41,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * run has a warning unless its instance has crashed. Set {@code test.job.seeds} for more
  * simulations.
  */
+@Tag("merge")
 class JobSimulationTests {
 
-	private static final int SEEDS = Integer.getInteger("test.job.seeds", 20);
+	private static final int SEEDS = Integer.getInteger("test.job.seeds", 40);
 
 	private final Logger library = (Logger) LoggerFactory.getLogger("dev.distributedlock");
 
