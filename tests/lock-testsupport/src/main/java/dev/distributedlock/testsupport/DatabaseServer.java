@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -68,6 +69,8 @@ public abstract class DatabaseServer extends TestServer {
 
 	private List<String> command = List.of();
 
+	private Duration commitDelay = Duration.ZERO;
+
 	DatabaseServer(String kind, String user, String packages, String... programs) {
 		super(kind, programs);
 		this.user = user;
@@ -90,10 +93,21 @@ public abstract class DatabaseServer extends TestServer {
 	 * @return the new server
 	 */
 	public final DatabaseServer another() {
+		return another(Duration.ZERO);
+	}
+
+	/**
+	 * Starts a further server whose commits wait for a slow disk. Needs Linux and a C
+	 * compiler, unless the delay is zero.
+	 * @param commitDelay the time to add to each commit
+	 * @return the new server
+	 */
+	public final DatabaseServer another(Duration commitDelay) {
 		assumeInstalled();
 		Assumptions.assumeTrue(setting("url") == null, "The test starts its own servers");
 		DatabaseServer other = (this instanceof PostgreSql) ? new PostgreSql()
 				: (this instanceof MySql) ? new MySql() : new MariaDb();
+		other.commitDelay = commitDelay;
 		other.assumePresent();
 		return other;
 	}
@@ -111,8 +125,21 @@ public abstract class DatabaseServer extends TestServer {
 		GuardedProcess started = new GuardedProcess(Path.of("/tmp"), toString());
 		this.process = started;
 		this.command = prepare(program(), Files.createDirectory(started.folder().resolve("data")), port);
+		if (!this.commitDelay.isZero()) {
+			this.command = withSlowDisk(started.folder());
+		}
 		started.start(this.command);
 		return createDatabase(port);
+	}
+
+	private List<String> withSlowDisk(Path folder) throws IOException {
+		if (this instanceof PostgreSql) {
+			return concat(SlowDisk.prefix(folder, this.commitDelay), this.command, List.of("-c", "fsync=on"));
+		}
+		// A commit flushes both the redo log and the binary log.
+		return concat(SlowDisk.prefix(folder, this.commitDelay.dividedBy(2)), this.command,
+				List.of("--log-bin=binlog", "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1",
+						"--innodb-buffer-pool-size=128M", "--loose-innodb-log-writer-threads=OFF"));
 	}
 
 	/**

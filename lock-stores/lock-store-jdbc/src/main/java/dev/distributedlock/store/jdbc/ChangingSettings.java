@@ -15,6 +15,10 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.util.Optional;
+
+import javax.sql.DataSource;
+
 import dev.distributedlock.internal.Internal;
 
 /**
@@ -36,5 +40,12 @@ public interface ChangingSettings {
 	 * @return the address, without credentials
 	 */
 	String address();
+
+	/**
+	 * Returns the pool whose settings these are. The store borrows a connection from it
+	 * while the database has none left.
+	 * @return the pool, if there is one that is large enough
+	 */
+	Optional<DataSource> pool();
 
 }

@@ -54,7 +54,8 @@ final class ConnectionWorkers implements AutoCloseable {
 	 * that refuses further connections, or takes seconds to open one, only reduces throughput.
 	 *
 	 * One worker at a time opens its connection. If that fails while others have one, they do
-	 * the work alone for a while. If no other has one, all waiting calls fail with the reason.
+	 * the work alone for a while. If no other has one, all waiting calls fail with the reason,
+	 * unless a connection can be borrowed. That one is kept until it can be replaced.
 	 *
 	 * The last worker stays: the first call after a long idle period does not have to wait
 	 * for a new connection.
@@ -156,10 +157,16 @@ final class ConnectionWorkers implements AutoCloseable {
 	}
 
 	private void add(Call<?> call) {
-		boolean added;
-		synchronized (this) {
-			added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
-			distribute();
+		boolean added = false;
+		try {
+			synchronized (this) {
+				added = !this.closed && this.calls.size() < MAX_CALLS && this.calls.add(call);
+				distribute();
+			}
+		}
+		// No thread could be started. The call must complete, as others may depend on it.
+		catch (OutOfMemoryError ex) {
+			rejected(ex);
 		}
 		if (!added) {
 			call.fail(this.closed ? "The store was closed" : MAX_CALLS + " calls are waiting for the database");
@@ -208,7 +215,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	private void run() {
 		Opened opened;
 		try {
-			opened = this.sessions.open();
+			opened = this.sessions.openOrBorrow(this::hasNoConnection);
 		}
 		// Kotlin code can throw undeclared checked exceptions.
 		catch (Throwable ex) {
@@ -225,6 +232,10 @@ final class ConnectionWorkers implements AutoCloseable {
 			opened.session().close(usable);
 			end(worker);
 		}
+	}
+
+	private synchronized boolean hasNoConnection() {
+		return this.workers.isEmpty();
 	}
 
 	private void rejected(Throwable failure) {
@@ -324,6 +335,10 @@ final class ConnectionWorkers implements AutoCloseable {
 		awaitEnd(left);
 	}
 
+	boolean isSuspended() {
+		return this.suspended;
+	}
+
 	/** While suspended, calls are still served, but idle workers are stopped. */
 	void setSuspended(boolean suspended) {
 		List<Worker> left;
@@ -359,7 +374,7 @@ final class ConnectionWorkers implements AutoCloseable {
 	/** How urgent a call is. Less urgent calls leave workers free for the others. */
 	enum Urgency {
 
-		RENEWAL(0), RELEASE(1), LOOKUP(1), ATTEMPT(2);
+		RENEWAL(0), LANE_RENEWAL(1), RELEASE(1), LOOKUP(1), ATTEMPT(2);
 
 		private final int spared;
 

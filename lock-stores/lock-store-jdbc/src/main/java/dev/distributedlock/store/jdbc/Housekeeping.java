@@ -15,8 +15,13 @@
  */
 package dev.distributedlock.store.jdbc;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
@@ -24,18 +29,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the rows of unused locks. Each instance scans the whole table about once an
- * hour, a few rows at a time.
+ * Deletes the rows of unused locks, one range of the table at a time, so that each
+ * statement finishes within its timeout regardless of the table size.
  */
 final class Housekeeping {
+
+	/*-
+	 * Ids are hashes, so a range is a sample of the table. The scan continues while it finds
+	 * enough to delete, and otherwise rests. Its cost thus follows the rate of new keys, and not
+	 * the number of instances that scan.
+	 */
 
 	private static final Logger logger = LoggerFactory.getLogger(Housekeeping.class);
 
 	private static final int ROWS = 2_000;
 
-	private static final long PAUSE_NANOS = Duration.ofMillis(200).toNanos();
+	private static final int WORTHWHILE = ROWS / 5;
 
-	private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
+	private static final int FAILURES_BEFORE_WARNING = 5;
+
+	private static final Duration PAUSE = Duration.ofMillis(100);
+
+	private static final Duration MAX_REST = Duration.ofMinutes(1);
 
 	private final Timeline timeline;
 
@@ -45,10 +60,10 @@ final class Housekeeping {
 
 	private final Duration purgeAfter;
 
-	/** The last row that was examined. A failed scan resumes from there. */
+	/** The last row that was examined. */
 	private volatile String place = LockTable.BEGIN;
 
-	private volatile boolean failed;
+	private final AtomicInteger failures = new AtomicInteger();
 
 	Housekeeping(Timeline timeline, ConnectionWorkers workers, LockTable table, Duration purgeAfter) {
 		this.timeline = timeline;
@@ -59,35 +74,42 @@ final class Housekeeping {
 
 	void start() {
 		if (!this.purgeAfter.isZero()) {
-			startLater();
+			rest();
 		}
 	}
 
-	/**
-	 * Starts after a random delay, which spreads out the scans of different instances.
-	 */
-	private void startLater() {
-		this.timeline.after(ThreadLocalRandom.current().nextLong(2 * HOUR_NANOS), this::purge);
+	/** Continues after a random delay, which spreads out the scans of the instances. */
+	private void rest() {
+		long mean = Collections.min(List.of(this.purgeAfter.dividedBy(5).plus(PAUSE), MAX_REST)).toNanos();
+		this.timeline.after(mean / 2 + ThreadLocalRandom.current().nextLong(mean), this::purge);
 	}
 
 	private void purge() {
-		this.workers
-			.call(Urgency.ATTEMPT, (connection) -> this.table.purge(connection, this.purgeAfter, this.place, ROWS))
-			.whenComplete((last, ex) -> {
-				if (ex != null && this.failed) {
-					logger.warn(
-							"Rows of unused locks were not deleted, so the table keeps growing. Retrying within 2 hours",
-							ex);
-				}
-				this.failed = ex != null;
-				this.place = (ex != null) ? this.place : last;
-				if (ex == null && !last.equals(LockTable.BEGIN)) {
-					this.timeline.after(PAUSE_NANOS, this::purge);
-				}
-				else {
-					startLater();
-				}
-			});
+		if (this.workers.isSuspended()) {
+			rest();
+			return;
+		}
+		this.workers.call(Urgency.ATTEMPT, this::purgeRange).whenComplete((more, ex) -> {
+			if (this.failures.updateAndGet((count) -> (ex != null) ? count + 1 : 0) == FAILURES_BEFORE_WARNING) {
+				logger.warn("Rows of unused locks cannot be deleted. The table grows until a retry succeeds", ex);
+			}
+			if (ex == null && more) {
+				this.timeline.after(PAUSE.toNanos(), this::purge);
+			}
+			else {
+				rest();
+			}
+		});
+	}
+
+	/** Returns whether the next range should follow immediately. */
+	private boolean purgeRange(Connection connection) throws SQLException {
+		String after = this.place;
+		String last = this.table.rangeEnd(connection, after, ROWS);
+		// Also moves past a range that fails, so that one row cannot stop the scan.
+		this.place = (last != null) ? last : LockTable.BEGIN;
+		return (last != null) ? this.table.purge(connection, this.purgeAfter, after, last) >= WORTHWHILE
+				: !after.equals(LockTable.BEGIN);
 	}
 
 }

@@ -58,11 +58,6 @@ enum JdbcDialect {
 		}
 
 		@Override
-		String grantNew(String table) {
-			return grant(table);
-		}
-
-		@Override
 		String insertFree(String table) {
 			return super.insertFree(table) + " on conflict do nothing";
 		}
@@ -102,6 +97,25 @@ enum JdbcDialect {
 	/** MySQL 8 and later. */
 	MYSQL("timestampdiff(microsecond,'1970-01-01',utc_timestamp(6))", TokenSource.GENERATED_KEY) {
 
+		/*-
+		 * The update count cannot tell a new row from an unchanged one, so a denial resets the
+		 * last insert id. Because held_until is assigned last, all conditions see its old value.
+		 * The first four parameters are repeated at the end.
+		 */
+		@Override
+		String grant(String table) {
+			return ("insert into " + table + "(" + GRANTED + ") " + """
+					values(?,?,last_insert_id({clock}),first_token+?,first_token,first_token+?,first_token,?,?)
+					on duplicate key update owner=if({free},?,owner),instance=if({free},?,instance)
+					,first_token=if({free},last_insert_id({first}),first_token+last_insert_id(0))
+					,last_token=if({free},{first}+?,last_token),held_since=if({free},{now},held_since)
+					,version=version+({free}),held_until=if({free},{now}+?,held_until)""")
+				.replace("{free}", "state is null and held_until<={now}")
+				.replace("{first}", "greatest(last_token+1,{now})")
+				.replace("{now}", "values(version)")
+				.replace("{clock}", now());
+		}
+
 		@Override
 		String storage() {
 			return " engine=InnoDB";
@@ -122,6 +136,11 @@ enum JdbcDialect {
 
 	/** MariaDB 10.5 and later. */
 	MARIADB(MYSQL.now, TokenSource.GENERATED_KEY) {
+
+		@Override
+		String grant(String table) {
+			return MYSQL.grant(table);
+		}
 
 		@Override
 		String storage() {
@@ -303,9 +322,9 @@ enum JdbcDialect {
 		return this.tokenSource;
 	}
 
-	/** Marks the expression whose value is to be returned. */
-	private String returned(String token) {
-		return (this.tokenSource == TokenSource.GENERATED_KEY) ? "last_insert_id(" + token + ")" : token;
+	/** Returns whether this is MySQL or MariaDB. */
+	boolean isMySql() {
+		return this == MYSQL || this == MARIADB;
 	}
 
 	/** Extends a statement to return the first token that it has written. */
@@ -320,8 +339,8 @@ enum JdbcDialect {
 	 */
 	String grant(String table) {
 		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
-		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + returned(first)
-				+ ",last_token=(" + first + ")+?,held_since=" + now() + ",held_until=" + now()
+		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + first + ",last_token=("
+				+ first + ")+?,held_since=" + now() + ",held_until=" + now()
 				+ "+?,version=version+1 where id=? and state is null and (owner is null or held_until<=" + now() + ")");
 	}
 
@@ -330,9 +349,12 @@ enum JdbcDialect {
 	 * Parameters: owner, instance, additional tokens, lease, id, name.
 	 */
 	String grantNew(String table) {
+		if (this == POSTGRESQL || isMySql()) {
+			return grant(table);
+		}
 		String now = now();
-		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + returned(now) + "," + now
-				+ "+?," + now + "," + now + "+?," + now + ",?,?)");
+		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + now + "," + now + "+?," + now
+				+ "," + now + "+?," + now + ",?,?)");
 	}
 
 	/** Returns the statement that creates the row of a lock. Parameters: id and name. */

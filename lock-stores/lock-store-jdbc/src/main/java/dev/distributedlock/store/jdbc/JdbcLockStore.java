@@ -17,6 +17,7 @@ package dev.distributedlock.store.jdbc;
 
 import java.sql.DatabaseMetaData;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,11 @@ import dev.distributedlock.store.StoreListener;
 import dev.distributedlock.store.StoreTraits;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockCommand.Release;
+import dev.distributedlock.store.jdbc.LockCommand.ReleaseAndAttempt;
+import dev.distributedlock.store.jdbc.LockCommand.Renewal;
+import dev.distributedlock.store.jdbc.LockCommand.Shortening;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,9 +89,7 @@ public final class JdbcLockStore implements LockStore {
 
 	private final ConnectionWorkers workers;
 
-	private final Attempts attempts;
-
-	private final Renewals renewals;
+	private final GroupCommit commands;
 
 	private final GrantPoll poll;
 
@@ -119,10 +123,20 @@ public final class JdbcLockStore implements LockStore {
 				this.workers::isStarving, this.timer, this.subscribers, this.poll::start) : null;
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
-		this.attempts = new Attempts(this.lockRows, this.workers);
-		this.renewals = new Renewals(this.lockRows, this.workers);
+		this.commands = new GroupCommit(this.lockRows, new BatchRows(this.table, this.lockRows), this.workers);
 		this.traits = traits(this.channel != null);
-		new Housekeeping(this.timer, this.workers, this.table, options.purgeAfter()).start();
+		new Housekeeping(this.timer, this.workers, this.table, purgeAfter()).start();
+	}
+
+	/**
+	 * MySQL reads its clock once for all rows of an insert, which may then wait for one
+	 * of them. No row that was used during that wait may be purged, or its token would
+	 * fall.
+	 */
+	private Duration purgeAfter() {
+		Duration configured = this.options.purgeAfter();
+		return (this.dialect.isMySql() && !configured.isZero())
+				? Collections.max(List.of(configured, this.options.commandTimeout().plus(GRACE))) : configured;
 	}
 
 	private JdbcDialect detect() {
@@ -164,7 +178,7 @@ public final class JdbcLockStore implements LockStore {
 	@Override
 	public CompletionStage<AcquireResult> acquire(AcquireCommand command) {
 		boolean again = enlist(command);
-		return this.attempts.acquire(command, again).thenApply((exchange) -> settle(command, exchange, again).next());
+		return this.commands.submit(new Attempt(command, again)).thenApply((result) -> settle(command, result, again));
 	}
 
 	@Override
@@ -172,8 +186,9 @@ public final class JdbcLockStore implements LockStore {
 		// A message may have granted it the lock.
 		this.subscribers.waitsNoLonger(previous);
 		enlist(next);
-		return this.workers.call(Urgency.RELEASE, (connection) -> settle(next,
-				this.lockRows.exchange(connection, previous, token, next), /* again= */ false));
+		return this.commands.submit(new ReleaseAndAttempt(previous, token, next))
+			.thenApply((exchange) -> new Exchange(exchange.released(),
+					settle(next, exchange.next(), /* again= */ false)));
 	}
 
 	/**
@@ -184,8 +199,8 @@ public final class JdbcLockStore implements LockStore {
 		return command.waiting() && this.subscribers.waits(command.owner(), command.key());
 	}
 
-	private Exchange settle(AcquireCommand command, Exchange exchange, boolean again) {
-		if (exchange.next() instanceof AcquireResult.Acquired) {
+	private AcquireResult settle(AcquireCommand command, AcquireResult result, boolean again) {
+		if (result instanceof AcquireResult.Acquired) {
 			this.subscribers.waitsNoLonger(command.owner());
 		}
 		else if (again) {
@@ -194,7 +209,7 @@ public final class JdbcLockStore implements LockStore {
 		else if (command.waiting()) {
 			this.poll.restart();
 		}
-		return exchange;
+		return result;
 	}
 
 	private CompletionStage<Map<LockKey, Observed>> observe(Set<LockKey> keys) {
@@ -212,18 +227,20 @@ public final class JdbcLockStore implements LockStore {
 
 	@Override
 	public List<CompletionStage<Boolean>> renewAll(List<RenewCommand> commands) {
-		return this.renewals.renewAll(commands);
+		List<Renewal> renewals = commands.stream().map(Renewal::new).toList();
+		this.commands.submitAll(renewals);
+		return renewals.stream().<CompletionStage<Boolean>>map((renewal) -> renewal.response).toList();
 	}
 
 	@Override
 	public CompletionStage<Boolean> release(LockKey key, String owner, long token) {
 		this.subscribers.waitsNoLonger(owner);
-		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.release(connection, key, owner, token));
+		return this.commands.submit(new Release(key, owner, token));
 	}
 
 	@Override
 	public CompletionStage<Boolean> shorten(LockKey key, String owner, Duration rest) {
-		return this.workers.call(Urgency.RELEASE, (connection) -> this.lockRows.shorten(connection, key, owner, rest));
+		return this.commands.submit(new Shortening(key, owner, rest));
 	}
 
 	@Override

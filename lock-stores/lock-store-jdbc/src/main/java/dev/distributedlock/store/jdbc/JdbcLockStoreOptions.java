@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param dialect the database: {@code postgresql}, {@code mysql}, {@code mariadb},
  * {@code h2}, {@code sqlserver} or {@code oracle}; {@code null} to detect it when the
  * store is created
- * @param workers the maximum number of commands that run at the same time, each on its
- * own connection; all but two of them may be attempts to acquire a lock
+ * @param workers the maximum number of batches that run at the same time, each on its own
+ * connection; all but two of them may be attempts to acquire a lock
  * @param pollInterval the usual interval between polls for grants, if the database does
  * not support notifications; the next waiter in a queue polls up to six times as often,
  * and polling backs off to 500 ms behind a holder that stays for seconds
@@ -72,7 +72,7 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 
 	/**
 	 * Returns the default options: the table {@value #DEFAULT_TABLE}, 6 workers, a 25 ms
-	 * poll interval, a 2 s statement timeout, and unused rows deleted after a day.
+	 * poll interval, a 2 s statement timeout, and unused rows deleted after 5 minutes.
 	 * @return the options
 	 */
 	public static JdbcLockStoreOptions defaults() {
@@ -107,7 +107,7 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 
 		private Duration commandTimeout = Duration.ofSeconds(2);
 
-		private Duration purgeAfter = Duration.ofDays(1);
+		private Duration purgeAfter = Duration.ofMinutes(5);
 
 		private boolean notifications = true;
 
@@ -135,8 +135,8 @@ public record JdbcLockStoreOptions(String table, @Nullable String dialect, int w
 		}
 
 		/**
-		 * Sets how many commands may run at the same time.
-		 * @param workers the maximum number of concurrent commands
+		 * Sets how many batches of commands may run at the same time.
+		 * @param workers the maximum number of concurrent batches
 		 * @return this builder
 		 */
 		public Builder workers(int workers) {

@@ -18,7 +18,6 @@ package dev.distributedlock.store.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +29,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -38,29 +36,27 @@ import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.store.AcquireCommand;
-import dev.distributedlock.store.AcquireResult;
-import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore.Exchange;
-import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.jdbc.GrantPoll.Observed;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockCommand.Release;
+import dev.distributedlock.store.jdbc.LockCommand.ReleaseAndAttempt;
+import dev.distributedlock.store.jdbc.LockCommand.Renewal;
+import dev.distributedlock.store.jdbc.LockCommand.Revocation;
 import dev.distributedlock.store.jdbc.LockTable.Message;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.jdbc.MySqlQueue.Passed;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.store.state.LockRecord;
-import dev.distributedlock.store.state.RecordDecision;
-import dev.distributedlock.store.state.RecordDecision.Ended;
-import dev.distributedlock.store.state.RecordDecision.Granted;
 import dev.distributedlock.store.state.RecordHolder;
-import dev.distributedlock.store.state.RecordTime;
-import dev.distributedlock.store.state.WaiterLiveness;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes the store's commands on a connection. A single statement handles exclusive
- * locks without waiters. Otherwise {@link LockRecord} decides, and its decision is
- * written if the row has not changed meanwhile. In PostgreSQL, {@link PostgresQueue}
- * avoids most of these conflicts.
+ * Executes the commands for one lock on a connection. A single statement handles
+ * exclusive locks without waiters. Otherwise {@link LockRecord} decides, and its decision
+ * is written if the row has not changed meanwhile. {@link PostgresQueue} and
+ * {@link MySqlQueue} avoid most of these conflicts.
  */
 final class LockRows {
 
@@ -83,6 +79,8 @@ final class LockRows {
 
 	private final @Nullable PostgresQueue queue;
 
+	private final @Nullable MySqlQueue mySqlQueue;
+
 	private final AtomicLong messages = new AtomicLong();
 
 	private final Set<String> contended = ConcurrentHashMap.newKeySet();
@@ -91,39 +89,110 @@ final class LockRows {
 		this.table = table;
 		this.address = address;
 		this.queue = (table.dialect() == JdbcDialect.POSTGRESQL) ? new PostgresQueue(table, address) : null;
+		this.mySqlQueue = table.dialect().isMySql() ? new MySqlQueue(table, address) : null;
 	}
 
-	/**
-	 * Attempts to acquire a lock after the release of another grant.
-	 * @param previous the owner whose grant ends
-	 */
-	Exchange exchange(Connection connection, String previous, long token, AcquireCommand next) throws SQLException {
-		String id = NameCodec.id(next.key());
-		Outcome passed = passOn(connection, id, next.key(), previous, token, next);
+	String address() {
+		return this.address;
+	}
+
+	/** Executes commands for the same lock, so that each has a result afterwards. */
+	void execute(Connection connection, List<LockCommand<?>> commands) throws SQLException {
+		LockCommand<?> only = (commands.size() == 1) ? commands.get(0) : null;
+		if (only instanceof Attempt attempt) {
+			acquire(connection, attempt);
+		}
+		else if (only instanceof Release release) {
+			release(connection, release);
+		}
+		else if (only instanceof ReleaseAndAttempt exchange) {
+			exchange(connection, exchange);
+		}
+		// Shared locks are not in the columns that the statement checks.
+		else if (only instanceof Renewal renewal && this.table.renew(connection, List.of(renewal.command)).get(0)) {
+			renewal.confirm(true);
+		}
+		else {
+			decide(connection, commands, (conflicts) -> this.table.read(connection, commands.get(0).id));
+		}
+	}
+
+	private void acquire(Connection connection, Attempt attempt) throws SQLException {
+		if (attempt.command.maxHolders() == 1 && !attempt.again && !isContended(attempt.id)) {
+			OptionalLong token = this.table.grant(connection, attempt.command, attempt.id);
+			if (token.isPresent()) {
+				attempt.grant(token.getAsLong());
+				return;
+			}
+		}
+		decide(connection, List.of(attempt), (conflicts) -> join(connection, attempt));
+	}
+
+	/** Adds a waiter if a single statement can do that, and reads the row. */
+	private @Nullable Reading join(Connection connection, Attempt attempt) throws SQLException {
+		// A repeated attempt often need not be written.
+		boolean joins = attempt.command.waiting() && !attempt.again;
+		if (joins && this.queue != null) {
+			return this.queue.join(connection, attempt.id, attempt.command);
+		}
+		if (joins && this.mySqlQueue != null && (attempt.command.maxHolders() == 1 || isContended(attempt.id))) {
+			this.mySqlQueue.join(connection, attempt.id, attempt.command);
+		}
+		return this.table.read(connection, attempt.id);
+	}
+
+	private void release(Connection connection, Release release) throws SQLException {
+		if (!isContended(release.id) && this.table.release(connection, release.id, release.owner, release.token)) {
+			release.confirm(true);
+			return;
+		}
+		Outcome passed = passOn(connection, release.id, release.key, release.owner, release.token,
+				/* next= */ null);
+		if (passed.written()) {
+			release.confirm(true);
+		}
+		else {
+			decide(connection, List.of(release), afterFirst(passed.reading(), connection, release.id));
+		}
+	}
+
+	private void exchange(Connection connection, ReleaseAndAttempt exchange) throws SQLException {
+		Outcome passed = passOn(connection, exchange.id, exchange.key, exchange.previous, exchange.token,
+				exchange.next);
 		Reading reading = passed.reading();
 		if (passed.written() && reading != null) {
 			LockRecord lock = RowCodec.record(reading.row());
-			return new Exchange(true, new Denied(lock.holder(reading.now()), lock.lastToken()));
+			exchange.confirm(new Exchange(true, new Denied(lock.holder(reading.now()), lock.lastToken())));
 		}
-		return decide(connection, next, /* alone= */ false, afterFirst(reading, connection, id),
-				(lock, time) -> List.of(lock.exchange(previous, token, next, this.address, time)))
-			.get(0);
+		else {
+			decide(connection, List.of(exchange), afterFirst(reading, connection, exchange.id));
+		}
 	}
 
 	/** Hands a lock over if a single statement can do that, and otherwise reads it. */
 	private Outcome passOn(Connection connection, String id, LockKey key, String owner, long token,
 			@Nullable AcquireCommand next) throws SQLException {
+		if (this.mySqlQueue != null && next == null && isContended(id)) {
+			Passed passed = this.mySqlQueue.passOn(connection, id, owner, token);
+			if (passed != Passed.NOT_APPLIED) {
+				passedOn(id, passed == Passed.TO_WAITER);
+				return new Outcome(true, null);
+			}
+		}
 		if (this.queue == null || (next != null && !next.waiting())) {
 			return new Outcome(false, this.table.read(connection, id));
 		}
 		Outcome outcome = this.queue.passOn(connection, id, key, owner, token, next);
 		Reading reading = outcome.reading();
 		if (outcome.written() && reading != null) {
-			boolean granted = reading.row().owner() != null;
-			this.messages.addAndGet(granted ? 1 : 0);
-			remember(id, granted);
+			passedOn(id, reading.row().owner() != null);
 		}
 		return outcome;
+	}
+
+	private void passedOn(String id, boolean granted) {
+		this.messages.addAndGet(granted ? 1 : 0);
+		remember(id, granted);
 	}
 
 	private Reader afterFirst(@Nullable Reading first, Connection connection, String id) {
@@ -134,12 +203,12 @@ final class LockRows {
 	 * Returns whether the statements for uncontended locks would probably fail. A wrong
 	 * result costs one more statement.
 	 */
-	private boolean isContended(String id) {
+	boolean isContended(String id) {
 		return this.contended.contains(id);
 	}
 
 	/** Remembers whether several owners wanted a lock when it was last seen. */
-	private void remember(String id, boolean contended) {
+	void remember(String id, boolean contended) {
 		if (!contended) {
 			this.contended.remove(id);
 		}
@@ -148,179 +217,52 @@ final class LockRows {
 		}
 	}
 
-	/**
-	 * Attempts to acquire a lock for several owners, one after another.
-	 * @param again whether the first owner is already in the queue, as far as this
-	 * instance knows
-	 */
-	List<Exchange> acquire(Connection connection, List<AcquireCommand> commands, boolean again) throws SQLException {
-		AcquireCommand first = commands.get(0);
-		boolean alone = commands.size() == 1 && first.maxHolders() == 1;
-		String id = NameCodec.id(first.key());
-		if (alone && !again && !isContended(id)) {
-			OptionalLong token = this.table.grant(connection, first, id);
-			if (token.isPresent()) {
-				return acquired(first, token.getAsLong());
-			}
-		}
-		// Not for a repeated attempt, which often need not be written.
-		Reader reader = (conflicts) -> (this.queue != null && first.waiting() && !again)
-				? this.queue.join(connection, id, first) : this.table.read(connection, id);
-		return decide(connection, first, alone, reader,
-				(lock, time) -> commands.stream().map((command) -> lock.acquire(command, this.address, time)).toList());
-	}
-
-	/**
-	 * Writes the decisions about attempts.
-	 * @param alone whether a missing row can be created with a grant to the owner
-	 */
-	private List<Exchange> decide(Connection connection, AcquireCommand command, boolean alone, Reader reader,
-			BiFunction<LockRecord, RecordTime, List<RecordDecision>> decide) throws SQLException {
-		String id = NameCodec.id(command.key());
-		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
-			pauseAfter(attempt);
-			Reading reading = reader.read(attempt);
-			if (reading == null) {
-				OptionalLong first = makeRow(connection, alone, command, id);
-				if (first.isPresent()) {
-					return acquired(command, first.getAsLong());
+	private void decide(Connection connection, List<LockCommand<?>> commands, Reader reader) throws SQLException {
+		for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
+			pauseAfter(conflicts);
+			RowDecision decision = RowDecision.of(commands, reader.read(conflicts), this.address);
+			if (decision.needsRow()) {
+				if (createRow(connection, decision)) {
+					return;
 				}
-				continue;
 			}
-			LockRecord lock = record(reading);
-			List<RecordDecision> decisions = decide.apply(lock, new RecordTime(reading.now()));
-			List<Granted> granted = decisions.stream().flatMap((decision) -> decision.granted().stream()).toList();
-			if (write(connection, id, command.key(), reading, lock, granted)) {
-				boolean stored = lock.isChanged() || !command.waiting() || hasJoined(command, reading);
-				return decisions.stream()
-					.map((decision) -> new Exchange(decision.released(),
-							stored ? decision.result() : withoutToken(decision.result())))
-					.toList();
+			else if (!decision.lock.isChanged() || write(connection, decision)) {
+				this.messages.addAndGet(decision.granted.size());
+				remember(decision.id(), decision.isContended());
+				decision.confirm();
+				return;
 			}
 		}
 		throw tooManyConflicts();
 	}
 
-	/** Returns whether the statement that has read a row has also written an attempt. */
-	private static boolean hasJoined(AcquireCommand command, Reading reading) {
-		return RowCodec.record(reading.row())
-			.waiters()
-			.stream()
-			.anyMatch((waiter) -> waiter.owner().equals(command.owner()) && waiter.seen() == reading.now());
-	}
-
-	/**
-	 * A denial that wrote nothing can fall between the clock reading of a grant and its
-	 * commit, so the lease must not be counted from it. Without the last token, the
-	 * engine retries when it is notified of the grant.
-	 */
-	private static AcquireResult withoutToken(AcquireResult result) {
-		return (result instanceof Denied denied) ? new Denied(denied.holder(), Long.MAX_VALUE) : result;
-	}
-
-	private static LockRecord record(Reading reading) {
-		return WaiterLiveness.apply(RowCodec.record(reading.row()), reading.now());
-	}
-
-	private OptionalLong makeRow(Connection connection, boolean alone, AcquireCommand command, String id)
-			throws SQLException {
-		if (alone) {
-			return this.table.grantNew(connection, command, id);
-		}
-		this.table.insertFree(connection, command, id);
-		return OptionalLong.empty();
-	}
-
-	private static List<Exchange> acquired(AcquireCommand command, long first) {
-		return List.of(new Exchange(false, new Acquired(first, first + command.tokens() - 1)));
-	}
-
-	boolean release(Connection connection, LockKey key, String owner, long token) throws SQLException {
-		String id = NameCodec.id(key);
-		if (!isContended(id) && this.table.release(connection, id, owner, token)) {
-			return true;
-		}
-		Outcome passed = passOn(connection, id, key, owner, token, /* next= */ null);
-		return passed.written() || change(connection, key, afterFirst(passed.reading(), connection, id), Ended.NOTHING,
-				(lock, time) -> lock.release(owner, token, time), Ended::granted)
-			.released();
-	}
-
-	boolean shorten(Connection connection, LockKey key, String owner, Duration rest) throws SQLException {
-		return changeLease(connection, key, (lock, time) -> lock.shorten(owner, rest, time));
-	}
-
-	/** Renews several locks, and returns for each whether the grant is still held. */
-	List<Boolean> renew(Connection connection, List<RenewCommand> commands) throws SQLException {
-		List<Boolean> renewed = this.table.renew(connection, commands);
-		List<Boolean> responses = new ArrayList<>(renewed.size());
-		for (int i = 0; i < renewed.size(); i++) {
-			RenewCommand command = commands.get(i);
-			// Shared locks are not in the columns that the statement checks.
-			responses.add(renewed.get(i) || changeLease(connection, command.key(),
-					(lock, time) -> lock.renew(command.owner(), command.token(), command.lease(), time)));
-		}
-		return responses;
-	}
-
-	private boolean changeLease(Connection connection, LockKey key, BiFunction<LockRecord, RecordTime, Boolean> decide)
-			throws SQLException {
-		return change(connection, key, reader(connection, key), false, decide, (held) -> List.of());
-	}
-
-	private Reader reader(Connection connection, LockKey key) {
-		return (conflicts) -> this.table.read(connection, NameCodec.id(key));
-	}
-
-	/**
-	 * Writes a decision about a lock.
-	 * @param missing the result if the lock has no row
-	 * @param granted returns the grants of a decision, whose owners must be notified
-	 */
-	private <T> T change(Connection connection, LockKey key, Reader reader, T missing,
-			BiFunction<LockRecord, RecordTime, T> decide, Function<T, List<Granted>> granted) throws SQLException {
-		String id = NameCodec.id(key);
-		for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
-			pauseAfter(attempt);
-			Reading reading = reader.read(attempt);
-			if (reading == null) {
-				return missing;
-			}
-			LockRecord lock = record(reading);
-			T decision = decide.apply(lock, new RecordTime(reading.now()));
-			if (write(connection, id, key, reading, lock, granted.apply(decision))) {
-				return decision;
-			}
-		}
-		throw tooManyConflicts();
-	}
-
-	private boolean write(Connection connection, String id, LockKey key, Reading reading, LockRecord lock,
-			List<Granted> granted) throws SQLException {
-		List<Message> others = new ArrayList<>(granted.size());
-		for (Granted grant : granted) {
-			others.add(new Message(grant.holder().address(), GrantMessage.granted(key, grant)));
-		}
-		if (lock.isChanged() && !write(connection, id, reading, lock, others)) {
+	/** Returns whether the same statement has also granted the lock. */
+	private boolean createRow(Connection connection, RowDecision decision) throws SQLException {
+		Attempt attempt = decision.exclusiveAttempt();
+		if (attempt == null) {
+			this.table.insertFree(connection, decision.key(), decision.id());
 			return false;
 		}
-		this.messages.addAndGet(others.size());
-		remember(id, lock.waiting() > 0 || !granted.isEmpty());
-		return true;
+		OptionalLong token = this.table.grantNew(connection, attempt.command, attempt.id);
+		token.ifPresent(attempt::grant);
+		return token.isPresent();
 	}
 
-	private boolean write(Connection connection, String id, Reading reading, LockRecord lock, List<Message> messages)
-			throws SQLException {
-		LockRow row = reading.row();
+	private boolean write(Connection connection, RowDecision decision) throws SQLException {
+		LockRow row = decision.reading.row();
 		if (this.queue != null && row.owner() != null) {
 			LockRecord before = RowCodec.record(row);
-			if (before.holders().equals(lock.holders())) {
+			if (before.holders().equals(decision.lock.holders())) {
 				// While the lock is handed over with single statements, its version may
 				// never stay the same for a whole round trip.
-				return this.queue.merge(connection, id, before.waiters(), record(reading).waiters(), lock.waiters());
+				return this.queue.merge(connection, decision.id(), before.waiters(), decision.reading.lock().waiters(),
+						decision.lock.waiters());
 			}
 		}
-		return this.table.write(connection, id, RowCodec.row(lock, row.version()), messages);
+		List<Message> messages = decision.granted.stream()
+			.map((grant) -> new Message(grant.holder().address(), GrantMessage.granted(decision.key(), grant)))
+			.toList();
+		return this.table.write(connection, decision.id(), decision.row(), messages);
 	}
 
 	@Nullable LockHolder holder(Connection connection, LockKey key) throws SQLException {
@@ -370,7 +312,7 @@ final class LockRows {
 		List<StoredLock> locks = new ArrayList<>();
 		found.forEach((name, reading) -> {
 			LockKey key = NameCodec.key(name);
-			LockRecord lock = record(reading);
+			LockRecord lock = reading.lock();
 			if ((within == null || key.isWithin(within)) && !lock.isFree(reading.now())) {
 				locks.add(lock.describe(key, reading.now()));
 			}
@@ -379,15 +321,15 @@ final class LockRows {
 	}
 
 	boolean revoke(Connection connection, LockKey key, long token) throws SQLException {
-		Ended revocation = change(connection, key, reader(connection, key), Ended.NOTHING,
-				(lock, time) -> lock.revoke(token, time), Ended::granted);
-		for (RecordHolder holder : revocation.holders()) {
+		Revocation revocation = new Revocation(key, token);
+		execute(connection, List.of(revocation));
+		for (RecordHolder holder : revocation.result().holders()) {
 			if (!this.address.startsWith(LockTable.NOWHERE)) {
 				this.table.publish(connection,
 						new Message(PostgresChannel.REVOCATIONS, GrantMessage.revoked(key, holder.owner())));
 			}
 		}
-		return revocation.released();
+		return revocation.result().released();
 	}
 
 	static void pauseAfter(int conflicts) {

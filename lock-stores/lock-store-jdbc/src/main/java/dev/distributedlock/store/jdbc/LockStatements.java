@@ -112,15 +112,21 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that deletes rows that have been unused for the given time in
-	 * µs. Their state may still contain holders and waiters that have crashed.
-	 * Parameters: the id before the first one, and the last id.
+	 * Returns the statement that deletes {@link #unused} rows. Parameters: the id before
+	 * the first one, and the last id.
 	 */
 	String purge(long idle) {
+		return "delete from " + this.table + " where id>? and id<=? and " + unused(idle);
+	}
+
+	/**
+	 * Returns the condition for rows that have been unused for the given time in µs.
+	 * Their state may still contain holders and waiters that have crashed.
+	 */
+	String unused(long idle) {
 		String before = this.dialect.now() + "-" + idle;
 		// Earlier versions write 0 while several holders share the lock.
-		return "delete from " + this.table + " where id>? and id<=? and (state is null or held_until>0) and held_until<"
-				+ before + " and last_token<" + before;
+		return "(state is null or held_until>0) and held_until<" + before + " and last_token<" + before;
 	}
 
 	/**

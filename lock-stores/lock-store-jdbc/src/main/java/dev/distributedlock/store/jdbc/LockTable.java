@@ -30,8 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.WaiterLiveness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +69,11 @@ final class LockTable {
 		return this.dialect;
 	}
 
-	String name() {
-		return this.name;
+	/** Replaces the placeholders for the table, its columns and the clock. */
+	String resolve(String template) {
+		return template.replace("{columns}", LockStatements.COLUMNS)
+			.replace("{now}", this.dialect.now())
+			.replace("{table}", this.name);
 	}
 
 	/** Grants a lock to one owner if it has no holder and no waiter. */
@@ -114,15 +120,13 @@ final class LockTable {
 				try (PreparedStatement statement = limited(
 						connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
 					bindGrant(statement, sql, command, id);
-					if (statement.executeUpdate() != 1) {
-						yield OptionalLong.empty();
+					int count = statement.executeUpdate();
+					long token = generatedKey(statement);
+					// An updated row counts twice, and an unchanged one at most once.
+					if (count > 1 && token == 0) {
+						throw new SQLException("The database granted a lock but returned no token");
 					}
-					try (ResultSet key = statement.getGeneratedKeys()) {
-						if (!key.next()) {
-							throw new SQLException("The database granted a lock but returned no token");
-						}
-						yield OptionalLong.of(key.getLong(1));
-					}
+					yield (count > 0 && token > 0) ? OptionalLong.of(token) : OptionalLong.empty();
 				}
 			}
 			case OUT_PARAMETER -> {
@@ -137,26 +141,47 @@ final class LockTable {
 		};
 	}
 
+	/** Returns the last insert id of a statement, or 0. */
+	static long generatedKey(Statement statement) throws SQLException {
+		try (ResultSet key = statement.getGeneratedKeys()) {
+			return key.next() ? key.getLong(1) : 0;
+		}
+	}
+
 	private int bindGrant(PreparedStatement statement, String sql, AcquireCommand command, String id)
 			throws SQLException {
-		statement.setString(1, command.owner());
-		statement.setString(2, RowCodec.instance(command.instance()));
-		statement.setLong(3, command.tokens() - 1L);
-		statement.setLong(4, RowCodec.micros(command.lease()));
-		statement.setString(5, id);
-		// In PostgreSQL, both statements are the same and create a missing row.
+		List<Object> grant = List.of(command.owner(), RowCodec.instance(command.instance()), command.tokens() - 1L,
+				RowCodec.micros(command.lease()));
+		List<Object> parameters = new ArrayList<>(grant);
+		parameters.add(id);
+		// In some dialects, both statements are the same and create a missing row.
 		if (sql.equals(this.statements.grantNew)) {
-			statement.setString(6, NameCodec.name(command.key()));
-			return 6;
+			parameters.add(NameCodec.name(command.key()));
 		}
-		return 5;
+		if (this.dialect.isMySql()) {
+			parameters.addAll(grant);
+		}
+		bind(statement, parameters);
+		return parameters.size();
+	}
+
+	/** Sets parameters that are numbers, strings or {@code null}. */
+	static void bind(PreparedStatement statement, List<? extends @Nullable Object> parameters) throws SQLException {
+		for (int i = 0; i < parameters.size(); i++) {
+			if (parameters.get(i) instanceof Long number) {
+				statement.setLong(i + 1, number);
+			}
+			else {
+				statement.setString(i + 1, (String) parameters.get(i));
+			}
+		}
 	}
 
 	/** Creates the row of a lock if there is none. */
-	void insertFree(Connection connection, AcquireCommand command, String id) throws SQLException {
+	void insertFree(Connection connection, LockKey key, String id) throws SQLException {
 		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.insertFree))) {
 			statement.setString(1, id);
-			statement.setString(2, NameCodec.name(command.key()));
+			statement.setString(2, NameCodec.name(key));
 			statement.executeUpdate();
 		}
 		catch (SQLException ex) {
@@ -210,7 +235,11 @@ final class LockTable {
 	}
 
 	@Nullable Reading read(Connection connection, String id) throws SQLException {
-		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.read))) {
+		return read(connection, this.statements.read, id);
+	}
+
+	@Nullable Reading read(Connection connection, String sql, String id) throws SQLException {
+		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 			statement.setString(1, id);
 			try (ResultSet row = statement.executeQuery()) {
 				return row.next() ? new Reading(LockRow.of(row), row.getLong(LockRow.NOW)) : null;
@@ -255,7 +284,7 @@ final class LockTable {
 		return found;
 	}
 
-	private static void read(PreparedStatement statement, Map<String, Reading> found) throws SQLException {
+	static void read(PreparedStatement statement, Map<String, Reading> found) throws SQLException {
 		try (ResultSet row = statement.executeQuery()) {
 			while (row.next()) {
 				found.put(row.getString(LockRow.ID), new Reading(LockRow.of(row), row.getLong(LockRow.NOW)));
@@ -312,32 +341,31 @@ final class LockTable {
 		}
 	}
 
-	/**
-	 * Deletes rows that have been unused for the given time. Examines only a range of the
-	 * table, so that the command finishes within its timeout regardless of the table
-	 * size.
-	 * @param after the id before the range
-	 * @param rows the number of rows in the range
-	 * @return the last id of the range, {@link #BEGIN} if there were no rows
-	 */
-	String purge(Connection connection, Duration idle, String after, int rows) throws SQLException {
-		String last;
+	/** Returns the last of a number of ids after the given one, if there are any. */
+	@Nullable String rangeEnd(Connection connection, String after, int rows) throws SQLException {
 		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.rangeEnd(rows)))) {
 			statement.setString(1, after);
 			try (ResultSet row = statement.executeQuery()) {
 				row.next();
-				last = row.getString(1);
+				return row.getString(1);
 			}
 		}
-		if (last == null) {
-			return BEGIN;
+	}
+
+	/**
+	 * Deletes the rows in a range that have been unused for the given time.
+	 * @param after the id before the range
+	 * @return the number of deleted rows
+	 */
+	int purge(Connection connection, Duration idle, String after, String last) throws SQLException {
+		BatchStatements batch = BatchStatements.of(this);
+		if (batch != null) {
+			return batch.delete(connection, this.statements.unused(RowCodec.micros(idle)), after, last);
 		}
 		try (PreparedStatement statement = limited(
 				connection.prepareStatement(this.statements.purge(RowCodec.micros(idle))))) {
-			statement.setString(1, after);
-			statement.setString(2, last);
-			statement.executeUpdate();
-			return last;
+			bind(statement, List.of(after, last));
+			return statement.executeUpdate();
 		}
 	}
 
@@ -355,6 +383,16 @@ final class LockTable {
 		return statement;
 	}
 
+	/** Leaves the commands of a blocked batch enough time to run separately. */
+	PreparedStatement halfLimited(PreparedStatement statement) throws SQLException {
+		statement.setQueryTimeout(halfLimitSeconds());
+		return statement;
+	}
+
+	int halfLimitSeconds() {
+		return Math.max(1, this.limitSeconds / 2);
+	}
+
 	/**
 	 * A row, and the database clock when it was read.
 	 *
@@ -362,6 +400,12 @@ final class LockTable {
 	 * @param now the clock in µs
 	 */
 	record Reading(LockRow row, long now) {
+
+		/** Returns a new record on which to decide. */
+		LockRecord lock() {
+			return WaiterLiveness.apply(RowCodec.record(this.row), this.now);
+		}
+
 	}
 
 	/**

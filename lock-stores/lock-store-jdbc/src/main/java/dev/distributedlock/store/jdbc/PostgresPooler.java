@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 import org.postgresql.PGConnection;
+import org.postgresql.PGStatement;
 
 /**
  * Detects a connection pooler such as PgBouncer between this instance and PostgreSQL,
@@ -65,6 +66,13 @@ final class PostgresPooler {
 		int before = own.getPrepareThreshold();
 		own.setPrepareThreshold(threshold);
 		return before;
+	}
+
+	/** Keeps the driver from preparing one statement in the session. */
+	static void neverPrepare(Statement statement) throws SQLException {
+		if (DRIVER && statement.isWrapperFor(PGStatement.class)) {
+			statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+		}
 	}
 
 }

@@ -20,6 +20,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +58,7 @@ final class PostgresQueue {
 	 */
 
 	private static final String EDIT = """
-			update {table} set version=version+1,state=(
+			update {table} set version=greatest(version+1,{now}),state=(
 			 select E'1\\n'||string_agg(coalesce(n.line||{now},o.line)||E'\\n','' order by o.place,n.place)
 			 from unnest(string_to_array(state,E'\\n')) with ordinality o(line,place)
 			 full join unnest(string_to_array(?,E'\\n')) with ordinality n(line,place)
@@ -67,6 +68,14 @@ final class PostgresQueue {
 			where id=? and owner is not null and owner<>all(string_to_array(?,E'\\n')) and held_until>{now}
 			 and (state is null or state like E'1\\nW%')
 			returning {columns}""";
+
+	/*-
+	 * A change of the queue grants nothing, so it does not wait for the disk, during which it would
+	 * block the release. A waiter that a crash has removed joins again with its next attempt. The
+	 * setting ends with the statement. EDIT takes its version from the clock, so that a lost
+	 * version is not used again for other content.
+	 */
+	private static final String WITHOUT_FLUSH = ",set_config('synchronous_commit','off',true)";
 
 	/*-
 	 * The row is locked first, because an update cannot return the address of the waiter that it
@@ -116,7 +125,8 @@ final class PostgresQueue {
 	private final String address;
 
 	/**
-	 * Without notifications, the database may not even have the notification function.
+	 * Without notifications, the database may be a compatible one that lacks some
+	 * functions.
 	 */
 	private final boolean notifies;
 
@@ -128,23 +138,20 @@ final class PostgresQueue {
 		this.table = table;
 		this.address = address;
 		this.notifies = !address.startsWith(LockTable.NOWHERE);
-		this.edit = resolve("with w as (" + EDIT + ") " + OR_READ, table.name());
+		this.edit = resolve("with w as (" + EDIT + (this.notifies ? WITHOUT_FLUSH : "") + ") " + OR_READ, table);
 		this.passOn = resolve(
-				"with n as (" + NEXT + "),w as (" + PASS_ON + (this.notifies ? NOTIFY : "") + ") " + OR_READ,
-				table.name());
+				"with n as (" + NEXT + "),w as (" + PASS_ON + (this.notifies ? NOTIFY : "") + ") " + OR_READ, table);
 	}
 
-	private static String resolve(String template, String table) {
+	private static String resolve(String template, LockTable table) {
 		String sql = template;
 		for (int i = 0; i < FIELDS.size(); i++) {
 			sql = sql.replace("{waiter." + FIELDS.get(i) + "}", "split_part({waiter},E'\\t'," + (i + 1) + ")");
 		}
-		return sql.replace("{waiter}", "split_part(state,E'\\n',2)")
+		return table.resolve(sql)
+			.replace("{waiter}", "split_part(state,E'\\n',2)")
 			.replace("{claim}", Long.toString(LockRecord.CLAIM))
-			.replace("{nowhere}", LockTable.NOWHERE)
-			.replace("{columns}", LockStatements.COLUMNS)
-			.replace("{now}", JdbcDialect.POSTGRESQL.now())
-			.replace("{table}", table);
+			.replace("{nowhere}", LockTable.NOWHERE);
 	}
 
 	/**
@@ -218,14 +225,7 @@ final class PostgresQueue {
 
 	private Outcome execute(Connection connection, String sql, @Nullable Object... parameters) throws SQLException {
 		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(sql))) {
-			for (int i = 0; i < parameters.length; i++) {
-				if (parameters[i] instanceof Long number) {
-					statement.setLong(i + 1, number);
-				}
-				else {
-					statement.setString(i + 1, (String) parameters[i]);
-				}
-			}
+			LockTable.bind(statement, Arrays.asList(parameters));
 			try (ResultSet row = statement.executeQuery()) {
 				JdbcDialect.POSTGRESQL.requireWrite(statement);
 				return row.next() ? new Outcome(row.getBoolean(LockRow.NOW + 1),

@@ -17,12 +17,20 @@ package dev.distributedlock.store.jdbc;
 
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.concurrent.DaemonThreads;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Opens the store's connections, and decides when they are replaced, so that locks follow
@@ -50,6 +58,10 @@ final class SessionSource {
 
 	/** The pause after a failed attempt to replace a connection. */
 	static final long RETRY_NANOS = Duration.ofSeconds(5).toNanos();
+
+	private static final Logger logger = LoggerFactory.getLogger(SessionSource.class);
+
+	private final AtomicBoolean hasBorrowed = new AtomicBoolean();
 
 	private final DataSource dataSource;
 
@@ -85,6 +97,56 @@ final class SessionSource {
 	}
 
 	Opened open() throws SQLException {
+		return open(this.dataSource);
+	}
+
+	/**
+	 * Opens a connection, or borrows one if the database has reached its limit.
+	 * @param needed whether the store has no other connection
+	 */
+	Opened openOrBorrow(BooleanSupplier needed) throws SQLException {
+		try {
+			return open();
+		}
+		catch (SQLException ex) {
+			if (SqlProblem.of(ex) != SqlProblem.NO_CONNECTION || !needed.getAsBoolean()
+					|| !(this.dataSource instanceof ChangingSettings own)) {
+				throw ex;
+			}
+			Opened borrowed = own.pool().flatMap(this::borrow).orElseThrow(() -> ex);
+			if (!this.hasBorrowed.getAndSet(true)) {
+				logger.warn(
+						"The database has no connection left for the lock store, which borrows one from the "
+								+ "application's pool while that lasts. Next step: {}",
+						SqlProblem.NO_CONNECTION.nextStep());
+			}
+			return borrowed;
+		}
+	}
+
+	/**
+	 * Uses another thread, because an exhausted pool may block its callers indefinitely.
+	 */
+	private Optional<Opened> borrow(DataSource pool) {
+		CompletableFuture<Optional<Opened>> result = new CompletableFuture<>();
+		Thread thread = new DaemonThreads("distributed-lock-jdbc").newThread(() -> {
+			try {
+				Opened opened = open(pool);
+				if (!result.complete(Optional.of(opened))) {
+					opened.session().close(/* usable= */ true);
+				}
+			}
+			catch (SQLException | RuntimeException ex) {
+				result.complete(Optional.empty());
+			}
+		});
+		thread.start();
+		Optional<Opened> borrowed = result.completeOnTimeout(Optional.empty(), 1, TimeUnit.SECONDS).join();
+		thread.interrupt();
+		return borrowed;
+	}
+
+	private Opened open(DataSource source) throws SQLException {
 		Object used = readSettings();
 		String address = (this.dataSource instanceof ChangingSettings changing) ? changing.address() : "";
 		long now = this.ticker.nanos();
@@ -92,7 +154,7 @@ final class SessionSource {
 		Session session = null;
 		Opened opened = null;
 		try {
-			session = Session.open(this.dataSource, this.responseTimeout);
+			session = Session.open(source, this.responseTimeout);
 			opened = new Opened(session, now, used, reached(session.server(), before));
 			return opened;
 		}

@@ -37,7 +37,10 @@ enum SqlProblem {
 
 	/** A transient failure: a later attempt may succeed. */
 	PASSING("check the address ('spring.datasource.url', or 'distributed-lock.jdbc.url' if it is set), that the "
-			+ "database is running and accepts further connections, and that firewalls allow the traffic"),
+			+ "database is running, and that firewalls allow the traffic"),
+
+	NO_CONNECTION("raise the connection limit of the database or its user, make the application's pool smaller, or set "
+			+ "'distributed-lock.jdbc.connections' to 'application' so that locks share that pool"),
 
 	READ_ONLY("connect to the primary: this is a read-only replica, or a failover is in progress"),
 
@@ -68,7 +71,7 @@ enum SqlProblem {
 			Map.entry("42S04", NO_TABLE), Map.entry("3F000", NO_TABLE), Map.entry("42703", OTHER_TABLE),
 			Map.entry("42S22", OTHER_TABLE), Map.entry("42804", OTHER_TABLE), Map.entry("42501", NO_PERMISSION),
 			Map.entry("90096", NO_PERMISSION), Map.entry("90097", READ_ONLY), Map.entry("42601", UNFIT_SERVER),
-			Map.entry("42883", UNFIT_SERVER), Map.entry("0A000", UNFIT_SERVER));
+			Map.entry("42883", UNFIT_SERVER), Map.entry("0A000", UNFIT_SERVER), Map.entry("53300", NO_CONNECTION));
 
 	/** A row that was changed after the snapshot of a statement. */
 	private static final int MARIADB_CHANGED = 1020;
@@ -78,10 +81,10 @@ enum SqlProblem {
 			Map.entry(1792, READ_ONLY), Map.entry(1836, READ_ONLY), Map.entry(1044, NO_PERMISSION),
 			Map.entry(1142, NO_PERMISSION), Map.entry(1143, NO_PERMISSION), Map.entry(1045, NO_LOGIN),
 			Map.entry(1205, PASSING), Map.entry(1969, PASSING), Map.entry(3024, PASSING),
-			Map.entry(MARIADB_CHANGED, PASSING),
+			Map.entry(MARIADB_CHANGED, PASSING), Map.entry(1040, NO_CONNECTION),
 			// Too many connections for a user, which the drivers report as a syntax
 			// error.
-			Map.entry(1203, PASSING), Map.entry(1226, PASSING),
+			Map.entry(1203, NO_CONNECTION), Map.entry(1226, NO_CONNECTION),
 			// An unknown database, which the drivers report as a syntax error.
 			Map.entry(1049, OTHER));
 
@@ -193,9 +196,10 @@ enum SqlProblem {
 	 */
 	static LockStoreException exception(Throwable failure, String table) {
 		SqlProblem problem = of(failure);
-		return new LockStoreException("The database could not serve locks from the table '" + table + "': "
-				+ text(failure) + ". Next step: " + problem.nextStep, failure,
-				problem == PASSING || problem == READ_ONLY);
+		return new LockStoreException(
+				"The database could not serve locks from the table '" + table + "': " + text(failure) + ". Next step: "
+						+ problem.nextStep,
+				failure, problem == PASSING || problem == NO_CONNECTION || problem == READ_ONLY);
 	}
 
 	private static String text(Throwable failure) {

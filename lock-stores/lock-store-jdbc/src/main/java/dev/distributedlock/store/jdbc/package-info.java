@@ -21,16 +21,17 @@
  * one statement, which applies only if the lock has no holder and no waiter. Everything
  * else (sharing, permits, the queue) is decided by
  * {@link dev.distributedlock.store.state.LockRecord} from the row that was read, and
- * written only if the row version has not changed. In PostgreSQL, two more statements
- * check their conditions themselves while a lock is held exclusively: one changes the
- * queue, and one passes the lock to an exclusive waiter.</li>
+ * written only if the row version has not changed. In PostgreSQL, MySQL and MariaDB,
+ * commands that wait for a worker share one read and one multi-row write, and two more
+ * statements check their conditions themselves while a lock is held exclusively: one
+ * changes the queue, and one passes the lock to an exclusive waiter.</li>
  * <li><b>Expiry</b>: the row records when a grant ends, in µs of the database's clock,
  * and every statement compares it with that clock. The clocks and time zones of the JVMs
  * do not matter.</li>
- * <li><b>Token</b>: {@code max(last + 1, database clock in µs)}, computed by the
- * statement that grants the lock. Rows stay after a release, so tokens rise even if the
- * clock goes back. A row that has not been used for a day is deleted; after that the
- * clock makes the next token larger.</li>
+ * <li><b>Token</b>: {@code max(last + 1, database clock in µs)}. Rows stay after a
+ * release, so tokens rise even if the clock goes back. An unused row is deleted after
+ * five minutes by default; the statement that creates it again takes the token from its
+ * own clock.</li>
  * <li><b>Identity</b>: renewal and release identify a grant by owner and first
  * token.</li>
  * <li><b>Queue</b>: waiters are kept in the row of the lock, and a release grants the

@@ -1,5 +1,5 @@
 -- One row for each lock. Rows stay after a release, because fencing tokens rise from
--- them; rows that have not been used for a day are deleted. Times are microseconds since
+-- them; the library deletes rows that are no longer in use. Times are microseconds since
 -- 1970 (UTC) by the clock of the database.
 create table if not exists distributed_lock (
 	id varchar(64) not null primary key,

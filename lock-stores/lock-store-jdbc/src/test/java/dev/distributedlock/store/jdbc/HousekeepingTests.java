@@ -27,7 +27,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.h2.jdbcx.JdbcDataSource;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,26 +38,28 @@ class HousekeepingTests {
 
 	private final Time time = new Time();
 
-	@Test
-	void rowsAreDeletedWhereverTheyAreInALargeTable() throws SQLException {
+	/** The scan does not rest while it finds much to delete. */
+	@ParameterizedTest
+	@CsvSource({ "100,PT10M", "2,PT92S" })
+	void rowsAreDeletedWhereverTheyAreInALargeTable(int nth, Duration within) throws SQLException {
 		JdbcDataSource database = new JdbcDataSource();
-		database.setURL("jdbc:h2:mem:housekeeping");
+		database.setURL("jdbc:h2:mem:housekeeping" + nth);
 		try (Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
 			statement.execute(SchemaScript.statement(JdbcDialect.H2, "locks"));
-			// Every hundredth of them was last used in 1970.
-			String usedAt = "case when mod(x,100)=0 then 1 else " + JdbcDialect.H2.now() + " end";
+			// Every nth of them was last used in 1970.
+			String usedAt = "case when mod(x," + nth + ")=0 then 1 else " + JdbcDialect.H2.now() + " end";
 			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
 					+ " select lpad(x,64,'0'),'orders:'||x,1,1," + usedAt + ",0," + usedAt
 					+ " from system_range(1,10000)");
 			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
 					"locks", this.time)) {
 				LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
-				new Housekeeping(this.time, workers, table, Duration.ofDays(1)).start();
-				this.time.advance(Duration.ofHours(3), workers);
+				new Housekeeping(this.time, workers, table, JdbcLockStoreOptions.defaults().purgeAfter()).start();
+				this.time.advance(within, workers);
 			}
 			try (ResultSet left = statement.executeQuery("select count(*) from locks")) {
 				left.next();
-				assertThat(left.getInt(1)).isEqualTo(9_900);
+				assertThat(left.getInt(1)).isEqualTo(10_000 - 10_000 / nth);
 			}
 		}
 	}

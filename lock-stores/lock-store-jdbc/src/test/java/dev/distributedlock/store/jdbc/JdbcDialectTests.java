@@ -65,8 +65,10 @@ class JdbcDialectTests {
 	void statementsHaveTheParametersThatAreSet(JdbcDialect dialect) {
 		int out = (dialect.tokenSource() == JdbcDialect.TokenSource.OUT_PARAMETER) ? 1 : 0;
 		LockStatements statements = new LockStatements(dialect, "locks");
-		assertThat(parameters(statements.grant)).isEqualTo(((dialect == JdbcDialect.POSTGRESQL) ? 6 : 5) + out);
-		assertThat(parameters(statements.grantNew)).isEqualTo(6 + out);
+		int creating = dialect.isMySql() ? 10 : 6;
+		assertThat(parameters(statements.grant))
+			.isEqualTo((statements.grant.startsWith("insert") ? creating : 5) + out);
+		assertThat(parameters(statements.grantNew)).isEqualTo(creating + out);
 		assertThat(parameters(statements.insertFree)).isEqualTo(2);
 		assertThat(parameters(statements.release)).isEqualTo(4);
 		assertThat(parameters(statements.renew)).isEqualTo(6);

@@ -23,11 +23,15 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
+import dev.distributedlock.testsupport.TcpProxy;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /**
  * Faults of a database and its connections.
@@ -61,6 +65,23 @@ abstract class JdbcFaultsContract extends FaultsContract {
 		JdbcLockStore store = closing(store(this.operator));
 		store.createTable();
 		this.view = new JdbcStoreView(this.operator, TABLE, store.table());
+	}
+
+	@Test
+	void overlappingBatchesExcludeEachOtherWhileConnectionsAreCut() {
+		TcpProxy proxy = closing(new TcpProxy(ports().get(0)));
+		Bursts bursts = new Bursts(/* faults= */ true, closing(open(List.of(proxy.port()))), closing(open(ports())),
+				closing(open(ports())));
+		for (int round = 0; round < 20; round++) {
+			CompletableFuture<Void> running = bursts.start();
+			Database.await(CompletableFuture.runAsync(proxy::cut,
+					CompletableFuture.delayedExecutor(2L * round, TimeUnit.MILLISECONDS)));
+			Database.await(running);
+		}
+		bursts.verify();
+		// An attempt on a cut connection may have run late, which the engine would clean
+		// up.
+		Database.execute(this.operator, "delete from " + TABLE);
 	}
 
 	private static JdbcLockStore store(HikariDataSource pool) {

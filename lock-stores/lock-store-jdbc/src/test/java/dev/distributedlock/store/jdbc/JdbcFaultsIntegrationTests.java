@@ -26,16 +26,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariDataSource;
+import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.testsupport.DatabaseServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -52,7 +63,7 @@ class JdbcFaultsIntegrationTests {
 		return pool;
 	}
 
-	private JdbcLockStore store(HikariDataSource pool, int workers) {
+	private JdbcLockStore store(DataSource pool, int workers) {
 		JdbcLockStore store = new JdbcLockStore(pool,
 				JdbcLockStoreOptions.builder().table(this.table).workers(workers).build());
 		store.createTable();
@@ -91,6 +102,42 @@ class JdbcFaultsIntegrationTests {
 			held.close();
 			waiter.get(10, TimeUnit.SECONDS).close();
 		}
+	}
+
+	@Test
+	void waiterWhoseJoinIsLostInACrashJoinsAgain() throws Exception {
+		DatabaseServer server = DatabaseServer.POSTGRESQL.another();
+		this.opened.add(0, () -> server.signal("-QUIT"));
+		DataSource source = new DriverManagerDataSource(server.url(), server.user(), "");
+		JdbcTemplate jdbc = new JdbcTemplate(source);
+		JdbcLockStore store = store(source, 2);
+		LockKey key = LockKey.of("orders", 1);
+		AcquireCommand waiter = new AcquireCommand(key, "waiter", "there", Duration.ofMinutes(5),
+				/* waiting= */ true);
+		// Otherwise, this process would write the log within 200 ms.
+		String writer = jdbc.queryForObject("select pid from pg_stat_activity where backend_type='walwriter'",
+				String.class);
+		assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + writer).start().waitFor()).isZero();
+		Acquired held = (Acquired) Database.await(store.acquire(new AcquireCommand(key, "holder", "here",
+				Duration.ofMinutes(5), /* waiting= */ false)));
+		Database.await(store.acquire(waiter));
+		String version = "select version from " + this.table;
+		Long lost = jdbc.queryForObject(version, Long.class);
+
+		ProcessHandle.of(Long.parseLong(writer)).orElseThrow().destroyForcibly();
+		Awaitility.await("the recovery without the join")
+			.atMost(Duration.ofMinutes(1))
+			.ignoreExceptions()
+			.until(() -> jdbc.queryForObject("select owner='holder' and state is null from " + this.table,
+					Boolean.class));
+
+		assertThat(Database.await(store.renew(key, "holder", held.token(), Duration.ofMinutes(5)))).isTrue();
+		assertThat(jdbc.queryForObject(version, Long.class)).isNotEqualTo(lost);
+		assertThat(Database.await(store.acquire(waiter))).isInstanceOf(Denied.class);
+		assertThat(Database.await(store.release(key, "holder"))).isTrue();
+		LockHolder next = Database.await(store.holder(key)).orElseThrow();
+		assertThat(next.instance()).isEqualTo("there");
+		assertThat(next.token()).isGreaterThan(held.lastToken());
 	}
 
 	private static int listeners(HikariDataSource pool) throws SQLException {

@@ -97,6 +97,11 @@ abstract class JdbcLockStoreContract extends LockStoreContract implements Shared
 	}
 
 	@Test
+	void overlappingBatchesExcludeEachOther() {
+		new Bursts(/* faults= */ false, this.first, this.second).run(15);
+	}
+
+	@Test
 	void namesWithWildcardsAndEscapesAreListed() {
 		LockKey within = LockKey.of("50% [a_b]!", "grö\u0085ße 😀€");
 		LockKey key = within.with("%C3 {}");

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -102,12 +101,7 @@ class JdbcStoreIntegrationTests {
 	}
 
 	private static <T> T await(CompletionStage<T> stage) {
-		try {
-			return stage.toCompletableFuture().join();
-		}
-		catch (CompletionException ex) {
-			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
-		}
+		return Database.await(stage);
 	}
 
 	private static long clock(HikariDataSource pool, JdbcDialect dialect) throws SQLException {
@@ -247,7 +241,7 @@ class JdbcStoreIntegrationTests {
 
 	/** Deletes what is unused, and returns whether the row of the lock is gone. */
 	private static boolean purges(JdbcLockStore store, Connection connection, Duration idle) throws SQLException {
-		store.table().purge(connection, idle, LockTable.BEGIN, 10);
+		store.table().purge(connection, idle, LockTable.BEGIN, store.table().rangeEnd(connection, LockTable.BEGIN, 10));
 		return store.table().read(connection, NameCodec.id(KEY)) == null;
 	}
 

@@ -73,6 +73,7 @@ class PgBouncerIntegrationTests {
 		try (JdbcLockStore one = new JdbcLockStore(this.application);
 				JdbcLockStore other = new JdbcLockStore(this.application)) {
 			one.createTable();
+			new Bursts(/* faults= */ false, one, other).run(15);
 			try (DefaultLockRegistry here = DefaultLockRegistry.builder(one).build();
 					DefaultLockRegistry there = DefaultLockRegistry.builder(other).build()) {
 				CompletableFuture
@@ -80,7 +81,7 @@ class PgBouncerIntegrationTests {
 						.mapToObj((thread) -> CompletableFuture.runAsync(() -> lock((thread % 2 == 0) ? here : there)))
 						.toArray(CompletableFuture[]::new))
 					.join();
-				assertThat(sessions()).containsExactly("serializable, listening to nothing");
+				assertThat(sessions()).containsExactly("serializable, commits on, listening to nothing");
 			}
 		}
 	}
@@ -103,6 +104,7 @@ class PgBouncerIntegrationTests {
 				Statement statement = connection.createStatement()) {
 			connection.setAutoCommit(false);
 			try (ResultSet row = statement.executeQuery("select current_setting('transaction_isolation') || "
+					+ "', commits ' || current_setting('synchronous_commit') || "
 					+ "', listening to ' || coalesce((select min(c) from pg_listening_channels() c), 'nothing')")) {
 				row.next();
 				found.add(row.getString(1));

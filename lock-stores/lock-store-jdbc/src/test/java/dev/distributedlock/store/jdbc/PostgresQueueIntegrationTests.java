@@ -34,13 +34,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockCommand.Release;
+import dev.distributedlock.store.jdbc.LockCommand.ReleaseAndAttempt;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
 import dev.distributedlock.store.jdbc.PostgresQueue.Outcome;
 import dev.distributedlock.store.state.LockRecord;
@@ -68,21 +70,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
  * and a contended lock needs few of them.
  */
 @Tag("merge")
-class PostgresQueueIntegrationTests {
-
-	private static final LockKey KEY = LockKey.of("orders", "50% größer");
-
-	private static final String ID = NameCodec.id(KEY);
-
-	private static final long SECOND = 1_000_000;
-
-	private static final long HOUR = 3_600 * SECOND;
-
-	private static final int SEEDS = 500;
-
-	private static final List<String> INSTANCES = List.of("shop", "", "a\tb\nW\\ %s 'ü' {now}", "ß".repeat(300));
-
-	private static final List<String> ADDRESSES = List.of("dl_one", "dl_two", LockTable.NOWHERE + "polls");
+class PostgresQueueIntegrationTests extends RandomRecords {
 
 	private final String name = Database.newTable();
 
@@ -103,7 +91,7 @@ class PostgresQueueIntegrationTests {
 		this.pool = Database.POSTGRESQL.pool(4, (config) -> config.setConnectionInitSql("set synchronous_commit=off"));
 		Database.execute(this.pool, SchemaScript.statement(JdbcDialect.POSTGRESQL, this.name));
 		this.connection = this.pool.getConnection();
-		this.table.insertFree(this.connection, waiting("nobody"), ID);
+		this.table.insertFree(this.connection, KEY, ID);
 		try (Statement statement = this.connection.createStatement()) {
 			statement.execute("listen dl_one; listen dl_two; listen \"" + ADDRESSES.get(2) + '"');
 		}
@@ -130,7 +118,7 @@ class PostgresQueueIntegrationTests {
 		for (int section = 0; section < sections; section++) {
 			LockRow row = read().row();
 			int instance = Integer.parseInt(row.owner().substring(0, row.owner().indexOf('-')));
-			instances.get(instance).release(counted, KEY, row.owner(), row.firstToken());
+			release(instances.get(instance), counted, row.owner(), row.firstToken());
 			acquire(instances.get(instance), counted, waiting(instance + "-" + section), false);
 		}
 		// A pause of this JVM makes waiters look dead, which takes further statements.
@@ -140,7 +128,8 @@ class PostgresQueueIntegrationTests {
 	@Test
 	void releaseWithTheNextAttemptTakesOneStatement() throws SQLException {
 		put(heldWith("first"));
-		assertThat(this.lockRows.exchange(before(() -> null), "holder", 1, waiting("next")).released()).isTrue();
+		assertThat(execute(this.lockRows, before(() -> null), new ReleaseAndAttempt("holder", 1, waiting("next")))
+			.released()).isTrue();
 		assertThat(this.statements).isOne();
 		assertThat(owners()).containsExactly("first", "next");
 	}
@@ -151,9 +140,9 @@ class PostgresQueueIntegrationTests {
 		acquire(this.lockRows, this.connection, waiting("waiter"), false);
 		put(heldWith());
 		Connection counted = before(() -> null);
-		assertThat(this.lockRows.release(counted, KEY, "holder", 1)).isTrue();
+		assertThat(release(this.lockRows, counted, "holder", 1)).isTrue();
 		assertThat(acquire(this.lockRows, counted, waiting("next"), false)).isInstanceOf(Acquired.class);
-		assertThat(this.lockRows.release(counted, KEY, "next", LockStore.ANY_GRANT)).isTrue();
+		assertThat(release(this.lockRows, counted, "next", LockStore.ANY_GRANT)).isTrue();
 		assertThat(this.statements).isEqualTo(3);
 	}
 
@@ -162,9 +151,10 @@ class PostgresQueueIntegrationTests {
 		put(heldWith("first"));
 		Connection busy = before(() -> this.connection.createStatement()
 			.executeUpdate("update " + this.name + " set version=version+1"));
-		this.lockRows.acquire(busy, List.of(reading("reader"), reading("second-reader"), waiting("writer")), false);
+		this.lockRows.execute(busy, List.of(new Attempt(reading("reader"), false),
+				new Attempt(reading("second-reader"), false), new Attempt(waiting("writer"), false)));
 		assertThat(acquire(this.lockRows, busy, waiting("forgotten"), true)).isInstanceOf(Denied.class);
-		assertThat(this.lockRows.release(busy, KEY, "second-reader", LockStore.ANY_GRANT)).isFalse();
+		assertThat(release(this.lockRows, busy, "second-reader", LockStore.ANY_GRANT)).isFalse();
 		assertThat(owners()).containsExactly("holder", "first", "reader", "writer", "forgotten");
 		assertThat(this.statements).isEqualTo(6);
 	}
@@ -172,17 +162,15 @@ class PostgresQueueIntegrationTests {
 	@Test
 	void waiterThatIsGrantedTheLockWhileItLeavesPassesItOn() throws SQLException {
 		put(heldWith("first", "second"));
-		Connection racing = before(
-				() -> (this.statements == 3) && this.other.release(this.connection, KEY, "holder", 1));
-		assertThat(this.lockRows.release(racing, KEY, "first", LockStore.ANY_GRANT)).isTrue();
+		Connection racing = before(() -> (this.statements == 3) && release(this.other, this.connection, "holder", 1));
+		assertThat(release(this.lockRows, racing, "first", LockStore.ANY_GRANT)).isTrue();
 		assertThat(owners()).doesNotContain("holder", "first");
 	}
 
 	@Test
 	void waiterThatIsGrantedTheLockWhileItRetriesDoesNotJoinAgain() throws SQLException {
 		put(held(waiter("first", "dl_one", read().now() - 2 * SECOND)));
-		Connection racing = before(
-				() -> (this.statements == 2) && this.other.release(this.connection, KEY, "holder", 1));
+		Connection racing = before(() -> (this.statements == 2) && release(this.other, this.connection, "holder", 1));
 		assertThat(acquire(this.lockRows, racing, waiting("first"), true)).isInstanceOf(Acquired.class);
 		assertThat(owners()).containsExactly("first");
 	}
@@ -195,7 +183,7 @@ class PostgresQueueIntegrationTests {
 		acquire(this.lockRows, this.connection, waiting("second"), true);
 		assertThat(read().row().version()).isEqualTo(version);
 
-		assertThat(this.lockRows.release(this.connection, KEY, "holder", 1)).isTrue();
+		assertThat(release(this.lockRows, this.connection, "holder", 1)).isTrue();
 		assertThat(owners()).containsExactly("first", "second");
 	}
 
@@ -209,7 +197,7 @@ class PostgresQueueIntegrationTests {
 		Connection paused = before(() -> (this.statements == 3)
 				&& denials.add(acquire(this.other, this.connection, waiting("first"), true)));
 
-		this.lockRows.release(paused, KEY, "holder", 1);
+		release(this.lockRows, paused, "holder", 1);
 
 		assertThat(read().row().owner()).isEqualTo("first");
 		assertThat(((Denied) denials.get(0)).lastToken()).isGreaterThan(read().row().firstToken());
@@ -260,7 +248,7 @@ class PostgresQueueIntegrationTests {
 	void releaseThatWaitsForTheRowSkipsTheWaiterThatHasLeft() throws Exception {
 		put(heldWith("first", "second"));
 		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
-		behind((first) -> this.other.release(first, KEY, "first", LockStore.ANY_GRANT),
+		behind((first) -> release(this.other, first, "first", LockStore.ANY_GRANT),
 				(second) -> queue.passOn(second, ID, KEY, "holder", 1, null));
 		assertThat(owners()).containsExactly("second");
 	}
@@ -279,7 +267,7 @@ class PostgresQueueIntegrationTests {
 	void attemptThatWaitsForTheRowDoesNotRestoreTheWaiterThatWasGranted() throws Exception {
 		put(heldWith("first", "second"));
 		PostgresQueue queue = new PostgresQueue(this.table, "dl_one");
-		behind((first) -> this.other.release(first, KEY, "holder", 1),
+		behind((first) -> release(this.other, first, "holder", 1),
 				(second) -> queue.join(second, ID, waiting("third")));
 		assertThat(owners()).containsExactly("first", "second", "third");
 	}
@@ -289,7 +277,7 @@ class PostgresQueueIntegrationTests {
 	void leaseDoesNotBeginBeforeTheLastAttemptOfTheWaiter() throws SQLException {
 		long seen = read().now() + HOUR;
 		put(held(waiter("first", "dl_two", seen)));
-		this.lockRows.release(this.connection, KEY, "holder", 1);
+		release(this.lockRows, this.connection, "holder", 1);
 		assertThat(read().row().until()).isEqualTo(seen + LockRecord.CLAIM);
 	}
 
@@ -298,7 +286,7 @@ class PostgresQueueIntegrationTests {
 		put(heldWith());
 		Database.execute(this.pool, "update " + this.name + " set state=E'2\\nW\\ta\\tb\\tc\\td\\te\\t1\\tg\\n'");
 		LockRow before = read().row();
-		assertThatIllegalStateException().isThrownBy(() -> this.lockRows.release(this.connection, KEY, "holder", 1))
+		assertThatIllegalStateException().isThrownBy(() -> release(this.lockRows, this.connection, "holder", 1))
 			.withMessageContaining("another version");
 		assertThatIllegalStateException()
 			.isThrownBy(() -> acquire(this.lockRows, this.connection, waiting("new"), false))
@@ -311,7 +299,7 @@ class PostgresQueueIntegrationTests {
 		int written = 0;
 		for (int seed = 0; seed < SEEDS; seed++) {
 			RandomGenerator random = new SplittableRandom(seed);
-			LockRow before = put(anyLock(random));
+			LockRow before = put(anyLock(random, read().now()));
 			String address = any(random, ADDRESSES);
 			String owner = any(random, List.of("holder", "holder", "holder", "holder", "holder", "w0", "hold"));
 			long token = any(random, List.of(before.firstToken(), before.firstToken(), LockStore.ANY_GRANT, 7L));
@@ -361,7 +349,7 @@ class PostgresQueueIntegrationTests {
 		int written = 0;
 		for (int seed = 0; seed < SEEDS; seed++) {
 			RandomGenerator random = new SplittableRandom(seed);
-			LockRow before = put(anyLock(random));
+			LockRow before = put(anyLock(random, read().now()));
 			String address = any(random, ADDRESSES);
 			AcquireCommand attempt = anyAttempt(random);
 			Reading after = Objects
@@ -376,44 +364,6 @@ class PostgresQueueIntegrationTests {
 			}
 		}
 		assertThat(written).isBetween(SEEDS / 2, SEEDS * 9 / 10);
-	}
-
-	/** The statements leave dead waiters to the next decision of the record. */
-	private static void assertSameLock(Reading after, LockRecord expected, LockRow before, int seed) {
-		LockRecord actual = RowCodec.record(after.row());
-		assertThat(after.row().version()).as("seed %d", seed).isGreaterThan(before.version());
-		assertThat(after.row().state()).as("format, seed %d", seed).isEqualTo(RowCodec.row(actual, 0).state());
-		assertThat(actual.expire(new RecordTime(after.now()))).as("seed %d", seed).isEqualTo(Ended.NOTHING);
-		assertThat(RowCodec.row(actual, 0)).as("seed %d", seed).isEqualTo(RowCodec.row(expected, 0));
-	}
-
-	private LockRecord anyLock(RandomGenerator random) throws SQLException {
-		long now = read().now();
-		long last = now + any(random, List.of(-HOUR, HOUR));
-		long until = now + ((random.nextInt(10) == 0) ? -1 : HOUR);
-		List<RecordHolder> holders = (random.nextInt(10) == 0) ? List.of() : List.of(new RecordHolder("holder",
-				any(random, INSTANCES), "dl_one", last - 3, last, now - SECOND, until, anyLimit(random)));
-		List<RecordWaiter> waiters = new ArrayList<>();
-		for (int i = random.nextInt(5) - 1; i >= 0; i--) {
-			long age = any(random, List.of(0L, 0L, 0L, 0L, 0L, 2 * SECOND, LockRecord.CLAIM, 11 * SECOND));
-			waiters.add(new RecordWaiter("w" + i, any(random, INSTANCES), any(random, ADDRESSES),
-					any(random, List.of(SECOND, HOUR)), 1 + random.nextInt(3), anyLimit(random), now - age));
-		}
-		return new LockRecord(holders, waiters, last);
-	}
-
-	private static AcquireCommand anyAttempt(RandomGenerator random) {
-		return new AcquireCommand(KEY, any(random, List.of("new", "w", "%_\\'\",{}", "w0", "w1", "holder")),
-				any(random, INSTANCES), Duration.ofMillis(1 + random.nextInt(10_000)),
-				/* waiting= */ true, 1 + random.nextInt(3), anyLimit(random));
-	}
-
-	private static int anyLimit(RandomGenerator random) {
-		return any(random, List.of(1, 1, 1, 1, 1, 1, 10, LockRequest.SHARED));
-	}
-
-	private static <T> T any(RandomGenerator random, List<T> values) {
-		return values.get(random.nextInt(values.size()));
 	}
 
 	/** Returns a held lock whose waiters do not look dead, however slow the test is. */
@@ -442,7 +392,17 @@ class PostgresQueueIntegrationTests {
 
 	private static AcquireResult acquire(LockRows lockRows, Connection connection, AcquireCommand command,
 			boolean again) throws SQLException {
-		return lockRows.acquire(connection, List.of(command), again).get(0).next();
+		return execute(lockRows, connection, new Attempt(command, again));
+	}
+
+	private static boolean release(LockRows lockRows, Connection connection, String owner, long token)
+			throws SQLException {
+		return execute(lockRows, connection, new Release(KEY, owner, token));
+	}
+
+	private static <T> T execute(LockRows lockRows, Connection connection, LockCommand<T> command) throws SQLException {
+		lockRows.execute(connection, List.of(command));
+		return command.result();
 	}
 
 	private Reading read() throws SQLException {

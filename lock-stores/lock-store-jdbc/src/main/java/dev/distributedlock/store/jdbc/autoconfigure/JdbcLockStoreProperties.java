@@ -48,14 +48,15 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
  * embedded databases only, or always
  * @param dialect type of the database: postgresql, mysql, mariadb, h2, sqlserver or
  * oracle. Detected from the database if not set.
- * @param workers maximum number of commands that run at the same time, each on its own
+ * @param workers maximum number of batches that run at the same time, each on its own
  * connection
  * @param pollInterval usual interval between polls for new grants, in databases that
  * cannot send notifications between instances; shorter for the next waiter in a queue,
  * and up to 500 ms behind a holder that stays for seconds
  * @param notifications whether instances notify each other of grants through the
  * database, if it supports notifications (PostgreSQL)
- * @param purgeAfter time after which the row of an unused lock is deleted, zero for never
+ * @param purgeAfter time after which the row of an unused lock is deleted, zero for
+ * never. The database clock must not be set back by that much.
  */
 @ConfigurationProperties("distributed-lock.jdbc")
 public record JdbcLockStoreProperties(@DefaultValue("true") boolean failFast, @Nullable String dataSource,
@@ -64,7 +65,7 @@ public record JdbcLockStoreProperties(@DefaultValue("true") boolean failFast, @N
 		@DefaultValue(JdbcLockStoreOptions.DEFAULT_TABLE) String table,
 		@DefaultValue("embedded") DatabaseInitializationMode initializeSchema, @Nullable String dialect,
 		@DefaultValue("6") int workers, @DefaultValue("25ms") Duration pollInterval,
-		@DefaultValue("true") boolean notifications, @DefaultValue("1d") Duration purgeAfter) {
+		@DefaultValue("true") boolean notifications, @DefaultValue("5m") Duration purgeAfter) {
 
 	/**
 	 * Returns whether tables are created at startup in a database.

@@ -65,7 +65,7 @@ final class LockDataSource {
 	 * that lock needs a connection as well, so the store has its own connections, opened
 	 * in the same way as those of the application: with the address, credentials, driver
 	 * properties, schema and initial statement of a Hikari pool, or with the address and
-	 * credentials of another data source. One that exposes neither (from JNDI, or a custom
+	 * credentials of another data source. One that hides any of these (from JNDI, or a custom
 	 * one) lends at most a third of its connections.
 	 *
 	 * Proxies that take part in transactions are unwrapped: a store statement must
@@ -116,13 +116,14 @@ final class LockDataSource {
 		if (opener != null && String.valueOf(opener.url()).startsWith("jdbc:shardingsphere:")) {
 			throw JdbcDiagnosis.sharded();
 		}
-		if (opener != null && connections == Connections.OWN) {
-			return new LockDataSource(new Own(opener, () -> currentOpener(target(application))), opener.url(),
-					Integer.MAX_VALUE, application);
-		}
 		DataSourcePoolMetadata pool = pools.getDataSourcePoolMetadata(target);
 		Integer size = (pool != null) ? pool.getMax() : null;
-		int max = Math.max(1, ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3);
+		int third = ((size != null && size > 0) ? size : UNKNOWN_SIZE) / 3;
+		if (opener != null && connections == Connections.OWN) {
+			Own own = new Own(opener, () -> currentOpener(target(application)), (third > 0) ? application : null);
+			return new LockDataSource(own, opener.url(), Integer.MAX_VALUE, application);
+		}
+		int max = Math.max(1, third);
 		if (opener == null) {
 			logger.info("The data source does not expose its connection settings: the lock store uses up to {} of its "
 					+ "connections. Size its pool accordingly", max);
@@ -134,7 +135,8 @@ final class LockDataSource {
 	/** Returns the connections to a database that is configured for locks. */
 	static LockDataSource at(String url, @Nullable String username, @Nullable String password) {
 		Address address = new Address(url, username, password);
-		return new LockDataSource(new Own(address, () -> Optional.of(address)), url, Integer.MAX_VALUE,
+		return new LockDataSource(
+				new Own(address, () -> Optional.of(address), /* application= */ null), url, Integer.MAX_VALUE,
 				/* application= */ null);
 	}
 
@@ -161,7 +163,7 @@ final class LockDataSource {
 	private static Optional<Opener> currentOpener(DataSource target) {
 		Opener hikari = HIKARI ? Hikari.of(target) : null;
 		return (hikari != null) ? Optional.of(hikari)
-				: Optional.<Opener>of(new Derived(target)).filter((derived) -> derived.url() != null);
+				: Optional.of(new Derived(target)).filter(Derived::isComplete).map(Opener.class::cast);
 	}
 
 	DataSource source() {
@@ -218,13 +220,16 @@ final class LockDataSource {
 
 		private final Supplier<Optional<Opener>> lookup;
 
+		private final @Nullable DataSource application;
+
 		private volatile Opener opener;
 
 		private volatile Object settings = "";
 
 		private volatile boolean awake;
 
-		Own(Opener opener, Supplier<Optional<Opener>> lookup) {
+		Own(Opener opener, Supplier<Optional<Opener>> lookup, @Nullable DataSource application) {
+			this.application = application;
 			this.opener = opener;
 			this.lookup = lookup;
 		}
@@ -249,6 +254,11 @@ final class LockDataSource {
 		}
 
 		@Override
+		public Optional<DataSource> pool() {
+			return Optional.ofNullable(this.application).map(LockDataSource::target);
+		}
+
+		@Override
 		public Connection getConnection() throws SQLException {
 			Opener current = this.opener;
 			Connection connection = current
@@ -270,7 +280,11 @@ final class LockDataSource {
 			Map<String, String> limits = switch (DatabaseDriver.fromJdbcUrl(url)) {
 				case POSTGRESQL ->
 					Map.of("connectTimeout", Long.toString(RESPONSE_TIMEOUT.toSeconds()), "socketTimeout", seconds);
-				case MYSQL, MARIADB -> Map.of("connectTimeout", millis, "socketTimeout", millis);
+				// Without its cache, this driver spends most of its time parsing
+				// statements.
+				case MYSQL -> Map.of("connectTimeout", millis, "socketTimeout", millis, "cachePrepStmts", "true",
+						"prepStmtCacheSqlLimit", "2048");
+				case MARIADB -> Map.of("connectTimeout", millis, "socketTimeout", millis);
 				case SQLSERVER -> Map.of("loginTimeout", seconds);
 				case ORACLE -> Map.of("oracle.net.CONNECT_TIMEOUT", millis, "oracle.jdbc.ReadTimeout", millis);
 				default -> Map.of();
@@ -321,6 +335,17 @@ final class LockDataSource {
 
 	private record Derived(DataSource target) implements Opener {
 
+		/** The getter of tomcat-jdbc returns a placeholder. */
+		private static final String TOMCAT_PASSWORD = "poolProperties.password";
+
+		/** Some pools expose their URL, but hide their driver or their password. */
+		boolean isComplete() {
+			SimpleDriverDataSource source = derive();
+			String url = source.getUrl();
+			return url != null && source.getDriver() != null && (source.getPassword() != null
+					|| url.contains("password=") || this.target instanceof AbstractDriverBasedDataSource);
+		}
+
 		@Override
 		public @Nullable String url() {
 			return derive().getUrl();
@@ -345,7 +370,15 @@ final class LockDataSource {
 		}
 
 		private SimpleDriverDataSource derive() {
-			return DataSourceBuilder.derivedFrom(this.target).type(SimpleDriverDataSource.class).build();
+			SimpleDriverDataSource source = DataSourceBuilder.derivedFrom(this.target)
+				.type(SimpleDriverDataSource.class)
+				.build();
+			if (String.valueOf(source.getPassword()).startsWith("Password not available")) {
+				BeanWrapperImpl pool = new BeanWrapperImpl(this.target);
+				source.setPassword(pool.isReadableProperty(TOMCAT_PASSWORD)
+						? (String) pool.getPropertyValue(TOMCAT_PASSWORD) : null);
+			}
+			return source;
 		}
 
 	}

@@ -28,9 +28,10 @@ import javax.sql.DataSource;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.CommandDeadline;
-import dev.distributedlock.store.LockStore.Exchange;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -39,7 +40,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-class AttemptsTests {
+class GroupCommitTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -62,15 +63,16 @@ class AttemptsTests {
 		};
 		try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(slow, TIMEOUT, this.now::get), 1,
 				table, this.now::get)) {
-			Attempts attempts = new Attempts(
-					new LockRows(new LockTable(JdbcDialect.H2, table, TIMEOUT), LockTable.NOWHERE), workers);
-			CompletableFuture<Exchange> first = deadline().applyTo(() -> acquire(attempts, "first"));
+			LockTable lockTable = new LockTable(JdbcDialect.H2, table, TIMEOUT);
+			LockRows rows = new LockRows(lockTable, LockTable.NOWHERE);
+			GroupCommit attempts = new GroupCommit(rows, new BatchRows(lockTable, rows), workers);
+			CompletableFuture<AcquireResult> first = deadline().applyTo(() -> acquire(attempts, "first"));
 			CompletableFuture<Boolean> other = deadline().applyTo(
 					() -> workers.call(ConnectionWorkers.Urgency.RELEASE, (connection) -> true).toCompletableFuture());
 			this.now.addAndGet(TIMEOUT.plusSeconds(1).toNanos());
-			CompletableFuture<Exchange> next = deadline().applyTo(() -> acquire(attempts, "next"));
+			CompletableFuture<AcquireResult> next = deadline().applyTo(() -> acquire(attempts, "next"));
 			connected.countDown();
-			assertThat(next.join().next()).isInstanceOf(Acquired.class);
+			assertThat(next.join()).isInstanceOf(Acquired.class);
 			assertThat(other).as("any other call after its deadline").isCompletedExceptionally();
 			assertThatExceptionOfType(CompletionException.class).isThrownBy(first::join)
 				.havingCause()
@@ -84,16 +86,16 @@ class AttemptsTests {
 
 			@Override
 			public boolean hasPassed() {
-				return AttemptsTests.this.now.get() >= end;
+				return GroupCommitTests.this.now.get() >= end;
 			}
 
 		};
 	}
 
-	private static CompletableFuture<Exchange> acquire(Attempts attempts, String owner) {
+	private static CompletableFuture<AcquireResult> acquire(GroupCommit attempts, String owner) {
 		AcquireCommand command = new AcquireCommand(LockKey.of("orders"), owner, "instance", Duration.ofMinutes(1),
 				false);
-		return attempts.acquire(command, /* again= */ false).toCompletableFuture();
+		return attempts.submit(new Attempt(command, /* again= */ false)).toCompletableFuture();
 	}
 
 }

@@ -1,0 +1,186 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.jdbc;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+import dev.distributedlock.store.jdbc.LockTable.Reading;
+
+/**
+ * {@link BatchStatements} for MySQL and MariaDB.
+ */
+final class MySqlBatch implements BatchStatements {
+
+	/*-
+	 * Locked rows are found by the reads, whose locks end with their statements. A write that
+	 * skipped them would have another effect on a replica that repeats the statement. MariaDB 10.5
+	 * ignores both comments; there, as for a row that is locked after the read, the write times
+	 * out and the batch is split.
+	 */
+	private static final String IS_LOCKED = """
+			(select 1 from {table} u where u.id=l.id
+			 /*!80001 for update skip locked */ /*M!100600 for update skip locked */) is null""";
+
+	private static final String READ = "select {columns},{now},id," + IS_LOCKED
+			+ " from {table} l where id in ({rows})";
+
+	/*-
+	 * InnoDB locks each row that it examines, so the join order and the index are fixed. An id
+	 * in the character set of the connection could not use the index.
+	 */
+	private static final String REPLACE = """
+			update ({rows}) n straight_join {table} l force index (primary) on l.id=convert(n.id using ascii)
+			set l.version=l.version+1,l.owner=n.owner,l.instance=n.instance,l.first_token=n.first_token
+			 ,l.last_token=n.last_token,l.held_since=n.held_since,l.held_until=n.held_until,l.state=n.state
+			where l.version=n.version""";
+
+	/** Creates all rows or none: {@code insert ignore} would also truncate values. */
+	private static final String CREATE = """
+			insert into {table}(id,lock_name,owner,instance,version,first_token,last_token,held_since,held_until)
+			select id,lock_name,owner,instance,last_insert_id(t),t,t+tokens,t,t+lease
+			from (select {now} t) clock,({rows}) n""";
+
+	/*-
+	 * MariaDB rejects these multi-table statements in safe update mode, and turns a long list of
+	 * ids into a join that may scan the table. The clause replaces the driver's timeout.
+	 */
+	private static final String MARIADB_SETTINGS = """
+			/*M! set statement sql_safe_updates=0,in_predicate_conversion_threshold=0,max_statement_time=%s for */""";
+
+	private static final int DUPLICATE_KEY = 1062;
+
+	private final LockTable table;
+
+	MySqlBatch(LockTable table) {
+		this.table = table;
+	}
+
+	@Override
+	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {
+		return read(connection, READ.replace("{rows}", list("?", ids.size())), List.copyOf(ids));
+	}
+
+	private Snapshot read(Connection connection, String template, List<String> parameters) throws SQLException {
+		Snapshot snapshot = new Snapshot(new TreeMap<>(), new HashSet<>());
+		try (PreparedStatement statement = this.table
+			.limited(connection.prepareStatement(this.table.resolve(template)))) {
+			LockTable.bind(statement, parameters);
+			try (ResultSet row = statement.executeQuery()) {
+				while (row.next()) {
+					String id = row.getString(LockRow.ID);
+					snapshot.rows().put(id, new Reading(LockRow.of(row), row.getLong(LockRow.NOW)));
+					if (row.getBoolean(LockRow.ID + 1)) {
+						snapshot.locked().add(id);
+					}
+				}
+			}
+		}
+		return snapshot;
+	}
+
+	@Override
+	public Set<String> replace(Connection connection, List<RowDecision> decisions) throws SQLException {
+		String rows = union("id," + LockStatements.COLUMNS, decisions.size());
+		Set<String> ids = decisions.stream().map(RowDecision::id).collect(Collectors.toCollection(HashSet::new));
+		int written;
+		try (PreparedStatement statement = prepareChange(connection, REPLACE.replace("{rows}", rows))) {
+			LockTable.bind(statement,
+					decisions.stream().map(BatchStatements::replacement).flatMap(List::stream).toList());
+			written = statement.executeUpdate();
+		}
+		if (written == decisions.size()) {
+			return ids;
+		}
+		// The count does not say which rows were written.
+		Map<String, Reading> found = this.table.readAll(connection, List.copyOf(ids));
+		for (RowDecision decision : decisions) {
+			Reading now = found.get(decision.id());
+			if (now == null || !now.row().equals(RowCodec.row(decision.lock, decision.reading.row().version() + 1))) {
+				ids.remove(decision.id());
+			}
+		}
+		if (ids.size() < written) {
+			// Some of the written rows have been changed again.
+			decisions.forEach(RowDecision::markDoubtful);
+		}
+		return ids;
+	}
+
+	@Override
+	public Map<String, Long> create(Connection connection, List<RowDecision> decisions) throws SQLException {
+		String sql = this.table.resolve(CREATE)
+			.replace("{rows}", union("id,lock_name,owner,instance,tokens,lease", decisions.size()));
+		try (PreparedStatement statement = this.table
+			.halfLimited(connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
+			LockTable.bind(statement, decisions.stream().map(BatchStatements::creation).flatMap(List::stream).toList());
+			statement.executeUpdate();
+			long token = LockTable.generatedKey(statement);
+			return (token == 0) ? Map.of()
+					: decisions.stream().collect(Collectors.toMap(RowDecision::id, (decision) -> token));
+		}
+		catch (SQLException ex) {
+			if (ex.getErrorCode() != DUPLICATE_KEY) {
+				throw ex;
+			}
+			return Map.of();
+		}
+	}
+
+	/** Deleting a range would lock its live rows, and the gaps for new ones. */
+	@Override
+	public int delete(Connection connection, String condition, String after, String last) throws SQLException {
+		Snapshot found = read(connection, READ.replace("id in ({rows})", "id>? and id<=? and " + condition),
+				List.of(after, last));
+		List<String> ids = found.rows().keySet().stream().filter((id) -> !found.locked().contains(id)).toList();
+		if (ids.isEmpty()) {
+			return 0;
+		}
+		String sql = "delete {table} from {table} force index (primary) where id in (" + list("?", ids.size())
+				+ ") and " + condition;
+		try (PreparedStatement statement = prepareChange(connection, sql)) {
+			LockTable.bind(statement, ids);
+			return statement.executeUpdate();
+		}
+	}
+
+	private PreparedStatement prepareChange(Connection connection, String template) throws SQLException {
+		String sql = MARIADB_SETTINGS.formatted(this.table.halfLimitSeconds()) + this.table.resolve(template);
+		return this.table.halfLimited(connection.prepareStatement(sql));
+	}
+
+	/** Returns a table of parameters. */
+	private static String union(String columns, int rows) {
+		return "select ? as " + columns.replace(",", ",? as ")
+				+ (" union all select " + list("?", columns.split(",").length)).repeat(rows - 1);
+	}
+
+	private static String list(String element, int size) {
+		return String.join(",", Collections.nCopies(size, element));
+	}
+
+}

@@ -1,0 +1,143 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.store.jdbc;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import dev.distributedlock.LockKey;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.AcquireResult.Denied;
+import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.state.LockRecord;
+import dev.distributedlock.store.state.RecordDecision;
+import dev.distributedlock.store.state.RecordDecision.Ended;
+import dev.distributedlock.store.state.RecordDecision.Granted;
+import dev.distributedlock.store.state.RecordTime;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@link LockRecord} decides about the commands for one lock, from one reading of
+ * its row. Does no I/O.
+ */
+final class RowDecision {
+
+	/** Stands in for a missing row. A change to it is never written. */
+	private static final Reading MISSING = new Reading(RowCodec.row(new LockRecord(), 0), 0);
+
+	final List<LockCommand<?>> commands;
+
+	final Reading reading;
+
+	final LockRecord lock;
+
+	final RecordTime time;
+
+	final String address;
+
+	/** The grants to waiters, whose instances must be notified. */
+	final List<Granted> granted = new ArrayList<>(0);
+
+	private RowDecision(List<LockCommand<?>> commands, Reading reading, String address) {
+		this.commands = commands;
+		this.reading = reading;
+		this.lock = reading.lock();
+		this.time = new RecordTime(reading.now());
+		this.address = address;
+	}
+
+	/**
+	 * Decides commands, one after another.
+	 * @param reading the row, {@code null} if there is none
+	 * @param address identifies this instance
+	 * @throws IllegalStateException if a later version has written the row
+	 */
+	static RowDecision of(List<LockCommand<?>> commands, @Nullable Reading reading, String address) {
+		RowDecision decision = new RowDecision(commands, (reading != null) ? reading : MISSING, address);
+		commands.forEach((command) -> command.propose(decision));
+		return decision;
+	}
+
+	Ended add(Ended ended) {
+		this.granted.addAll(ended.granted());
+		return ended;
+	}
+
+	/**
+	 * Adds the decision about an attempt, and returns its result. A denial that writes
+	 * nothing can fall between the clock reading of a grant and its commit, so the lease
+	 * must not be counted from it. Without the last token, the engine retries when it is
+	 * notified of the grant.
+	 */
+	AcquireResult add(AcquireCommand command, RecordDecision decision) {
+		this.granted.addAll(decision.granted());
+		if (decision.result() instanceof Denied denied && command.waiting() && !this.lock.isChanged()
+				&& !hasJoined(command)) {
+			return new Denied(denied.holder(), Long.MAX_VALUE);
+		}
+		return decision.result();
+	}
+
+	/**
+	 * Returns whether the statement that has read the row has also written an attempt.
+	 */
+	private boolean hasJoined(AcquireCommand command) {
+		return this.commands.size() == 1 && RowCodec.record(this.reading.row())
+			.waiters()
+			.stream()
+			.anyMatch((waiter) -> waiter.owner().equals(command.owner()) && waiter.seen() == this.reading.now());
+	}
+
+	String id() {
+		return this.commands.get(0).id;
+	}
+
+	LockKey key() {
+		return this.commands.get(0).key;
+	}
+
+	/** Returns the row to write, with the version that it replaces. */
+	LockRow row() {
+		return RowCodec.row(this.lock, this.reading.row().version());
+	}
+
+	boolean needsRow() {
+		return this.lock.isChanged() && this.reading.equals(MISSING);
+	}
+
+	/** Returns the attempt that the statement which creates the row can grant, if any. */
+	@Nullable Attempt exclusiveAttempt() {
+		return (this.commands.size() == 1 && this.commands.get(0) instanceof Attempt attempt
+				&& attempt.command.maxHolders() == 1) ? attempt : null;
+	}
+
+	boolean isContended() {
+		return this.lock.waiting() > 0 || !this.granted.isEmpty();
+	}
+
+	/** Records that the decision may have been written. */
+	void markDoubtful() {
+		this.commands.forEach(LockCommand::markDoubtful);
+	}
+
+	/** Records that the decision has been written, or needs no write. */
+	void confirm() {
+		this.commands.forEach(LockCommand::confirm);
+	}
+
+}
