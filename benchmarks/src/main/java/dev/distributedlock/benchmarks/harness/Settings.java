@@ -36,7 +36,7 @@ public final class Settings {
 
 	/** The settings that a child process inherits. */
 	private static final List<String> INHERITED = List.of("rivals", "instances", "rounds", "slice", "long-slice",
-			"warmup", SHEDLOCK_SAFE_UPDATE);
+			"warmup", "commit", SHEDLOCK_SAFE_UPDATE);
 
 	private Settings() {
 	}

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.distributedlock.benchmarks.harness.Contention;
 import dev.distributedlock.benchmarks.harness.DelayProxy.Traffic;
@@ -43,12 +44,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Instances that compete for one key, with this library and with the peers of a store.
  * Each instance has its own client and a single thread, so every hand-over goes through
- * the store. For comparison, the same instances can also lock a key each.
+ * the store. For comparison, the same instances can also lock a key each, or a new key in
+ * each call.
  */
 final class HotKey {
 
 	/** How long the lock is held. */
 	private static final Duration WORK = Duration.ofMillis(1);
+
+	/** The same for {@link Row#UNDER_LOAD}. */
+	private static final Duration REQUEST_WORK = Duration.ofMillis(5);
+
+	private static final int REQUEST_THREADS = 200;
 
 	/** The default of this library. */
 	private static final Duration WAIT_TIME = Duration.ofSeconds(5);
@@ -69,6 +76,8 @@ final class HotKey {
 	private static final String SERVED = "served ";
 
 	private final StoreUnderTest store;
+
+	private final AtomicLong keys = new AtomicLong();
 
 	private final Failures failures = new Failures(WAIT_TIME);
 
@@ -112,7 +121,8 @@ final class HotKey {
 
 	/**
 	 * Lets the rivals take turns.
-	 * @param scenario {@link Row#HOT_KEY} or {@link Row#DISTINCT_KEYS}
+	 * @param scenario {@link Row#HOT_KEY}, {@link Row#DISTINCT_KEYS} or one of
+	 * {@link Row#UNDER_LOAD}
 	 * @param rounds how many turns each has
 	 * @param slice the length of a turn
 	 * @return the result of each rival, this library first
@@ -122,7 +132,8 @@ final class HotKey {
 	List<Row> measure(String scenario, int rounds, Duration slice) throws InterruptedException {
 		Rival ours = rivals().get(0);
 		int instances = application(ours).instances().size();
-		try (Contention contention = new Contention(instances, WORK)) {
+		int threads = scenario.equals(Row.MANY_CALLERS) ? REQUEST_THREADS : instances;
+		try (Contention contention = new Contention(threads, Row.UNDER_LOAD.contains(scenario) ? REQUEST_WORK : WORK)) {
 			Figures figures = Figures.take(rivals(), rounds, (rival) -> turn(scenario, rival, contention, slice));
 			return rivals().stream()
 				.map((rival) -> row(scenario, figures, rival, ours, instances).with(Column.TURN_MS,
@@ -138,9 +149,14 @@ final class HotKey {
 		Traffic before = application.traffic();
 		long start = System.nanoTime() + HEAD_START.toNanos();
 		long end = start + slice.toNanos();
-		Tally tally = scenario.equals(Row.HOT_KEY)
-				? contention.run(rival, application.instances(), application.key(), start, end)
-				: contention.runOnDistinctKeys(rival, application.instances(), application.key(), start, end);
+		Lock newKeys = (key) -> rival.lock().acquire("new-" + this.keys.incrementAndGet());
+		Tally tally = switch (scenario) {
+			case Row.HOT_KEY, Row.CONTENDED ->
+				contention.run(rival, application.instances(), application.key(), start, end);
+			case Row.DISTINCT_KEYS ->
+				contention.runOnDistinctKeys(rival, application.instances(), application.key(), start, end);
+			default -> contention.runOnDistinctKeys(rival, List.of(newKeys), application.key(), start, end);
+		};
 		Traffic traffic = application.traffic().since(before);
 		if (tally.overlaps() > 0) {
 			throw new IllegalStateException("'" + rival + "' had two holders " + tally.overlaps() + " times");
@@ -152,7 +168,7 @@ final class HotKey {
 		figures.put(FAILED, (double) this.failures.reset());
 		figures.put(MAX_WAIT, Tally.percentileMicros(tally.waits(), 1) / 1000);
 		for (int i = 0; i < tally.served().length; i++) {
-			figures.put(SERVED + i, (double) tally.served()[i]);
+			figures.merge(SERVED + (i % application.instances().size()), (double) tally.served()[i], Double::sum);
 		}
 		TimeUnit.NANOSECONDS.sleep(this.store.pauseAfter(rival.name()).toNanos());
 		return figures;

@@ -19,6 +19,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -44,6 +45,17 @@ record Row(Map<Column, String> cells) {
 	 * One thread locks uncontended keys. The ratio is the rival's time to that of RLock.
 	 */
 	static final String UNCONTENDED = "uncontended";
+
+	/** One instance with 200 threads, and a new key in each call. Commits take time. */
+	static final String MANY_CALLERS = "200 threads on new keys";
+
+	/** The same with a single thread. */
+	static final String ONE_CALLER = "1 thread on new keys";
+
+	/** Eight instances compete for one key. Commits take time. */
+	static final String CONTENDED = "8 instances on one key";
+
+	static final List<String> UNDER_LOAD = List.of(MANY_CALLERS, ONE_CALLER, CONTENDED);
 
 	static final String HEADER = Arrays.stream(Column.values())
 		.map((column) -> column.name().toLowerCase(Locale.ROOT))
@@ -109,7 +121,7 @@ record Row(Map<Column, String> cells) {
 
 		SCENARIO, STORE, RTT_US, INSTANCES, RIVAL, RATIO, RATIO_MIN, RATIO_MAX, SECTIONS_PER_S, TIME_US,
 		BYTES_PER_SECTION, FAILED_CALLS, LEAST_SERVED, MAX_WAIT_MS, ACTUAL_RTT_US, ROUNDS, TURN_MS, DATE, JDK,
-		PROCESSORS
+		PROCESSORS, COMMIT_US
 
 	}
 

@@ -44,6 +44,8 @@ final class ScalePage {
 
 	static final List<String> STORES = List.of("redis", "postgresql", MYSQL, "zookeeper", "etcd", "mongodb");
 
+	static final List<String> STORES_UNDER_LOAD = STORES.subList(0, 3);
+
 	static final String PINGS = "PINGs-Lettuce";
 
 	static final List<String> UNCONTENDED_RIVALS = List.of("ours", "ours-lettuce", "ours-async", "RLock", "SI-pubsub",
@@ -84,6 +86,7 @@ final class ScalePage {
 		files.put(Path.of("docs/images/uncontended.svg"), ScaleCharts.uncontended(scenario(Row.UNCONTENDED)));
 		String page = String.join("\n", Files.readAllLines(root.resolve(PAGE))) + "\n";
 		List<Row> both = Stream.concat(hotKey.stream(), scenario(Row.DISTINCT_KEYS).stream()).toList();
+		page = fill(page, "load tables", LoadTables.of(this.rows));
 		page = fill(page, "table", table(hotKey));
 		page = fill(page, "MySQL table", mySqlTable(both));
 		files.put(PAGE, fill(page, "conditions", conditions(both)));

@@ -56,6 +56,8 @@ public final class ScaleProcess {
 	/** Longer than the wait time, because otherwise no call could exceed that time. */
 	private final Duration longSlice = Settings.duration("long-slice", "6s");
 
+	private final Duration commitDelay = Settings.duration("commit", "3ms");
+
 	private final String name;
 
 	private final Duration roundTrip;
@@ -86,11 +88,29 @@ public final class ScaleProcess {
 	}
 
 	private void run() throws Exception {
-		try (StoreUnderTest store = StoreUnderTest.start(this.name)) {
+		try (StoreUnderTest store = StoreUnderTest.start(this.name, Duration.ZERO)) {
 			if (store instanceof RedissonUnderTest && !this.roundTrip.isZero()) {
 				uncontended(store.url());
 			}
 			hotKey(store);
+		}
+		if (ScalePage.STORES_UNDER_LOAD.contains(this.name) && !this.roundTrip.isZero()) {
+			try (StoreUnderTest store = StoreUnderTest.start(this.name, this.commitDelay)) {
+				underLoad(store);
+			}
+		}
+	}
+
+	private void underLoad(StoreUnderTest store) throws Exception {
+		double commit = store.measureCommitMicros();
+		HotKey callers = new HotKey(store, this.roundTrip);
+		for (String scenario : Row.UNDER_LOAD) {
+			callers.growTo(scenario.equals(Row.CONTENDED) ? 8 : 1);
+			callers.measure(scenario, 1, this.slice.multipliedBy(this.warmUp));
+			// Calls that are unfinished at the end do not count, so short turns would be
+			// unfair to locks with long queues.
+			callers.measure(scenario, this.rounds, scenario.equals(Row.MANY_CALLERS) ? this.longSlice : this.slice)
+				.forEach((row) -> send(row.with(Column.COMMIT_US, commit)));
 		}
 	}
 

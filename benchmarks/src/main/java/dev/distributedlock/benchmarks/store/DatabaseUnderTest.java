@@ -26,6 +26,7 @@ import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
+import dev.distributedlock.benchmarks.harness.Statistics;
 import dev.distributedlock.benchmarks.rival.LettuceLocks;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
@@ -52,28 +53,34 @@ final class DatabaseUnderTest extends StoreUnderTest {
 
 	private static final String SHEDLOCK = "ShedLock";
 
-	private static final int POOL = 16;
+	/** Hikari's default. */
+	private static final int POOL = 10;
 
 	private static final Duration LEASE = Duration.ofSeconds(30);
+
+	private final DatabaseServer kind;
 
 	private final DatabaseServer server;
 
 	/**
 	 * Starts a server and creates the tables for the other libraries.
-	 * @param server the kind of database
+	 * @param kind the kind of database
 	 * @param time its column type for a timestamp with microsecond precision
+	 * @param commitDelay the time to add to each commit
 	 */
-	DatabaseUnderTest(DatabaseServer server, String time) throws SQLException {
-		server.assumePresent();
-		this.server = server;
-		try (HikariDataSource source = pool(server.url());
+	DatabaseUnderTest(DatabaseServer kind, String time, Duration commitDelay) throws SQLException {
+		this.kind = kind;
+		this.server = commitDelay.isZero() ? kind : kind.another(commitDelay);
+		this.server.assumePresent();
+		try (HikariDataSource source = pool(this.server.url());
 				Connection connection = source.getConnection();
 				Statement statement = connection.createStatement()) {
-			statement.execute("create table INT_LOCK (LOCK_KEY char(36) not null, REGION varchar(100) not null, "
-					+ "CLIENT_ID char(36), CREATED_DATE " + time + " not null, EXPIRED_AFTER " + time + " not null, "
-					+ "primary key (LOCK_KEY, REGION))");
-			statement.execute("create table shedlock (name varchar(64) not null primary key, lock_until " + time
-					+ " not null, locked_at " + time + " not null, locked_by varchar(255) not null)");
+			statement.execute(
+					"create table if not exists INT_LOCK (LOCK_KEY char(36) not null, REGION varchar(100) not null, "
+							+ "CLIENT_ID char(36), CREATED_DATE " + time + " not null, EXPIRED_AFTER " + time
+							+ " not null, " + "primary key (LOCK_KEY, REGION))");
+			statement.execute("create table if not exists shedlock (name varchar(64) not null primary key, lock_until "
+					+ time + " not null, locked_at " + time + " not null, locked_by varchar(255) not null)");
 		}
 	}
 
@@ -83,7 +90,7 @@ final class DatabaseUnderTest extends StoreUnderTest {
 		source.setUsername(this.server.user());
 		source.setMaximumPoolSize(POOL);
 		source.setMinimumIdle(1);
-		if (this.server.equals(DatabaseServer.MARIADB)) {
+		if (this.kind.equals(DatabaseServer.MARIADB)) {
 			// The test server logs statements, which JdbcLockRegistry cannot work with.
 			source.setConnectionInitSql("set binlog_format = ROW");
 		}
@@ -97,8 +104,26 @@ final class DatabaseUnderTest extends StoreUnderTest {
 
 	@Override
 	public List<String> peers() {
-		return this.server.equals(DatabaseServer.POSTGRESQL) ? List.of(ADVISORY)
-				: List.of(GET_LOCK, REGISTRY, SHEDLOCK);
+		if (!this.kind.equals(DatabaseServer.POSTGRESQL)) {
+			return List.of(GET_LOCK, REGISTRY, SHEDLOCK);
+		}
+		return this.server.equals(this.kind) ? List.of(ADVISORY) : List.of(ADVISORY, REGISTRY, SHEDLOCK);
+	}
+
+	@Override
+	public double measureCommitMicros() throws SQLException {
+		try (HikariDataSource source = pool(url());
+				Connection connection = source.getConnection();
+				Statement statement = connection.createStatement()) {
+			statement.execute("create table commits (id int primary key)");
+			double[] micros = new double[31];
+			for (int i = 0; i < micros.length; i++) {
+				long start = System.nanoTime();
+				statement.execute("insert into commits values (" + i + ")");
+				micros[i] = (System.nanoTime() - start) / 1000.0;
+			}
+			return Statistics.median(micros);
+		}
 	}
 
 	@Override

@@ -52,13 +52,16 @@ public abstract class StoreUnderTest implements AutoCloseable {
 	/** What to close, the last opened first. */
 	private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-	/** Starts a server without connecting any client. */
-	public static StoreUnderTest start(String name) throws Exception {
+	/**
+	 * Starts a server without connecting any client.
+	 * @param commitDelay the time to add to each commit of a relational database
+	 */
+	public static StoreUnderTest start(String name, Duration commitDelay) throws Exception {
 		return switch (name) {
 			case "redis" -> new RedissonUnderTest();
-			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)");
-			case "mysql" -> new DatabaseUnderTest(DatabaseServer.MYSQL, "datetime(6)");
-			case "mariadb" -> new DatabaseUnderTest(DatabaseServer.MARIADB, "datetime(6)");
+			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)", commitDelay);
+			case "mysql" -> new DatabaseUnderTest(DatabaseServer.MYSQL, "datetime(6)", commitDelay);
+			case "mariadb" -> new DatabaseUnderTest(DatabaseServer.MARIADB, "datetime(6)", commitDelay);
 			case "mongodb" -> new MongoUnderTest();
 			case "etcd" -> new EtcdUnderTest();
 			case "zookeeper" -> new ZooKeeperUnderTest();
@@ -77,6 +80,13 @@ public abstract class StoreUnderTest implements AutoCloseable {
 
 	/** Opens an instance of our store. */
 	protected abstract LockStore openStore(String url) throws Exception;
+
+	/**
+	 * Returns the time of a small write without the network, or NaN if it needs no disk.
+	 */
+	public double measureCommitMicros() throws Exception {
+		return Double.NaN;
+	}
 
 	/** Returns how long a rival keeps the server busy after its last call. */
 	public Duration pauseAfter(String rival) {

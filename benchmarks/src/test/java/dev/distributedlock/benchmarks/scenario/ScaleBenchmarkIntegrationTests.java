@@ -61,7 +61,10 @@ class ScaleBenchmarkIntegrationTests {
 	@Tag("proof")
 	void postgreSqlIsMeasured() throws Exception {
 		DatabaseServer.POSTGRESQL.assumeInstalled();
-		assertThat(run("postgresql", "1ms")).contains(",3,advisory lock,");
+		assertThat(run("postgresql", "1ms")).contains(",3,advisory lock,",
+				Row.MANY_CALLERS + ",postgresql,1000,1,ShedLock,");
+		List<String> lines = Files.readAllLines(this.root.resolve(ScalePage.DATA));
+		assertThat(Row.parse(lines.get(lines.size() - 1)).number(Row.Column.COMMIT_US)).isGreaterThan(3_000);
 	}
 
 	@Test
