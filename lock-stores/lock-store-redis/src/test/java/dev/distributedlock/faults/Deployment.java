@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.testsupport.RedisCluster;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.awaitility.Awaitility;
@@ -58,6 +59,22 @@ final class Deployment implements AfterEachCallback {
 		return replica;
 	}
 
+	/** Adds a replica of the first master. */
+	RedisServer replica(RedisCluster cluster, String... options) {
+		RedisServer replica = server(
+				Stream.concat(Stream.of("--cluster-enabled", "yes"), Stream.of(options)).toArray(String[]::new));
+		cluster.first().send("CONFIG", "SET", "repl-diskless-sync-delay", "0");
+		cluster.masters()
+			.forEach((master) -> replica.send("CLUSTER", "MEET", master.host(), Integer.toString(master.port())));
+		await().until(() -> "OK"
+			.equals(replica.send("CLUSTER", "REPLICATE", String.valueOf(cluster.first().send("CLUSTER", "MYID")))));
+		await().until(() -> String.valueOf(replica.send("INFO", "replication")).contains("master_link_status:up"));
+		cluster.masters()
+			.forEach(
+					(master) -> await().until(() -> String.valueOf(master.send("CLUSTER", "NODES")).contains("slave")));
+		return replica;
+	}
+
 	TcpProxy proxy(RedisServer server) {
 		return own(new TcpProxy(server.host(), server.port()));
 	}
@@ -79,6 +96,12 @@ final class Deployment implements AfterEachCallback {
 	static void restart(RedisServer server) {
 		server.kill();
 		server.launch();
+	}
+
+	/** Waits until each instance has seen the current roster. */
+	static void awaitHeartbeats(RedisServer server) {
+		long later = (System.currentTimeMillis() + 1_200) * 1_000;
+		await().until(() -> server.send("ZCOUNT", "lock:{b00}:roster", "0", Long.toString(later)).equals(0L));
 	}
 
 	static ConditionFactory await() {

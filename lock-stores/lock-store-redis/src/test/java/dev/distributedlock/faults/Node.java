@@ -70,6 +70,10 @@ final class Node implements AutoCloseable {
 		}
 	}
 
+	RedissonClient client() {
+		return this.client;
+	}
+
 	DefaultLockRegistry locks() {
 		return this.registry;
 	}

@@ -236,24 +236,70 @@ class RecoveryLimitsIntegrationTests {
 		Application live = this.deployment.application(server, LONG_GRACE);
 		closed.context.close();
 		stopped.context.stop();
-		awaitHeartbeats(server);
+		Deployment.awaitHeartbeats(server);
 		assertThat((List<?>) server.send("ZRANGE", "lock:{b00}:roster", "0", "-1")).hasSize(1);
 		Deployment.restart(server);
 		live.locks().acquire(Deployment.patient(1)).close();
 		stopped.context.start();
 		LockLease lease = stopped.locks().acquire(Deployment.patient(1));
-		awaitHeartbeats(server);
+		Deployment.awaitHeartbeats(server);
 		Deployment.restart(server);
 		live.locks().acquire(Deployment.patient(2)).close();
 		assertThat(live.locks().tryAcquire(Deployment.once(1))).isEmpty();
 		lease.close();
 	}
 
-	/** Waits until each instance has seen the current roster. */
-	private static void awaitHeartbeats(RedisServer server) {
-		long later = (System.currentTimeMillis() + 1_200) * 1_000;
-		Deployment.await()
-			.until(() -> server.send("ZCOUNT", "lock:{b00}:roster", "0", Long.toString(later)).equals(0L));
+	@Test
+	void shutdownThatOnlyTheReplicaKnowsIsNotWaitedFor() {
+		RedisServer master = this.deployment.server();
+		RedisServer replica = this.deployment.replica(this.deployment.proxy(master));
+		Application closed = this.deployment.application(master, LONG_GRACE);
+		Application live = this.deployment.application(master, LONG_GRACE);
+		live.proxy.holdReplies();
+		closed.context.close();
+		Deployment.await().until(() -> replica.send("ZCARD", "lock:{b00}:roster").equals(1L));
+		replica.send("REPLICAOF", "NO", "ONE");
+		live.moveTo(replica.port());
+		live.proxy.pass();
+		live.locks().acquire(Deployment.patient(1)).close();
+	}
+
+	@Test
+	void shutdownThatOnlyThePeersKnowIsNotWaitedFor() {
+		RedisServer server = this.deployment.server();
+		Application closed = this.deployment.application(server, LONG_GRACE);
+		Application live = this.deployment.application(server, LONG_GRACE);
+		server.send("SAVE");
+		closed.context.close();
+		Deployment.awaitHeartbeats(server);
+		Deployment.restart(server);
+		Deployment.await().until(() -> live.recoveries(RecoveryOutcome.COMPLETE) == 1);
+	}
+
+	@Test
+	void shutdownDuringARecoveryIsNotWaitedFor() {
+		RedisServer old = this.deployment.server();
+		RedisServer next = this.deployment.server();
+		Application live = this.deployment.application(old, LONG_GRACE);
+		Application closed = this.deployment.application(old, LONG_GRACE);
+		Deployment.awaitHeartbeats(old);
+		closed.moveTo(next.port());
+		Deployment.await().until(() -> closed.recovery().equals("in progress"));
+		closed.context.close();
+		live.moveTo(next.port());
+		live.locks().acquire(Deployment.patient(1)).close();
+	}
+
+	@Test
+	void firstReplicaCausesNoRecovery() {
+		RedisServer server = this.deployment.server();
+		Application live = this.deployment.application(server, LONG_GRACE);
+		Deployment.awaitHeartbeats(server);
+		Object gate = server.send("GET", "lock:{b00}:gate");
+		this.deployment.replica(this.deployment.proxy(server));
+		Deployment.awaitHeartbeats(server);
+		assertThat(server.send("GET", "lock:{b00}:gate")).isEqualTo(gate);
+		assertThat(live.recoveries(RecoveryOutcome.COMPLETE)).isZero();
 	}
 
 }

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.store.redis;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +62,7 @@ final class Claims {
 				claim = new Claim(command, now);
 				this.owners.put(command.owner(), claim);
 			}
-			claim.hold(tokens, now + command.lease().toNanos());
+			claim.hold(tokens, command.lease(), now);
 		}
 	}
 
@@ -72,7 +73,7 @@ final class Claims {
 	boolean granted(Grant grant, long now) {
 		Claim claim = this.owners.get(grant.owner());
 		if (claim != null && !claim.knewEarlierMaster) {
-			claim.hold(grant.acquired(), now + grant.lease().toNanos());
+			claim.hold(grant.acquired(), grant.lease(), now);
 		}
 		// The engine releases a grant to an unknown owner.
 		return claim == null || !claim.knewEarlierMaster;
@@ -84,7 +85,7 @@ final class Claims {
 			ended(command.owner(), command.token());
 		}
 		else if (claim != null && claim.tokens != null) {
-			claim.hold(claim.tokens, now + command.lease().toNanos());
+			claim.hold(claim.tokens, command.lease(), now);
 		}
 	}
 
@@ -104,6 +105,11 @@ final class Claims {
 		if (claim != null && token != LockStore.ANY_GRANT && claim.tokens != null && claim.tokens.token() != token) {
 			this.owners.put(owner, claim);
 		}
+		else if (claim != null && claim.lost) {
+			// A command that is repeated must not find the restored record valid.
+			claim.tokens = null;
+			this.owners.put(owner, claim);
+		}
 	}
 
 	/** Records that messages of an earlier master may still arrive. */
@@ -112,22 +118,43 @@ final class Claims {
 	}
 
 	/**
-	 * Records that others may have had these locks in the meantime. They are reclaimed
-	 * again only after a renewal has confirmed them.
-	 * @return the number of grants
+	 * Records that someone else may have had the lock of a grant.
+	 * @return whether the grant was still held
 	 */
-	int doubt(long now) {
-		int held = held(now).size();
-		this.owners.values().forEach((claim) -> claim.doubtful = true);
-		return held;
+	boolean lose(Held held) {
+		Claim claim = this.owners.get(held.command().owner());
+		if (claim == null || claim.lost || claim.releasing || claim.tokens == null
+				|| claim.tokens.token() != held.tokens().token()) {
+			return false;
+		}
+		claim.lost = true;
+		return true;
+	}
+
+	/**
+	 * Records that a server may lack a grant because it has executed the release. If it
+	 * has not, the release reports the loss.
+	 * @return whether the grant already counts as lost
+	 */
+	boolean releasing(String owner) {
+		Claim claim = this.owners.get(owner);
+		if (claim != null) {
+			claim.releasing = true;
+		}
+		return claim != null && claim.lost;
+	}
+
+	boolean isLost(String owner) {
+		Claim claim = this.owners.get(owner);
+		return claim != null && claim.lost;
 	}
 
 	/** Returns the grants to reclaim. */
 	List<Held> held(long now) {
 		List<Held> held = new ArrayList<>();
 		for (Claim claim : this.owners.values()) {
-			if (claim.tokens != null && !claim.doubtful && claim.until - now > 0) {
-				held.add(new Held(claim.command, claim.tokens, claim.until));
+			if (claim.tokens != null && claim.until - now > 0) {
+				held.add(new Held(claim.command, claim.tokens, claim.until, claim.renewedAt, claim.lost));
 			}
 		}
 		return held;
@@ -155,8 +182,10 @@ final class Claims {
 	 * @param command the attempt that received it
 	 * @param tokens its tokens
 	 * @param until the clock reading at which its lease has ended
+	 * @param renewedAt the clock reading of its last renewal, 0 without one
+	 * @param lost whether someone else may have had the lock
 	 */
-	record Held(AcquireCommand command, Acquired tokens, long until) {
+	record Held(AcquireCommand command, Acquired tokens, long until, long renewedAt, boolean lost) {
 	}
 
 	private static final class Claim {
@@ -170,18 +199,26 @@ final class Claims {
 
 		private boolean knewEarlierMaster;
 
-		private boolean doubtful;
+		private long renewedAt;
+
+		private boolean lost;
+
+		private boolean releasing;
 
 		Claim(AcquireCommand command, long now) {
 			this.command = command;
 			this.until = now;
 		}
 
-		void hold(Acquired granted, long end) {
+		void hold(Acquired granted, Duration lease, long now) {
 			if (this.tokens == null || this.tokens.token() <= granted.token()) {
+				boolean renewed = this.tokens != null && this.tokens.token() == granted.token();
+				long end = now + lease.toNanos();
 				this.until = (end - this.until > 0) ? end : this.until;
 				this.tokens = granted;
-				this.doubtful = false;
+				this.renewedAt = renewed ? now | 1 : 0;
+				this.lost &= renewed;
+				this.releasing &= renewed;
 			}
 		}
 

@@ -142,7 +142,7 @@ final class GatedCall<T> implements Response {
 		if (this.membership.hasJoined()) {
 			this.deadline.postponed(RedisErrors.recovering());
 		}
-		this.membership.await(this);
+		this.membership.await(this, this.grants);
 	}
 
 	/**

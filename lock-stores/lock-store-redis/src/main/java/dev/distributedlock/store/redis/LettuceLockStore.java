@@ -153,12 +153,14 @@ public final class LettuceLockStore extends RedisLockStore {
 
 	private static RedisTransport transport(RedisClusterClient client, RedisKeys keys) {
 		// A connection can only be opened when the cluster topology is known.
-		return new LettuceTransport<>(
+		LettuceTransport<StatefulRedisClusterConnection<String, String>> transport = new LettuceTransport<>(
 				() -> client.refreshPartitionsAsync().thenCompose((known) -> client.connectAsync(StringCodec.UTF8)),
 				StatefulRedisClusterConnection::async,
 				() -> client.refreshPartitionsAsync()
 					.thenCompose((known) -> client.connectPubSubAsync(StringCodec.UTF8)),
 				keys, /* cluster= */ true, /* countsAllListeners= */ false);
+		transport.follow(client);
+		return transport;
 	}
 
 	/**
@@ -214,7 +216,6 @@ public final class LettuceLockStore extends RedisLockStore {
 			.topologyRefreshOptions(ClusterTopologyRefreshOptions.builder()
 				.dynamicRefreshSources(options.getTopologyRefreshOptions().useDynamicRefreshSources())
 				.enableAdaptiveRefreshTrigger(RefreshTrigger.values())
-				// A failed master might not close its connections.
 				.enablePeriodicRefresh(TOPOLOGY_AGE)
 				.build())
 			.build();

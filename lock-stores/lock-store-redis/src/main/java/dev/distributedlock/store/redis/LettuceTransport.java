@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -31,11 +32,13 @@ import java.util.function.Supplier;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreListener;
+import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScanArgs;
 import io.lettuce.core.ScanCursor;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulConnection;
+import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
@@ -69,6 +72,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	private static final Executor AFTER_GRACE = CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS,
 			Runnable::run);
 
+	private static final Executor AFTER_REFRESH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
+
 	/** The connections that have not responded since a command timed out. */
 	private final Set<C> suspects = ConcurrentHashMap.newKeySet();
 
@@ -82,6 +87,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 
 	private final GrantListeners listeners = new GrantListeners(/* replicated= */ false);
 
+	private final AtomicBoolean refreshed = new AtomicBoolean();
+
 	private final AtomicInteger searches = new AtomicInteger();
 
 	private final String channel;
@@ -93,6 +100,8 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	private volatile boolean metReplica;
 
 	private volatile @Nullable LettuceSentinelWatch sentinels;
+
+	private volatile @Nullable RedisClusterClient topology;
 
 	/**
 	 * Creates a transport; does not connect.
@@ -126,6 +135,24 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 			List.of(this.commands, this.renewals, this.messages).forEach(LettuceLazyConnection::drop);
 			ensure();
 		});
+	}
+
+	/**
+	 * Reads the topology of a cluster up to once per second while commands fail. Lettuce
+	 * does not notice a master that hangs, and a frequent periodic refresh would connect
+	 * to every node each time.
+	 */
+	void follow(RedisClusterClient topology) {
+		this.topology = topology;
+	}
+
+	private void refreshTopology() {
+		RedisClusterClient client = this.topology;
+		if (client != null && !this.refreshed.getAndSet(true)) {
+			AFTER_REFRESH.execute(() -> this.refreshed.set(false));
+			CompletionStage<?> ignored = CompletableFuture.completedStage(client)
+				.thenCompose(RedisClusterClient::refreshPartitionsAsync);
+		}
 	}
 
 	@Override
@@ -198,6 +225,9 @@ final class LettuceTransport<C extends StatefulConnection<String, String>> imple
 	}
 
 	private void failed(ScriptCall call, C connection, Throwable ex) {
+		if (!(RedisErrors.unwrapped(ex) instanceof RedisCommandExecutionException)) {
+			refreshTopology();
+		}
 		if (LettuceFailure.isReadOnly(ex)) {
 			leaveReplica(call, connection);
 		}

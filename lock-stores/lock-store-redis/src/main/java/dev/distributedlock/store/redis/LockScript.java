@@ -132,7 +132,7 @@ enum LockScript {
 				text.append(known.contains(included) ? "" : read(included, known));
 				known.add(included);
 			}
-			else if (!line.startsWith("--")) {
+			else if (!line.isEmpty() && !line.startsWith("--")) {
 				text.append(line).append('\n');
 			}
 		});

@@ -43,8 +43,6 @@ final class Membership {
 	/** The generation of a call that must wait. */
 	static final int NOT_READY = -1;
 
-	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	/** Two epochs within this time suggest that connections lead to different servers. */
@@ -65,7 +63,12 @@ final class Membership {
 
 	private final List<String> keys;
 
+	private final String gate;
+
 	private Heartbeat last = Heartbeat.NONE;
+
+	/** When the heartbeat with that reply was sent. */
+	private Pulse answered = new Pulse(0, 0);
 
 	/** Changes with the epoch, which may later return to an earlier value. */
 	private int generation;
@@ -77,8 +80,8 @@ final class Membership {
 	/** The exchange in progress, or the last one. It does not fail. */
 	private CompletableFuture<Boolean> exchange = CompletableFuture.completedFuture(true);
 
-	/** Whether the next exchange is scheduled before its regular time. */
-	private boolean polling;
+	/** Whether a failed exchange is repeated before its regular time. */
+	private boolean retrying;
 
 	/** The epoch as the scripts expect it. */
 	private volatile String argument = NO_EPOCH;
@@ -86,6 +89,7 @@ final class Membership {
 	Membership(Recovery recovery, List<String> keys) {
 		this.recovery = recovery;
 		this.keys = keys;
+		this.gate = keys.get(0);
 	}
 
 	long now() {
@@ -108,9 +112,14 @@ final class Membership {
 		return !this.exchange.isDone();
 	}
 
+	/** Returns whether this instance has adopted its epoch after a clock reading. */
+	synchronized boolean hasChangedAfter(long nanos) {
+		return this.changedAt != 0 && this.changedAt - nanos > 0;
+	}
+
 	/** Adds the gate and the current epoch to a script. */
 	ScriptCall gate(ScriptCall call) {
-		return call.with(this.keys.get(0), this.argument);
+		return call.with(this.gate, this.argument);
 	}
 
 	/** Returns the generation in which a call may be sent now, or {@link #NOT_READY}. */
@@ -137,8 +146,17 @@ final class Membership {
 		return this.claims.granted(grant, now());
 	}
 
+	synchronized boolean releasing(String owner) {
+		return this.claims.releasing(owner);
+	}
+
 	synchronized void ended(String owner, long token) {
 		this.claims.ended(owner, token);
+	}
+
+	/** Returns whether a grant counts as lost, although the server may have it. */
+	synchronized boolean isLost(String owner) {
+		return this.claims.isLost(owner);
 	}
 
 	synchronized void removeAbandoned() {
@@ -146,15 +164,15 @@ final class Membership {
 	}
 
 	void investigate() {
-		this.recovery.investigate(this.keys.get(0));
+		this.recovery.investigate(this.gate);
 	}
 
 	/** Resumes a call after the next heartbeat. */
-	void await(GatedCall<?> call) {
+	void await(GatedCall<?> call, boolean grants) {
 		boolean planned;
 		synchronized (this) {
 			this.waiting.add(call);
-			planned = this.polling && this.last.recovering;
+			planned = grants && this.last.recovering;
 		}
 		this.recovery.start();
 		if (this.recovery.isClosed()) {
@@ -185,14 +203,16 @@ final class Membership {
 	}
 
 	private CompletionStage<Boolean> send(boolean withMembers) {
+		Pulse sent = this.recovery.pulse();
 		List<String> arguments;
 		synchronized (this) {
-			arguments = this.recovery.heartbeat(this.last, this.reclaimed);
+			arguments = this.recovery.heartbeat(this.last, this.reclaimed,
+					sent.isPausedSince(this.answered, this.recovery.periodNanos()));
 			arguments.addAll(withMembers ? this.last.members() : List.of());
 		}
-		return this.recovery.send(LockScript.HEARTBEAT, this.keys, arguments).thenCompose((reply) -> {
+		return this.recovery.sendHeartbeat(this.keys, arguments, new CompletableFuture<>()).thenCompose((reply) -> {
 			if (reply.size() >= MEMBERS) {
-				return onHeartbeat(reply);
+				return onHeartbeat(reply, sent);
 			}
 			if ((Long) reply.get(0) == 1) {
 				return send(true);
@@ -202,35 +222,30 @@ final class Membership {
 		});
 	}
 
-	private CompletionStage<Boolean> onHeartbeat(List<Object> reply) {
+	private CompletionStage<Boolean> onHeartbeat(List<Object> reply, Pulse sent) {
 		long now = now();
 		Heartbeat before;
 		Heartbeat next;
 		boolean flaps = false;
-		int missed = 0;
-		List<Held> held = null;
+		List<Held> held;
 		synchronized (this) {
 			before = this.last;
-			next = before.followedBy(reply);
+			next = before.followedBy(reply, now);
+			this.answered = sent;
 			this.last = next;
-			if (!next.epoch().equals(before.epoch())) {
-				flaps = before.isKnown() && this.changedAt != 0 && now - this.changedAt < FLAPPING_NANOS;
+			if (next.replaces(before)) {
+				flaps = !next.epoch().equals(before.epoch()) && before.isKnown() && this.changedAt != 0
+						&& now - this.changedAt < FLAPPING_NANOS;
 				this.changedAt = before.isKnown() ? now | 1 : 0;
 				adopt('\u0001' + next.epoch(), before.isKnown());
 			}
-			if (!this.reclaimed && next.recovering) {
-				held = this.claims.held(now);
-			}
-			else if (!this.reclaimed) {
-				this.reclaimed = true;
-				missed = (before.recovering || before.isLeftFor(next)) ? this.claims.doubt(now) : 0;
-			}
+			held = this.reclaimed ? null : this.claims.held(now);
 		}
-		this.recovery.observed(before, next, missed);
+		this.recovery.observed(before, next);
 		if (flaps) {
 			investigate();
 		}
-		return (held != null) ? reclaim(held) : CompletableFuture.completedStage(true);
+		return (held != null) ? reclaim(held, next, before.isKnown()) : CompletableFuture.completedStage(true);
 	}
 
 	private void adopt(String epoch, boolean leavesMaster) {
@@ -242,28 +257,47 @@ final class Membership {
 		}
 	}
 
-	private CompletionStage<Boolean> reclaim(List<Held> held) {
-		CompletionStage<Long> restored = CompletableFuture.completedStage(0L);
-		for (int from = 0; from < held.size(); from += Renewals.LARGEST) {
-			List<Held> some = held.subList(from, Math.min(held.size(), from + Renewals.LARGEST));
-			restored = restored.thenCompose((sum) -> this.recovery.reclaim(some).thenApply((more) -> sum + more));
-		}
-		return restored.thenCompose((count) -> {
+	/**
+	 * Reclaims grants. Those that are lost are sent once more, because the server often
+	 * cannot tell which lock it has granted: they keep others out until their holders are
+	 * notified.
+	 */
+	private CompletionStage<Boolean> reclaim(List<Held> held, Heartbeat from, boolean rejoins) {
+		return restore(held, from).thenCompose((done) -> restore(lost(), from)).thenCompose((done) -> {
 			synchronized (this) {
 				this.reclaimed = true;
 			}
 			resumeWaiting(null);
-			return this.recovery.reclaimed(count);
-		}).thenCompose((released) -> send(false));
+			CompletionStage<?> released = rejoins ? this.recovery.resendReleases()
+					: CompletableFuture.completedStage(true);
+			return from.recovering ? released.thenCompose((resent) -> send(false))
+					: CompletableFuture.completedStage(true);
+		});
+	}
+
+	private CompletionStage<?> restore(List<Held> held, Heartbeat from) {
+		CompletionStage<?> restored = CompletableFuture.completedStage(true);
+		for (int i = 0; i < held.size(); i += Renewals.LARGEST) {
+			List<Held> some = held.subList(i, Math.min(held.size(), i + Renewals.LARGEST));
+			restored = restored.thenCompose((done) -> this.recovery.reclaim(some, from, this::lose));
+		}
+		return restored;
+	}
+
+	private synchronized boolean lose(Held held) {
+		return this.claims.lose(held);
+	}
+
+	private synchronized List<Held> lost() {
+		return this.claims.held(now()).stream().filter(Held::lost).toList();
 	}
 
 	private void finish(CompletableFuture<Boolean> ended, @Nullable Throwable thrown) {
 		Throwable failure = (thrown != null) ? this.recovery.failed(RedisErrors.unwrapped(thrown)) : null;
-		boolean polls;
+		boolean retries;
 		synchronized (this) {
-			polls = !this.polling && isGated()
-					&& ((thrown != null) ? RedisErrors.isRetryable(thrown) : this.last.recovering);
-			this.polling |= polls;
+			retries = !this.retrying && isGated() && thrown != null && RedisErrors.isRetryable(thrown);
+			this.retrying |= retries;
 		}
 		if (failure != null && RedisErrors.isShutDown(failure)) {
 			// The end of this exchange lets the instance leave. That would resend these
@@ -271,22 +305,22 @@ final class Membership {
 			resumeWaiting(failure);
 		}
 		ended.complete(true);
-		if (polls) {
-			this.recovery.after((failure != null) ? RETRY_NANOS : POLL_NANOS, this::poll);
+		if (retries) {
+			this.recovery.after(RETRY_NANOS, this::retry);
 		}
 		resumeWaiting(failure);
 		this.recovery.settle();
 	}
 
-	private void poll() {
+	private void retry() {
 		synchronized (this) {
-			this.polling = false;
+			this.retrying = false;
 		}
 		CompletionStage<?> ignored = beat();
 	}
 
 	/** Sends the waiting calls again, or fails them. */
-	private void resumeWaiting(@Nullable Throwable failure) {
+	void resumeWaiting(@Nullable Throwable failure) {
 		List<GatedCall<?>> calls;
 		synchronized (this) {
 			calls = List.copyOf(this.waiting);
@@ -325,23 +359,50 @@ final class Membership {
 	/**
 	 * The reply to a heartbeat.
 	 *
-	 * @param gate the epoch, followed by the start time during a recovery
+	 * @param gate the epoch, followed by details during a recovery
 	 * @param recovering whether a recovery is in progress
 	 * @param server the replication id of the server, {@code -} if it does not tell
 	 * @param version changes with the members
 	 * @param micros the time of the server
+	 * @param receivedAt the clock reading of this instance at about that time
+	 * @param divergedAt the server's time from which it may have granted locks beside
+	 * another master; {@link #NEVER} if it has not been granting
 	 * @param members the instances in the roster
 	 */
-	record Heartbeat(String gate, boolean recovering, String server, String version, long micros,
-			List<String> members) {
+	record Heartbeat(String gate, boolean recovering, String server, String version, long micros, long receivedAt,
+			long divergedAt, List<String> members) {
 
-		static final Heartbeat NONE = new Heartbeat("", false, "", "", 0, List.of());
+		private static final long NEVER = Long.MAX_VALUE;
 
-		Heartbeat followedBy(List<Object> reply) {
+		static final Heartbeat NONE = new Heartbeat("", false, "", "", 0, 0, NEVER, List.of());
+
+		Heartbeat followedBy(List<Object> reply, long now) {
 			String state = (String) reply.get(0);
-			return new Heartbeat(state, state.contains(" "), (String) reply.get(1), (String) reply.get(2),
-					Long.parseLong((String) reply.get(3)), (reply.size() == MEMBERS) ? this.members
+			String id = (String) reply.get(1);
+			String time = (String) reply.get(3);
+			return new Heartbeat(state, state.contains(" "), id, (String) reply.get(2), Long.parseLong(time), now,
+					divergence(state, id, time), (reply.size() == MEMBERS) ? this.members
 							: reply.stream().skip(MEMBERS).map(String.class::cast).toList());
+		}
+
+		private long divergence(String state, String id, String time) {
+			String[] parts = state.split(" ", -1);
+			if (parts.length > 1) {
+				return (parts.length > 2) ? Long.parseLong(parts[2]) : NEVER;
+			}
+			if (state.equals(this.gate)) {
+				return id.equals(this.server) ? this.divergedAt : Long.parseLong(time);
+			}
+			// An epoch is its start time, without the last digit if it had no recovery.
+			return Long.parseLong((state.length() < time.length()) ? state + '0' : state);
+		}
+
+		/**
+		 * Returns whether grants have to be reclaimed. A server with the same epoch and a
+		 * new id may have crashed between a snapshot and the next heartbeat.
+		 */
+		boolean replaces(Heartbeat before) {
+			return !epoch().equals(before.epoch()) || !this.server.equals(before.server);
 		}
 
 		boolean isKnown() {
@@ -354,12 +415,19 @@ final class Membership {
 
 		/** Returns the server's time at which the current recovery began. */
 		long sinceMicros() {
-			return Long.parseLong(this.gate.substring(this.gate.indexOf(' ') + 1));
+			return Long.parseLong(this.gate.split(" ", -1)[1]);
 		}
 
-		/** Returns whether a later reply may come from another server. */
-		boolean isLeftFor(Heartbeat next) {
-			return isKnown() && (this.server.equals("-") || !this.server.equals(next.server));
+		/**
+		 * Returns the server's time after which a grant of this server casts doubt on a
+		 * claim that it lacks. A renewed lock may simply have expired in an old copy. But
+		 * a renewal proves nothing if this server may have been granting at the same
+		 * time.
+		 */
+		long heldAtMicros(Held held) {
+			long granted = held.tokens().lastToken();
+			return (this.divergedAt != NEVER || held.renewedAt() == 0) ? Math.min(granted, this.divergedAt) : Math
+				.max(granted, this.micros - TimeUnit.NANOSECONDS.toMicros(this.receivedAt - held.renewedAt()));
 		}
 
 	}

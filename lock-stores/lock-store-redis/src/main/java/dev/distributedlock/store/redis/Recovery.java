@@ -23,6 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockKey;
@@ -51,7 +53,8 @@ final class Recovery {
 	/*-
 	 * A server has one gate and one roster. A cluster has them in each bucket, because
 	 * buckets move and fail over separately. Their heartbeats take turns, and a change in one
-	 * bucket causes a heartbeat in all of them.
+	 * bucket causes a heartbeat in the others. So an instance that waits for a recovery polls
+	 * only one bucket at a time.
 	 *
 	 * Where recovery cannot work, scripts are sent without the gate. Claims are still
 	 * recorded, so that it can be switched on again.
@@ -60,6 +63,19 @@ final class Recovery {
 	private static final int CLUSTER_HEARTBEATS_PER_SECOND = 8;
 
 	private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+	/** A sweep skips the buckets that have changed within this time. */
+	private static final long SWEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private static final long MIN_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	/** Lets a single instance reach all buckets before their rosters expire. */
+	private static final long MAX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
+	/** For all instances together. */
+	private static final int POLLS_PER_SECOND = 200;
+
+	private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
 	private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -73,6 +89,12 @@ final class Recovery {
 	private final StoreListeners listeners = new StoreListeners(this.timer);
 
 	private final AtomicBoolean sweepPlanned = new AtomicBoolean();
+
+	private final AtomicBoolean endPlanned = new AtomicBoolean();
+
+	private final AtomicBoolean pollPlanned = new AtomicBoolean();
+
+	private final AtomicLong ticks = new AtomicLong();
 
 	private final AtomicBoolean investigating = new AtomicBoolean();
 
@@ -111,7 +133,7 @@ final class Recovery {
 	private CompletionStage<?> joined = CompletableFuture.completedStage(true);
 
 	// The timer's thread uses these.
-	private long ticks;
+	private int polls;
 
 	private long reviewedAt;
 
@@ -141,7 +163,7 @@ final class Recovery {
 		return membership(key);
 	}
 
-	private Membership membership(LockKey key) {
+	Membership membership(LockKey key) {
 		return this.memberships.get((this.memberships.size() > 1) ? RedisKeys.bucket(key) : 0);
 	}
 
@@ -180,7 +202,7 @@ final class Recovery {
 			first = new CompletableFuture<Boolean>().completeOnTimeout(false, 1, TimeUnit.SECONDS);
 			this.joined = first;
 		}
-		CompletionStage<?> ignored = beatAll().thenRun(() -> first.complete(true));
+		CompletionStage<?> ignored = beat((bucket) -> true).thenRun(() -> first.complete(true));
 	}
 
 	/**
@@ -202,17 +224,19 @@ final class Recovery {
 		return LockStoreException.nonRetryable("The Redis store has been closed");
 	}
 
-	private CompletableFuture<?> beatAll() {
+	private CompletableFuture<?> beat(Predicate<Membership> due) {
 		return CompletableFuture
-			.allOf(this.memberships.stream().map(Membership::beat).toArray(CompletableFuture<?>[]::new));
+			.allOf(this.memberships.stream().filter(due).map(Membership::beat).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private void tick() {
-		Membership next = this.memberships.get((int) (this.ticks++ % this.memberships.size()));
-		if (this.ticks / this.memberships.size() % 60 == 0) {
+		long tick = this.ticks.getAndIncrement();
+		Membership next = this.memberships.get((int) (tick % this.memberships.size()));
+		if (tick / this.memberships.size() % 60 == 0) {
 			next.removeAbandoned();
 		}
-		if (!isOn() && now() - this.reviewedAt < REVIEW_NANOS) {
+		// During a recovery, the polls replace the regular heartbeats.
+		if (isOn() ? next.isRecovering() : now() - this.reviewedAt < REVIEW_NANOS) {
 			return;
 		}
 		this.reviewedAt = now();
@@ -244,30 +268,77 @@ final class Recovery {
 	}
 
 	/** Returns the arguments of a heartbeat. */
-	List<String> heartbeat(Heartbeat last, boolean reclaimed) {
-		long periodMillis = TimeUnit.NANOSECONDS.toMillis(this.tickNanos * this.memberships.size());
+	List<String> heartbeat(Heartbeat last, boolean reclaimed, boolean paused) {
 		return new ArrayList<>(List.of(this.member, last.gate(), this.facts.wanted() ? last.server() : "-",
-				last.version(), reclaimed ? "1" : "0", Long.toString(periodMillis),
+				last.version(), Long.toString(last.micros()), reclaimed ? "1" : "0", paused ? "1" : "0",
+				Long.toString(TimeUnit.NANOSECONDS.toMillis(periodNanos())),
 				Long.toString(this.options.gracePeriod().toMillis())));
+	}
+
+	long periodNanos() {
+		return this.tickNanos * this.memberships.size();
+	}
+
+	Pulse pulse() {
+		return new Pulse(now(), this.ticks.get() * this.tickNanos);
 	}
 
 	CompletionStage<List<Object>> send(LockScript script, List<String> names, List<String> arguments) {
 		return this.transport.list(script, names, arguments.toArray(new String[0]));
 	}
 
+	/**
+	 * Sends a heartbeat until the first result arrives. With a long command timeout, a
+	 * single lost one would otherwise let the gate expire, and renewals wait for it.
+	 */
+	CompletionStage<List<Object>> sendHeartbeat(List<String> names, List<String> arguments,
+			CompletableFuture<List<Object>> result) {
+		Runnable cancel = this.timer.after(RESEND_NANOS, () -> {
+			if (isStarted()) {
+				CompletionStage<?> ignored = sendHeartbeat(names, arguments, result);
+			}
+		});
+		CompletionStage<?> ignored = CompletableFuture.completedStage(LockScript.HEARTBEAT)
+			.thenCompose((script) -> send(script, names, arguments))
+			.handle((reply, failure) -> (failure != null) ? result.completeExceptionally(failure)
+					: result.complete(reply));
+		return result.whenComplete((reply, failure) -> cancel.run());
+	}
+
 	/** Records the reply to a heartbeat. */
-	void observed(Heartbeat before, Heartbeat next, int missed) {
+	void observed(Heartbeat before, Heartbeat next) {
 		this.proved = true;
 		if (!this.closed) {
 			this.off = null;
 		}
-		this.report.observed(before, next, missed);
-		if (before.isKnown() && !before.epoch().equals(next.epoch())) {
-			sweep();
-			if (!next.recovering()) {
-				CompletionStage<?> ignored = this.releases.resendAll();
-			}
+		this.report.observed(before, next);
+		if (before.isKnown() && next.replaces(before)) {
+			sweep(this.sweepPlanned, (bucket) -> !bucket.hasChangedAfter(now() - SWEPT_NANOS));
 		}
+		else if (before.recovering() && !next.recovering()) {
+			sweep(this.endPlanned, Membership::isRecovering);
+		}
+		if (next.recovering()) {
+			long share = TimeUnit.SECONDS.toNanos(next.members().size()) / POLLS_PER_SECOND;
+			planPoll(Math.min(Math.max(share, MIN_POLL_NANOS), MAX_POLL_NANOS));
+		}
+	}
+
+	private void planPoll(long intervalNanos) {
+		if (!this.pollPlanned.getAndSet(true)) {
+			after(intervalNanos, () -> poll(intervalNanos));
+		}
+	}
+
+	private void poll(long intervalNanos) {
+		this.pollPlanned.set(false);
+		List<Membership> recovering = this.memberships.stream().filter(Membership::isRecovering).toList();
+		if (isOn() && !recovering.isEmpty()) {
+			planPoll(intervalNanos);
+			CompletionStage<?> ignored = recovering.get(Math.floorMod(this.polls++, recovering.size())).beat();
+		}
+		// Fails the calls that have waited for too long.
+		recovering.forEach((bucket) -> bucket.resumeWaiting(null));
 	}
 
 	/**
@@ -291,18 +362,21 @@ final class Recovery {
 	}
 
 	/** The new master of one bucket has other buckets as well. */
-	private void sweep() {
-		if (this.memberships.size() > 1 && !this.sweepPlanned.getAndSet(true)) {
+	private void sweep(AtomicBoolean planned, Predicate<Membership> due) {
+		if (this.memberships.size() > 1 && !planned.getAndSet(true)) {
 			after(SWEEP_NANOS, () -> {
-				CompletionStage<?> ignored = beatAll();
-				this.sweepPlanned.set(false);
+				CompletionStage<?> ignored = beat(due);
+				planned.set(false);
 				settle();
 			});
 		}
 	}
 
-	/** Reclaims grants of one bucket or server, and returns how many were restored. */
-	CompletionStage<Long> reclaim(List<Held> grants) {
+	/**
+	 * Reclaims grants of one bucket or server.
+	 * @param lose records a grant as lost, and returns whether it was still held
+	 */
+	CompletionStage<?> reclaim(List<Held> grants, Heartbeat from, Predicate<Held> lose) {
 		List<String> names = new ArrayList<>();
 		List<String> arguments = new ArrayList<>();
 		long now = now();
@@ -312,20 +386,26 @@ final class Recovery {
 			Collections.addAll(arguments, command.owner(), Long.toString(held.tokens().token()),
 					Long.toString(held.tokens().lastToken()),
 					Long.toString(Math.max(0, TimeUnit.NANOSECONDS.toMillis(held.until() - now)) + 1),
-					RedisLockStore.instance(command), Integer.toString(command.maxHolders()));
+					RedisLockStore.instance(command), Integer.toString(command.maxHolders()),
+					held.lost() ? "" : Long.toString(from.heldAtMicros(held)));
 		}
-		CompletableFuture<Long> restored = new CompletableFuture<>();
+		CompletableFuture<List<Object>> restored = new CompletableFuture<>();
 		send(new ScriptCall(LockScript.RECLAIM, names, arguments.toArray(new String[0]),
-				Response.completing(restored, (reply) -> (Long) reply.get(0))));
-		return restored;
+				Response.completing(restored, (reply) -> reply)));
+		return restored.thenAccept((reply) -> {
+			for (int i = 0; i < grants.size(); i++) {
+				if ((Long) reply.get(i) == 1) {
+					this.report.reclaimed();
+				}
+				else if (lose.test(grants.get(i))) {
+					this.report.missed();
+				}
+			}
+		});
 	}
 
-	/**
-	 * Records a reclaim, and resends releases so that free locks do not appear busy when
-	 * the recovery ends.
-	 */
-	CompletionStage<?> reclaimed(long locks) {
-		this.report.reclaimed(locks);
+	/** Resends releases, so that free locks do not appear busy when a recovery ends. */
+	CompletionStage<?> resendReleases() {
 		return this.releases.resendAll()
 			.thenApply((sent) -> true)
 			.toCompletableFuture()

@@ -26,7 +26,9 @@ public enum RecoveryOutcome {
 	/** The grace period has passed, and another instance has not returned. */
 	TIMEOUT,
 
-	/** This instance held locks, and has reached the new master too late. */
+	/**
+	 * The server may have granted locks of this instance before it could reclaim them.
+	 */
 	MISSED
 
 }

@@ -58,22 +58,17 @@ final class RecoveryReport {
 		this.gracePeriod = gracePeriod;
 	}
 
-	/**
-	 * Records the reply to a heartbeat.
-	 * @param missed the number of locks that this instance was too late to reclaim
-	 */
-	synchronized void observed(Heartbeat before, Heartbeat next, int missed) {
-		if (!this.begun && (next.recovering() || missed > 0)) {
+	/** Records the reply to a heartbeat. */
+	synchronized void observed(Heartbeat before, Heartbeat next) {
+		if (!this.begun && next.recovering()) {
 			this.begun = true;
 			this.begunAt = this.time.nanos();
-			if (next.recovering()) {
-				log(() -> logger.info(
-						"Redis has restarted or has a new master. It grants no locks until {} instances "
-								+ "have reclaimed theirs, for at most {} ms",
-						next.members().size(), this.gracePeriod.toMillis()));
-			}
+			this.reclaimed = 0;
+			log(() -> logger.info(
+					"Redis has restarted or has a new master. It grants no locks until {} instances "
+							+ "have reclaimed theirs, for at most {} ms",
+					next.members().size(), this.gracePeriod.toMillis()));
 		}
-		this.missed += missed;
 		if (before.recovering() && !next.recovering()
 				&& next.micros() - before.sinceMicros() >= this.gracePeriod.toMillis() * 1_000) {
 			Set<String> returned = Set.copyOf(next.members());
@@ -81,8 +76,14 @@ final class RecoveryReport {
 		}
 	}
 
-	synchronized void reclaimed(long locks) {
-		this.reclaimed += locks;
+	synchronized void reclaimed() {
+		this.reclaimed++;
+	}
+
+	/** Records a lock that someone else may have had, also outside a recovery. */
+	synchronized void missed() {
+		this.begun = true;
+		this.missed++;
 	}
 
 	synchronized boolean isInProgress() {
@@ -108,13 +109,13 @@ final class RecoveryReport {
 					"Recovery ended by timeout after {} ms: this instance reclaimed {} locks, and {} did not return. If "
 							+ "they are still running, their locks may have a second holder",
 					millis, locks, names);
-			case MISSED -> () -> logger.warn("Recovery ended without this instance, which could not reclaim {} locks. "
-					+ "They may have a second holder. If reaching a new master takes longer than the grace period, "
-					+ "increase distributed-lock.redis.recovery.grace-period", lost);
+			case MISSED ->
+				() -> logger.warn("Redis granted locks before this instance arrived, which could not reclaim {} locks. "
+						+ "They may have had a second holder, and count as lost. If reaching a new master takes longer than the grace period, "
+						+ "increase distributed-lock.redis.recovery.grace-period", lost);
 		});
 		this.counts.merge(outcome, 1L, Long::sum);
 		this.begun = false;
-		this.reclaimed = 0;
 		this.missed = 0;
 		this.missing.clear();
 		return true;

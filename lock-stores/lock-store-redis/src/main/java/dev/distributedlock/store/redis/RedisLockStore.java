@@ -86,6 +86,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 	private final Recovery recovery;
 
+	private volatile Map.@Nullable Entry<String, String> mark;
+
 	RedisLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
 		this.traits = traits(transport);
 		this.keys = keys;
@@ -146,7 +148,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 	private CompletionStage<AcquireResult> take(AcquireCommand command) {
 		String channel = channel(command);
 		String[] arguments = { command.owner(), millis(command.lease()), Integer.toString(command.tokens()),
-				'\n' + instance(command) + "\n1", channel + '\n' + countsListeners() + '\n' + command.key().value() };
+				mark(command), channel + '\n' + countsListeners() + '\n' + command.key().value() };
 		List<String> names = keys(command.key());
 		Membership membership = this.recovery.of(command.key());
 		membership.expect(command);
@@ -157,6 +159,16 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 						? new AcquireResult.Acquired(token, token + command.tokens() - 1) : result(reply),
 				(claims, result, now) -> claims.attempted(command, result, now))
 			.send();
+	}
+
+	/** Returns the end of a lock's record, which rarely differs from the previous one. */
+	private String mark(AcquireCommand command) {
+		Map.Entry<String, String> known = this.mark;
+		if (known == null || !known.getKey().equals(command.instance())) {
+			known = Map.entry(command.instance(), '\n' + instance(command) + "\n1");
+			this.mark = known;
+		}
+		return known.getValue();
 	}
 
 	@Override
@@ -251,7 +263,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		return new GatedCall<>(this.recovery.of(key), /* grants= */ false,
 				(response) -> this.recovery
 					.send(new ScriptCall(LockScript.SHORTEN, List.of(this.keys.lock(key)), arguments, response)),
-				RedisLockStore::isTrue, (claims, held, now) -> claims.shortened(owner, held, now + rest.toNanos()))
+				(reply) -> isTrue(reply) && !isLost(key, owner),
+				(claims, held, now) -> claims.shortened(owner, held, now + rest.toNanos()))
 			.send();
 	}
 
@@ -330,8 +343,22 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		List<String> lock = List.of(this.keys.lock(command.key()));
 		return new GatedCall<>(this.recovery.of(command.key()), /* grants= */ false,
 				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
-				RedisLockStore::isTrue, (claims, held, now) -> claims.renewed(command, held, now))
+				(reply) -> isTrue(reply) && keepUnlessLost(command),
+				(claims, held, now) -> claims.renewed(command, held, now))
 			.send();
+	}
+
+	/** Releases a lost grant that was restored only until its holder is notified. */
+	private boolean keepUnlessLost(RenewCommand command) {
+		boolean lost = isLost(command.key(), command.owner());
+		if (lost) {
+			CompletionStage<?> ignored = release(command.key(), command.owner(), command.token());
+		}
+		return !lost;
+	}
+
+	private boolean isLost(LockKey key, String owner) {
+		return this.recovery.membership(key).isLost(owner);
 	}
 
 	/**
@@ -416,6 +443,10 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 
 		private final long token;
 
+		private final Membership membership;
+
+		private final boolean lost;
+
 		/**
 		 * A release that is repeated in a new epoch may have succeeded in the old one.
 		 */
@@ -425,20 +456,19 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 			this.key = key;
 			this.owner = owner;
 			this.token = token;
+			this.membership = RedisLockStore.this.recovery.of(key);
+			this.lost = this.membership.releasing(owner);
 		}
 
 		CompletionStage<Boolean> send(String place, Function<List<Object>, Boolean> reader) {
 			String[] arguments = { grant(this.owner, this.token),
 					countsListeners() + '\n' + this.key.value() + '\n' + place };
 			List<String> names = keys(this.key);
-			return new GatedCall<>(RedisLockStore.this.recovery.of(this.key),
-					/* grants= */ false, (response) -> RedisLockStore.this.batched
-						.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
-							noteReplica(failure);
-							response.accept(reply, failure);
-						})),
-					reader, (claims, result, now) -> claims.ended(this.owner, this.token))
-				.send();
+			return new GatedCall<>(this.membership, /* grants= */ false, (response) -> RedisLockStore.this.batched
+				.send(new ScriptCall(LockScript.RELEASE, names, arguments, (reply, failure) -> {
+					noteReplica(failure);
+					response.accept(reply, failure);
+				})), reader, (claims, result, now) -> claims.ended(this.owner, this.token)).send();
 		}
 
 		/**
@@ -447,7 +477,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		 */
 		boolean acknowledged(Object reply) {
 			remember();
-			this.released |= (Long) reply == 1;
+			this.released |= (Long) reply == 1 && !this.lost;
 			return this.released;
 		}
 
@@ -455,7 +485,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		<T> CompletionStage<T> watch(CompletionStage<T> response) {
 			CompletionStage<?> ignored = response.whenComplete((result, failure) -> {
 				if (failure != null) {
-					RedisLockStore.this.recovery.of(this.key).ended(this.owner, this.token);
+					this.membership.ended(this.owner, this.token);
 				}
 				if (failure != null && this.token != ANY_GRANT) {
 					remember();

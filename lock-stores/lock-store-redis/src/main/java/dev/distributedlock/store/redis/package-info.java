@@ -39,7 +39,8 @@
  * each instance in a roster, from its first command until its store is closed.</li>
  * </ul>
  * <b>Not guaranteed:</b> a lock can get a second holder if an instance stays with the old
- * master or reaches the new one too late, if recovery is off, or with an eviction policy
+ * master or reaches the new one too late, before the first heartbeat on a server that
+ * starts from a very recent snapshot, if recovery is off, or with an eviction policy
  * other than {@code noeviction}. Then only the token tells the holders apart.
  * <p>
  * <b>Layout</b> for a key prefix {@code lock}. The braces keep the keys of a lock on one
@@ -63,19 +64,18 @@
  * lock:grants:&lt;id&gt;        the channel of one instance
  * </pre>
  *
- * <b>Requires</b> Redis 5 or later. A dedicated Redis 6 user needs at least these
- * permissions:
+ * <b>Requires</b> Redis 5 or later. A dedicated Redis 6 user needs these permissions:
  *
  * <pre>
  * ACL SETUSER app on &gt;secret resetkeys ~lock:* resetchannels &amp;lock:* -&#64;all
  *   +evalsha +eval +script|load +get +getset +set +del +exists +zadd +zpopmin +zrange +zrem
- *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping
+ *   +pexpire +pttl +time +publish +pubsub +subscribe +unsubscribe +ping +info
  * </pre>
  *
- * A database other than 0 also requires {@code +select}. With {@code +info} a lost gate
- * is not mistaken for a restart, and the probe reports version and role, and warns about
- * an eviction policy that may evict locks. Locks with several holders, Sentinel, replicas
- * and clusters need {@code +hget +hset
+ * A database other than 0 also requires {@code +select}. Only with {@code +info}, a lost
+ * gate is not mistaken for a restart, and the probe reports version and role, and warns
+ * about an eviction policy that may evict locks. Locks with several holders, Sentinel,
+ * replicas and clusters need {@code +hget +hset
  * +hdel +hgetall}. Grants that count only when replicas have them need {@code +wait}.
  * Listing all locks needs {@code +scan} and {@code +hgetall}. Sentinel and clusters also
  * need their topology commands; see the client's documentation.

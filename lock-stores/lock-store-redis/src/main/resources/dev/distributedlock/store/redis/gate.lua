@@ -6,7 +6,7 @@ if string.byte(ARGV[#ARGV]) == 1 then
 	local gate, epoch = table.remove(KEYS), string.sub(table.remove(ARGV), 2)
 	local state = redis.call('GET', gate)
 	if state ~= epoch then
-		recovering = string.match(state or '', '^' .. epoch .. ' (%d+)$')
+		recovering = string.match(state or '', '^' .. epoch .. ' (%d+)')
 		if not recovering then
 			-- include missing
 			notHeld(gate)

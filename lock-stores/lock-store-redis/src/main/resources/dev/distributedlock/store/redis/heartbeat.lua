@@ -1,19 +1,33 @@
--- Keeps an instance in the roster, and begins and ends a recovery.
--- The gate holds the epoch, followed by the start time (µs) during a recovery. That value is not
--- replicated: replicas and the append-only file get 'copy'. It expires, so an old snapshot lacks it.
--- The backup has the same value for longer. Only the server that wrote it may use it.
--- The roster has the time (µs) of each instance's last heartbeat, or 0 until it has reclaimed its locks.
+-- Keeps an instance in the roster, and begins and ends a recovery. The functions have the names of the
+-- actions in Recovery.tla.
+-- The gate holds the epoch. During a recovery, its start time (µs) follows. If the server was granting
+-- locks until then, so does the time from which it may have done that beside another master.
+-- That value is not replicated: replicas and the append-only file get 'copy'. It expires, so an old
+-- snapshot lacks it. The backup has the same value for longer.
+-- The roster has the time (µs) of each instance's last heartbeat, negated until it has reclaimed its locks.
 -- The version changes with the members, so that a heartbeat does not get slower with their number.
--- seen, server, known: the gate, the server's id and the version from the last reply, at first empty.
--- reclaimed: '1' if the instance has reclaimed its locks in that epoch. period, grace: in ms.
+-- seen, server, known, heard: the gate, the server's id, the version and the time from the last reply.
+-- reclaimed: '1' if the instance has reclaimed its locks in that epoch. paused: '1' if it was paused for
+-- so long that the gate may have expired. period, grace: in ms.
 -- Further arguments: the members that it knows, on request. With its name alone, an instance leaves.
 -- Returns the gate, the server's id ('-' without INFO), the version, the time, and the members if they
 -- have changed; or 1 to request the members; or 0 if this server would replicate the gate.
 local gate, roster, version, backup = unpack(KEYS)
-local me, seen, server, known, reclaimed, period, grace = unpack(ARGV, 1, 7)
-if not seen then
+local me, seen, server, known, heard, reclaimed, paused, period, grace = unpack(ARGV, 1, 9)
+local FIRST_MEMBER, LEFT = 10, '1'
+
+-- Until a recovery has ended, a mark keeps other instances from bringing this member back.
+local function leave()
 	redis.call('DEL', version)
-	return redis.call('ZREM', roster, me)
+	if tonumber(redis.call('GET', gate)) then
+		return redis.call('ZREM', roster, me)
+	end
+	redis.call('ZADD', roster, LEFT, me)
+	return redis.call('PEXPIRE', roster, '60000')
+end
+
+if not seen then
+	return leave()
 end
 -- A first write that a replica rejects, and that a full server accepts.
 redis.call('ZREM', roster, '')
@@ -21,61 +35,167 @@ if not pcall(function() redis.set_repl(redis.REPL_NONE) redis.set_repl(redis.REP
 	return 0
 end
 -- include time
+
+local function parse(state)
+	return string.match(state or '', '^(%d+) ?(%d*)( ?%d*)$')
+end
+
+local function info(section)
+	local text = server ~= '-' and redis.pcall('INFO', section)
+	return type(text) == 'string' and text or ''
+end
+
 local now = time()
 local state = redis.call('GET', gate)
-local epoch, since = string.match(state or '', '^(%d+) ?(%d*)$')
-local mine = string.match(seen, '^%d+') or '0'
-local changed = epoch ~= mine
-if changed then
-	if mine ~= '0' and #ARGV == 7 then
-		return 1
+local epoch, since, exposed = parse(state)
+local mine = parse(seen)
+local isNew = not mine or paused == '1'
+local replication = info('replication')
+local id = string.match(replication, 'master_replid:(%x+)') or '-'
+local sameServer = id ~= '-' and id == server
+-- Unlike ZSCORE, this needs no further permission.
+local score = tonumber(redis.call('ZADD', roster, 'XX', 'INCR', '0', me))
+local hasMyHeartbeat = score and math.abs(score) >= tonumber(heard)
+local current = redis.call('GET', version)
+local hasMyMembers = hasMyHeartbeat or score and current == known
+local sentMembers = #ARGV >= FIRST_MEMBER
+local wasOpened = epoch and #epoch < #now
+
+local function hasRestarted()
+	local uptime = string.match(info('server'), 'uptime_in_seconds:(%d+)')
+	return uptime and math.floor(now / 1e6) - uptime >= math.floor(heard / 1e6)
+end
+
+-- A new id alone is no reason: a clean restart, a first replica and a migrated slot lose nothing.
+local function fromSnapshot()
+	return not sameServer and (score and not hasMyHeartbeat
+		or string.match(replication, 'master_replid2:(%x+)') == server and not hasRestarted())
+end
+
+-- Returns the time from which this server may have granted locks while mine did too.
+local function divergedAt()
+	if epoch == mine then
+		local wasReplica = string.find(replication, 'second_repl_offset:%d')
+		return hasRestarted() and not wasReplica and now or string.format('%.0f', math.abs(score or 0))
 	end
-	local before, restored = server, false
-	if server ~= '-' then
-		local info = redis.pcall('INFO', 'replication')
-		server = type(info) == 'string' and string.match(info, 'master_replid:(%x+)') or '-'
+	return wasOpened and not score and epoch .. '0' or now
+end
+
+local function remove(member)
+	redis.call('ZREM', roster, member)
+	current = now
+end
+
+-- No failover and no restart: the gate has expired during a stall, or was evicted or flushed.
+local function restoreGate()
+	epoch, since, exposed = parse(redis.call('GET', backup) or seen)
+end
+
+-- No instance has been here lately, so there is nobody to wait for. The epoch is a digit shorter than that
+-- of a recovery, so an instance that comes from another server still begins a recovery.
+local function openGate()
+	redis.call('DEL', roster)
+	epoch, since = string.sub(now, 1, -2), ''
+end
+
+-- An outdated copy of my epoch may have members that I know to have left since.
+local function forgetLeavers()
+	local members, all = {}, redis.call('ZRANGE', roster, '0', '-1', 'WITHSCORES')
+	for i = FIRST_MEMBER, #ARGV do
+		members[ARGV[i]] = true
 	end
-	if not state and server ~= '-' and server == before then
-		-- No failover and no restart: the gate has expired during a stall, or was evicted or flushed.
-		state, restored = redis.call('GET', backup) or seen, true
-		epoch, since = string.match(state, '^(%d+) ?(%d*)$')
-	end
-	if not state and mine == '0' then
-		-- No instance has been here lately, and the first one has nobody to wait for.
-		redis.call('DEL', roster)
-		epoch, since = now, ''
-	elseif not epoch or tonumber(epoch) < tonumber(mine) then
-		epoch, since = string.format('%.0f', math.max(now, mine + 1)), now
-		for i, member in ipairs(redis.call('ZRANGE', roster, '0', '-1')) do
-			redis.call('ZADD', roster, '0', member)
+	for i = 1, #all, 2 do
+		if not members[all[i]] and math.abs(all[i + 1]) < tonumber(heard) then
+			remove(all[i])
 		end
 	end
-	for i = 8, (restored or since ~= '') and #ARGV or 0 do
-		redis.call('ZADD', roster, 'NX', since == '' and now or '0', ARGV[i])
+end
+
+local function beginRecovery()
+	if mine and not hasMyMembers and parse(redis.call('GET', backup)) == mine then
+		forgetLeavers()
+	end
+	exposed = since == '' and ' ' .. divergedAt() or exposed or ''
+	epoch, since = string.format('%.0f', math.max(now, (mine or 0) + 1)), now
+	local all = redis.call('ZRANGE', roster, '0', '-1', 'WITHSCORES')
+	for i = 1, #all, 2 do
+		redis.call('ZADD', roster, all[i + 1] == LEFT and LEFT or -math.abs(all[i + 1]), all[i])
 	end
 end
-local ready = since == '' or epoch == mine and reclaimed == '1'
-changed = redis.call('ZADD', roster, ready and now or '0', me) == 1 or changed
-local oldest = redis.call('ZRANGE', roster, '0', '0', 'WITHSCORES')
-if since ~= '' and (tonumber(oldest[2]) > 0 or now - since >= grace * 1000) then
+
+local function bringMembers()
+	for i = FIRST_MEMBER, #ARGV do
+		if redis.call('ZADD', roster, 'NX', since == '' and now or '0', ARGV[i]) == 1 then
+			current = now
+		end
+	end
+end
+
+local function register()
+	-- A duplicate that arrives late must not undo the report of a later heartbeat.
+	local overtaken = score and since ~= '' and since ~= now and score > math.max(heard, since)
+	local ready = since == '' or epoch == mine and reclaimed == '1' or overtaken
+	if redis.call('ZADD', roster, ready and now or '-' .. now, me) == 1 then
+		current = now
+	end
+end
+
+local function endRecovery()
 	since = ''
-	redis.call('ZADD', roster, now, me)
-	oldest = redis.call('ZRANGE', roster, '0', '0', 'WITHSCORES')
+	register()
 end
-while since == '' and now - oldest[2] > (period + grace) * 1000 do
-	redis.call('ZREM', roster, oldest[1])
-	oldest, changed = redis.call('ZRANGE', roster, '0', '0', 'WITHSCORES'), true
+
+-- Returns a member that has yet to reclaim, or else the one with the oldest heartbeat, and its score.
+local function slowest()
+	local first = redis.call('ZRANGE', roster, '0', '0', 'WITHSCORES')
+	return first[1], tonumber(first[2])
 end
-local current = not changed and redis.call('GET', version) or now
-state = since == '' and epoch or epoch .. ' ' .. since
+
+local function decide()
+	if not state then
+		return sameServer and restoreGate or isNew and openGate or beginRecovery
+	elseif not epoch then
+		return beginRecovery
+	elseif epoch == mine then
+		return fromSnapshot() and beginRecovery
+	end
+	return not isNew and not sameServer and (wasOpened or tonumber(epoch) < tonumber(mine)) and beginRecovery
+end
+
+local action = decide()
+local needsMembers = not isNew and not hasMyMembers and (action or epoch ~= mine and since ~= '')
+-- A recovery always takes a second heartbeat, because the instance may have been paused while it sent this one.
+if mine and not sentMembers and (needsMembers or action == beginRecovery) then
+	return 1
+end
+if action then
+	action()
+end
+if needsMembers then
+	bringMembers()
+end
+register()
+local member, last = slowest()
+if since ~= '' and (last > 0 or now - since >= grace * 1000) then
+	endRecovery()
+	member, last = slowest()
+end
+while since == '' and now - last > (period + grace) * 1000 do
+	remove(member)
+	member, last = slowest()
+end
+
+current = current or now
+state = since == '' and epoch or epoch .. ' ' .. since .. exposed
 redis.call('PEXPIRE', roster, '60000')
 redis.call('SET', version, current, 'PX', '60000')
 redis.call('SET', backup, state, 'PX', '60000')
 redis.call('SET', gate, 'copy', 'PX', '60000')
 redis.set_repl(redis.REPL_NONE)
-redis.call('SET', gate, state, 'PX', period + 4000)
-local answer = {state, server, current, now}
-for i, member in ipairs(current ~= known and redis.call('ZRANGE', roster, '0', '-1') or {}) do
-	answer[#answer + 1] = member
+-- Waiting instances poll the buckets in turn, which can take longer than the period.
+redis.call('SET', gate, state, 'PX', period + 4000 + (since == '' and 0 or grace))
+local answer = {state, id, current, now}
+for i, one in ipairs(current ~= known and redis.call('ZRANGE', roster, '0', '-1') or {}) do
+	answer[#answer + 1] = one
 end
 return answer

@@ -17,7 +17,11 @@ if redis.call('EXISTS', lock, queue) == 0 then
 	local first, last = now, string.format('%.0f', now + tokens - 1)
 	-- The first write, because Redis checks for free memory only there.
 	local given = redis.call('GETSET', counter, last)
-	if given and (#given ~= #now or given >= now) then
+	if not given then
+		-- The server may have lost its data. A fraction that is too small to count identifies the lock, so
+		-- that the few locks of a starting instance do not make 'reclaim' doubt all others.
+		redis.call('SET', counter, last .. '.0' .. tonumber(string.sub(redis.sha1hex(lock), 1, 7), 16))
+	elseif #given ~= #now or given >= now then
 		-- Another grant in the same moment, or a clock that was set back. See 'issued'.
 		given = tonumber(given)
 		if given and given >= tonumber(now) and given < 9007199254740992 then
