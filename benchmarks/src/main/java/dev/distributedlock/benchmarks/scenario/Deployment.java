@@ -203,6 +203,10 @@ final class Deployment implements AutoCloseable {
 		});
 	}
 
+	void disconnectLastInstance() {
+		this.endpoints.get(INSTANCES - 1).close();
+	}
+
 	void awaitPromotion() {
 		await("a promotion", () -> this.replicas.stream()
 			.anyMatch((replica) -> String.valueOf(replica.send("INFO", "replication")).contains("role:master")));

@@ -141,6 +141,20 @@ enum FailoverCase {
 
 	},
 
+	NODE_DRAIN("A node drain stops Redis for 6 s, and an instance",
+			() -> Deployment.standalone(0, "--appendonly", "yes")) {
+
+		@Override
+		void inject(Deployment redis, Runnable killLastInstance) {
+			redis.master().kill();
+			redis.disconnectLastInstance();
+			killLastInstance.run();
+			Stage.sleep(Duration.ofSeconds(6));
+			redis.master().launch();
+		}
+
+	},
+
 	INSTANCE_STAYS("An instance stays with the old master", () -> Deployment.standalone(1)) {
 
 		@Override
