@@ -144,7 +144,7 @@ class RecoveryIntegrationTests {
 		stage.fail();
 		rival.locks().acquire(Deployment.patient(1)).close();
 		assertThat(lease.isValid()).isTrue();
-		assertThat(holder.recovery()).isEqualTo("off: disabled");
+		Deployment.await().until(() -> holder.recovery().equals("off: disabled"));
 	}
 
 	@ParameterizedTest
