@@ -14,6 +14,11 @@
 (* end at any time (release, expiry, end of holdAtLeast), and each server  *)
 (* and its owner forget it independently, at any later time.               *)
 (*                                                                         *)
+(* A snapshot contains the gate, and a starting or paused instance opens a *)
+(* server that has none.  Such a server grants locks until the heartbeat of*)
+(* an instance that can tell.  Grants in that window may have a second     *)
+(* holder, who must find out.                                              *)
+(*                                                                         *)
 (* The properties depend on three assumptions:                             *)
 (*   A1  A new master knows every live instance, from its data or a peer.  *)
 (*   A2  Every live instance reclaims within the grace period.             *)
@@ -24,7 +29,7 @@
 (* classes Recovery and Membership.  README.md next to this file explains  *)
 (* how to run the model and what it leaves out.                            *)
 (***************************************************************************)
-EXTENDS Naturals, FiniteSets, TLC
+EXTENDS Integers, FiniteSets, TLC
 
 CONSTANTS
     Instances,    \* the application instances
@@ -35,6 +40,8 @@ CONSTANTS
     MaxDead,      \* how many instances crash at most
     MaxExpiries,  \* how often a gate expires on a running master at most
     Late,         \* whether heartbeats and reclaims may arrive after later commands of the same epoch
+    Info,         \* whether servers tell their identity
+    Events,       \* what else happens: a subset of {"join", "leave", "freeze", "pause", "snapshot"}
     Bugs          \* planted bugs and removed assumptions, a set of strings
 
 VARIABLES
@@ -44,7 +51,7 @@ VARIABLES
     live,         \* the grants that have not ended
     tokens,       \* the last fencing token; tokens rise across masters
     epochs,       \* the epochs that have been used
-    dead,         \* the instances that have crashed
+    dead,         \* the instances that have crashed or left
     expiries      \* how often a gate has expired
 
 vars == <<srv, inst, copy, live, tokens, epochs, dead, expiries>>
@@ -53,7 +60,11 @@ vars == <<srv, inst, copy, live, tokens, epochs, dead, expiries>>
 Bug(name) == name \in Bugs
 
 Alive == Instances \ dead
+Joined == {i \in Alive : inst[i].epoch # 0}
 Conflict(g, h) == g # h /\ ~(g.owner \in Readers /\ h.owner \in Readers)
+
+(* What matters only for some events is not recorded otherwise, which saves states. *)
+For(events, set) == IF events \cap Events # {} THEN set ELSE {}
 
 (* The instances that replicas and peers know about: by A1, all of them. *)
 Known == IF Bug("no-A1") THEN Instances \ {CHOOSE i \in Instances : TRUE} ELSE Instances
@@ -62,58 +73,96 @@ NoGate == [epoch |-> 0, open |-> FALSE]
 FirstGate == [epoch |-> 1, open |-> TRUE]
 
 Empty == [gate      |-> NoGate,
+          replica   |-> FALSE,   \* whether the gate's key has the placeholder that replicas get
           backup    |-> NoGate,  \* the last value of the gate, in a key that outlives it
           roster    |-> {},      \* the registered instances
           pending   |-> {},      \* those that have yet to reclaim
+          heard     |-> {},      \* those whose last heartbeat is in the roster
           lock      |-> {},      \* the grants of the lock
-          reclaimed |-> {}]      \* those that were reclaimed in the current recovery
+          reclaimed |-> {},      \* those that were reclaimed in the current recovery
+          counter   |-> 0,       \* the last token
+          window    |-> TRUE,    \* whether no instance has been here that can tell that data is missing
+          exposed   |-> FALSE,   \* whether it has made a grant in that time
+          \* Only the properties read the rest.
+          doubled   |-> {},      \* the valid grants beside which it has made a conflicting one
+          left      |-> {}]      \* the instances that have left the roster
 
 (* Only a planted bug uses the gate states that an instance has seen, so they are not recorded otherwise. *)
 Seen(open) == IF Bug("restore-seen-state") THEN {open} ELSE {}
 
-Init ==
-    /\ srv = <<[Empty EXCEPT !.gate = FirstGate, !.backup = FirstGate, !.roster = Instances]>>
-    /\ inst = [i \in Instances |->
-                 [epoch   |-> 1,
-                  server  |-> 1,               \* the master that reported this epoch
-                  seen    |-> Seen(TRUE),      \* the gate states that its heartbeats in flight may carry
-                  members |-> Known \cup {i},  \* the roster that it has seen last
-                  claim   |-> {},              \* the grant that it has received, if any
-                  todo    |-> {},              \* that grant, until it is reclaimed in this epoch
-                  resent  |-> {},              \* that grant, while a duplicate reclaim may be in flight
-                  sentIn  |-> 0,               \* the epoch of its acquire command in flight, or 0
-                  reply   |-> {},              \* the grant in a response in flight
-                  beat    |-> {}]]             \* a heartbeat response in flight that reports a new epoch
-    /\ copy = [Empty EXCEPT !.roster = Known]
+Starting == [epoch   |-> 0,
+             server  |-> 0,      \* the master that reported this epoch
+             seen    |-> {},     \* the gate states that its heartbeats in flight may carry
+             members |-> {},     \* the roster that it has seen last
+             paused  |-> FALSE,  \* whether it was frozen since its last heartbeat
+             claim   |-> {},     \* the grant that it has received, if any
+             todo    |-> {},     \* that grant, until it is reclaimed in this epoch
+             resent  |-> {},     \* that grant, while a duplicate reclaim may be in flight
+             lost    |-> {},     \* that grant, if its next renewal or release reports it as lost
+             sentIn  |-> 0,      \* the epoch of its acquire command in flight, or 0
+             reply   |-> {},     \* the grant in a response in flight
+             beat    |-> {}]     \* a heartbeat response in flight that reports a new epoch
+
+Init == \E first \in {Instances} \cup For({"join"}, {Instances \ {i} : i \in Instances}) :
+    /\ srv = <<[Empty EXCEPT !.gate = FirstGate, !.backup = FirstGate, !.roster = first, !.heard = For(Events, first),
+                             !.window = FALSE]>>
+    /\ inst = [i \in Instances |-> IF i \notin first THEN Starting
+                                   ELSE [Starting EXCEPT !.epoch = 1, !.server = 1, !.seen = Seen(TRUE),
+                                                         !.members = (Known \cap first) \cup {i}]]
+    /\ copy = [Empty EXCEPT !.roster = Known \cap first]
     /\ live = {} /\ tokens = 0 /\ epochs = {1} /\ dead = {} /\ expiries = 0
 
+Valid == UNION {inst[i].claim : i \in Alive} \cap live
+
 -----------------------------------------------------------------------------
-(* Faults *)
+(* Faults and operations *)
 
 Count == Cardinality(DOMAIN srv)
 
-(* The backup is replicated too, but the first heartbeat on a new master overwrites it unread.  It is *)
-(* therefore copied only for the planted bug that reads it.                                           *)
-Replicate(s) ==
+Copy(data) ==
     /\ Count < MaxServers
-    /\ copy' = IF Bug("gate-replicated") THEN srv[s]
-               ELSE [Empty EXCEPT !.roster = srv[s].roster, !.lock = srv[s].lock,
-                                  !.backup = IF Bug("restore-on-other-server") THEN srv[s].backup ELSE @]
+    /\ copy' = data
     /\ UNCHANGED <<srv, inst, live, tokens, epochs, dead, expiries>>
 
-(* A failover or a restart. *)
+Replicate(s) ==
+    Copy(IF Bug("gate-replicated") THEN srv[s]
+         ELSE [srv[s] EXCEPT !.gate = NoGate, !.replica = Events # {}, !.pending = {}, !.reclaimed = {}, !.window = TRUE,
+                             !.backup = IF "leave" \in Events \/ Bug("restore-on-other-server") THEN @ ELSE NoGate])
+
+(* A save, or the full resynchronization of a replica. *)
+Snapshot(s) == "snapshot" \in Events /\ Copy([srv[s] EXCEPT !.window = TRUE])
+
+(* A failover or a restart.  By A1, an instance that has joined is in the data, or all its peers know it. *)
 Promote ==
     /\ Count < MaxServers
-    /\ \E new \in {copy, Empty} : srv' = [s \in 1..Count + 1 |-> IF s <= Count THEN srv[s] ELSE new]
+    /\ \E new \in {copy, Empty} :
+          /\ Bug("no-A1") \/ \A i \in Alive \cap srv[Count].roster :
+                i \in new.roster \/ \A peer \in Alive \cap srv[Count].roster : i \in inst[peer].members
+          /\ srv' = [s \in 1..Count + 1 |-> IF s <= Count THEN srv[s] ELSE new]
     /\ copy' = IF Count + 1 = MaxServers THEN Empty ELSE copy
     /\ UNCHANGED <<inst, live, tokens, epochs, dead, expiries>>
 
-(* The gate expires during a stall, and the server keeps all its other data. *)
-GateExpires(s) ==
+Expire(s) ==
     /\ expiries < MaxExpiries /\ srv[s].gate # NoGate
-    /\ srv' = [srv EXCEPT ![s].gate = NoGate]
     /\ expiries' = expiries + 1
-    /\ UNCHANGED <<inst, copy, live, tokens, epochs, dead>>
+    /\ UNCHANGED <<copy, live, tokens, epochs, dead>>
+
+(* The gate expires during a stall, and the server keeps all its other data. *)
+GateExpires(s) == "freeze" \notin Events /\ Expire(s) /\ srv' = [srv EXCEPT ![s].gate = NoGate] /\ UNCHANGED inst
+
+(* All instances are frozen until the gate has expired, or until the other keys have expired too. *)
+Freeze ==
+    /\ "freeze" \in Events /\ Expire(Count)
+    /\ \E rest \in {srv[Count], [srv[Count] EXCEPT !.backup = NoGate, !.roster = {}, !.pending = {}, !.heard = {}]} :
+          srv' = [srv EXCEPT ![Count] = [rest EXCEPT !.gate = NoGate]]
+    /\ Count = 1  \* By A2, not during a recovery.
+    /\ inst' = [i \in Instances |-> [inst[i] EXCEPT !.paused = i \in Joined, !.beat = {}]]
+
+(* One instance is paused, while others keep running. *)
+Pause(i) ==
+    /\ "pause" \in Events /\ Count = 1 /\ \A j \in Instances : ~inst[j].paused
+    /\ inst' = [inst EXCEPT ![i].paused = TRUE]
+    /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
 
 Die(i) ==
     /\ Cardinality(dead) < MaxDead
@@ -121,84 +170,147 @@ Die(i) ==
     /\ UNCHANGED <<srv, inst, copy, live, tokens, epochs, expiries>>
 
 -----------------------------------------------------------------------------
-(* Recovery *)
+(* heartbeat.lua has a function for each of Leave, RestoreGate, OpenGate, BeginRecovery, ForgetLeavers, *)
+(* BringMembers, Register and EndRecovery.  All but the first are parts of one atomic Heartbeat.        *)
 
-Outdated(i, s) == srv[s].gate = NoGate \/ (srv[s].gate.epoch < inst[i].epoch /\ ~Bug("lower-epoch-accepted"))
+(* A proper shutdown before the failover. *)
+Leave(i) ==
+    /\ "leave" \in Events /\ dead = {} /\ Count = 1 /\ inst[i].claim = {}
+    /\ srv' = [srv EXCEPT ![1] = [@ EXCEPT !.roster = @ \ {i}, !.heard = @ \ {i}, !.left = {i}]]
+    /\ dead' = {i}
+    /\ UNCHANGED <<inst, copy, live, tokens, epochs, expiries>>
 
-(* An expired gate is restored without a recovery, but only on the server that had it, and only if no *)
-(* other epoch has started there since: the pending marks do not say which epoch they belong to.      *)
-Restorable(i, s) ==
-    /\ inst[i].server = s \/ Bug("restore-on-other-server")
-    /\ srv[s].backup.epoch = inst[i].epoch \/ Bug("restore-replaced-epoch")
+(* Rule 1: an instance that was paused counts as a new one. *)
+IsNew(i) == inst[i].epoch = 0 \/ (inst[i].paused /\ ~Bug("pause-ignored"))
 
-(* The state comes from the backup.  The state that the instance has seen may be out of date, and would *)
-(* put an open gate back into recovery, where a duplicate reclaim replaces a valid grant.               *)
-Restored(i, s) ==
-    {[epoch |-> inst[i].epoch, open |-> open] :
-        open \in IF Bug("restore-seen-state") THEN inst[i].seen ELSE {srv[s].backup.open}}
+SameServer(i, s) == Info /\ (inst[i].server = s \/ Bug("restore-on-other-server"))
+
+(* Rule 3: a server with my epoch has started from a snapshot if it lacks my last heartbeat, or was promoted. *)
+FromSnapshot(i, s) ==
+    /\ "snapshot" \in Events /\ srv[s].gate.epoch = inst[i].epoch
+    /\ i \in srv[s].roster \ srv[s].heard \/ (Info /\ inst[i].server # s)
+
+(* An expired gate is restored without a recovery, but only on the server that had it.  Its value comes   *)
+(* from the backup.  The one that the instance has seen may be out of date: the pending marks may belong  *)
+(* to another epoch, or an open gate would return to recovery, where a duplicate reclaim replaces a grant. *)
+RestoreGate(i, s) ==
+    LET old == srv[s]
+        gate == IF old.backup = NoGate THEN [epoch |-> inst[i].epoch, open |-> TRUE] ELSE old.backup
+    IN {[old EXCEPT !.gate = [epoch |-> IF Bug("restore-replaced-epoch") THEN inst[i].epoch ELSE gate.epoch, open |-> open]] :
+           open \in IF Bug("restore-seen-state") THEN inst[i].seen ELSE {gate.open}}
+
+(* Rule 4: an epoch that begins without a recovery counts as lower than any other.  To order such epochs *)
+(* by age is not enough, because an instance may move to a server that was opened before its own.        *)
+OpenGate(old) ==
+    LET epoch == IF Bug("opened-epoch-is-higher") THEN MaxEpoch + Cardinality(epochs) ELSE -Cardinality(epochs)
+    IN {[old EXCEPT !.gate = [epoch |-> epoch, open |-> TRUE], !.roster = {}, !.pending = {}, !.heard = {}]}
+
+(* A copy of my epoch that lacks my last heartbeat may have members that I know to have left since. *)
+ForgetLeavers(i, old) ==
+    IF "leave" \in Events /\ old.backup.epoch = inst[i].epoch /\ i \notin old.heard
+    THEN old.roster \cap inst[i].members ELSE old.roster
 
 (* Clocks may differ, so a new epoch is any unused one above the caller's. *)
-Started(i) == {[epoch |-> e, open |-> FALSE] : e \in (inst[i].epoch + 1..MaxEpoch) \ epochs}
+BeginRecovery(i, old) ==
+    {[old EXCEPT !.gate = [epoch |-> e, open |-> FALSE], !.roster = ForgetLeavers(i, old), !.pending = ForgetLeavers(i, old),
+                 !.reclaimed = {}] : e \in {e \in 1..MaxEpoch : e > inst[i].epoch} \ epochs}
+
+(* The possible states of the server once a heartbeat has decided about its gate. *)
+Decided(i, s) ==
+    LET old == srv[s]
+        missing == old.gate = NoGate /\ ~old.replica
+        opened == old.gate.epoch < 0 /\ old.gate.epoch # inst[i].epoch /\ ~Bug("opened-epochs-ordered")
+        lower == (old.gate.epoch < inst[i].epoch \/ opened) /\ ~IsNew(i) /\ ~SameServer(i, s) /\ ~Bug("lower-epoch-accepted")
+    IN IF missing /\ SameServer(i, s) THEN RestoreGate(i, s)
+       ELSE IF missing /\ IsNew(i) THEN OpenGate(old)
+       ELSE IF old.gate = NoGate \/ lower \/ (FromSnapshot(i, s) /\ ~Bug("snapshot-accepted")) THEN BeginRecovery(i, old)
+       ELSE {old}
+
+(* Rule 2: a server that has my last heartbeat does not need my member list. *)
+BringMembers(i, old) ==
+    IF /\ old.gate.epoch # inst[i].epoch /\ ~old.gate.open /\ ~IsNew(i) /\ ~Bug("roster-forgotten")
+       /\ i \notin old.heard \/ Bug("members-always-brought")
+    THEN [old EXCEPT !.roster = @ \cup inst[i].members, !.pending = @ \cup (inst[i].members \ old.roster)]
+    ELSE old
+
+Register(i, done, old) ==
+    [old EXCEPT !.roster = @ \cup {i}, !.heard = For(Events, @ \cup {i}),
+                !.pending = IF old.gate.open \/ (done /\ old.gate.epoch = inst[i].epoch) THEN @ \ {i} ELSE @ \cup {i}]
+
+EndRecovery(old) ==
+    [old EXCEPT !.gate.open = TRUE, !.backup.open = TRUE, !.roster = @ \ old.pending, !.pending = {}, !.reclaimed = {}]
 
 (* Whether a heartbeat reports that the instance has reclaimed its grant.  A late one may not. *)
 Reports(i) == {inst[i].todo = {} \/ Bug("done-before-reclaim")} \cup IF Late THEN {FALSE} ELSE {}
 
-(* heartbeat.lua *)
-Heartbeat(i, s) ==
+(* Whether an instance has evidence that a server may lack data, which ends the window. *)
+CanTell(i, s) ==
+    \/ srv[s].replica \/ FromSnapshot(i, s)
+    \/ inst[i].server \notin {0, s} /\ ~inst[i].paused /\ srv[s].gate.epoch # inst[i].epoch
+
+(* The first heartbeat of an instance joins the roster; by A1, that of the newest master. *)
+Heartbeat(i, s) == (i \in Joined \/ s = Count) /\ \E decided \in Decided(i, s), done \in Reports(i) :
     LET me == inst[i]
-        old == srv[s]
-        fresh == Outdated(i, s) /\ ~Restorable(i, s)
-    IN \E found \in IF fresh THEN Started(i) ELSE IF Outdated(i, s) THEN Restored(i, s) ELSE {old.gate},
-          done \in Reports(i) :
-       LET news == found.epoch # me.epoch
-           \* An instance brings its roster to a master that may be empty or lagging.
-           brought == IF news /\ ~found.open /\ ~Bug("roster-forgotten") THEN me.members ELSE {}
-           roster == old.roster \cup {i} \cup brought
-           marked == IF fresh THEN roster ELSE old.pending \cup (roster \ old.roster)
-           pending == IF found.open \/ (done /\ ~news) THEN marked \ {i} ELSE marked \cup {i}
-           gate == [found EXCEPT !.open = @ \/ pending = {}]
-       IN /\ srv' = [srv EXCEPT ![s] = [@ EXCEPT !.gate = gate, !.backup = gate, !.roster = roster, !.pending = pending,
-                                                 !.reclaimed = IF fresh \/ gate.open THEN {} ELSE @]]
-          /\ IF news
-             THEN inst' = [inst EXCEPT ![i].beat = {[gate |-> gate, server |-> s, members |-> roster]}]
-             ELSE \E seen \in {me.seen, Seen(gate.open) \cup IF Late THEN me.seen ELSE {}} :
-                     inst' = [inst EXCEPT ![i].beat = {}, ![i].seen = seen]
-          /\ epochs' = epochs \cup {gate.epoch}
-          /\ UNCHANGED <<copy, live, tokens, dead, expiries>>
-
-(* The instance receives a heartbeat response with a new epoch, and has to reclaim its grant. *)
-Adopt(i) == \E b \in inst[i].beat :
-    /\ inst' = [inst EXCEPT ![i] = [@ EXCEPT !.epoch = b.gate.epoch, !.server = b.server, !.seen = Seen(b.gate.open),
-                                             !.members = b.members, !.beat = {}, !.todo = inst[i].claim,
-                                             !.resent = IF Late THEN inst[i].claim ELSE {}]]
-    /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
-
-(* reclaim.lua.  A claim replaces conflicting grants, except a later one that was reclaimed as well. *)
-Reclaim(i, s) == \E g \in inst[i].todo \cup inst[i].resent :
-    LET rivals == {h \in srv[s].lock : Conflict(g, h)}
-        loses == \E h \in rivals : /\ h.token > g.token \/ Bug("first-claim-wins")
-                                   /\ h \in srv[s].reclaimed \/ Bug("unclaimed-grant-wins")
-                                   /\ ~Bug("last-claim-wins")
-    IN /\ srv[s].gate = [epoch |-> inst[i].epoch, open |-> FALSE] \/ Bug("reclaim-ignores-gate")
-       /\ srv' = IF loses THEN srv
-                 ELSE [srv EXCEPT ![s].lock = (@ \ rivals) \cup {g}, ![s].reclaimed = (@ \ rivals) \cup {g}]
-       \* The response arrives or is lost.
-       /\ \E rest \in {{}, inst[i].todo} : inst' = [inst EXCEPT ![i].todo = rest]
-       /\ UNCHANGED <<copy, live, tokens, epochs, dead, expiries>>
+        registered == Register(i, done, BringMembers(i, decided))
+        new == IF registered.pending = {} THEN EndRecovery(registered) ELSE registered
+        Outdated(data) == [data EXCEPT !.heard = @ \ {i}]
+    IN /\ srv' = [t \in DOMAIN srv |-> IF t # s THEN Outdated(srv[t])
+                                       ELSE [new EXCEPT !.backup = new.gate, !.replica = FALSE, !.window = @ /\ ~CanTell(i, s)]]
+       /\ copy' = Outdated(copy)
+       /\ IF new.gate.epoch # me.epoch
+          THEN inst' = [inst EXCEPT ![i].beat = {[gate |-> new.gate, server |-> s, members |-> new.roster]}]
+          ELSE \E seen \in {me.seen, Seen(new.gate.open) \cup IF Late THEN me.seen ELSE {}} :
+                  inst' = [inst EXCEPT ![i] = [@ EXCEPT !.beat = {}, !.seen = seen, !.paused = FALSE,
+                                                        !.members = IF Events = {} THEN @ ELSE new.roster]]
+       /\ epochs' = epochs \cup {new.gate.epoch}
+       /\ UNCHANGED <<live, tokens, dead, expiries>>
 
 (* By A2, only dead instances miss the grace period. *)
 GraceEnds(s) ==
     /\ srv[s].gate # NoGate /\ srv[s].pending # {}
     /\ srv[s].pending \subseteq dead \/ Bug("no-A2")
-    /\ srv' = [srv EXCEPT ![s] = [@ EXCEPT !.gate.open = TRUE, !.backup.open = TRUE, !.roster = @ \ srv[s].pending,
-                                           !.pending = {}, !.reclaimed = {}]]
+    /\ srv' = [srv EXCEPT ![s] = EndRecovery(@)]
     /\ UNCHANGED <<inst, copy, live, tokens, epochs, dead, expiries>>
+
+-----------------------------------------------------------------------------
+(* Reclaiming a grant *)
+
+(* The instance receives a heartbeat response with a new epoch, and has to reclaim its grant. *)
+Adopt(i) == \E b \in inst[i].beat :
+    /\ inst' = [inst EXCEPT ![i] = [@ EXCEPT !.epoch = b.gate.epoch, !.server = b.server, !.seen = Seen(b.gate.open),
+                                             !.members = b.members, !.paused = FALSE, !.beat = {},
+                                             !.todo = inst[i].claim, !.resent = IF Late THEN inst[i].claim ELSE {}]]
+    /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
+
+(* reclaim.lua.  A grant is lost if the server lacks it and has made a later one, or any in a window.  *)
+(* During a recovery, another claim replaces conflicting grants, except a later one that was reclaimed *)
+(* as well.  A lost or late claim replaces nothing.                                                    *)
+Reclaim(i, s) == \E g \in inst[i].todo \cup inst[i].resent :
+    LET rivals == {h \in srv[s].lock : Conflict(g, h)}
+        overtaken == /\ g \notin srv[s].lock \cup inst[i].lost /\ ~Bug("counter-ignored")
+                     /\ srv[s].counter > g.token \/ (srv[s].exposed /\ ~Bug("earlier-grant-ignored"))
+        replaces == (~srv[s].gate.open /\ g \notin inst[i].lost) \/ Bug("reclaim-ignores-gate")
+        loses == \E h \in rivals : \/ ~replaces
+                                   \/ /\ h.token > g.token \/ Bug("first-claim-wins")
+                                      /\ h \in srv[s].reclaimed \/ Bug("unclaimed-grant-wins")
+                                      /\ ~Bug("last-claim-wins")
+        refused == overtaken \/ loses
+        \* A refused claim is sent once more, as a lost one.
+        answered == IF refused /\ g \in Valid \ inst[i].lost THEN [inst[i] EXCEPT !.lost = {g}]
+                    ELSE [inst[i] EXCEPT !.todo = {}]
+    IN /\ srv[s].gate.epoch = inst[i].epoch \/ Bug("reclaim-ignores-gate")
+       /\ srv' = IF refused THEN srv
+                 ELSE [srv EXCEPT ![s].lock = (@ \ rivals) \cup {g},
+                                  ![s].reclaimed = IF srv[s].gate.open THEN {} ELSE (@ \ rivals) \cup {g}]
+       \* The response arrives or is lost.
+       /\ inst' \in {inst, [inst EXCEPT ![i] = answered]}
+       /\ UNCHANGED <<copy, live, tokens, epochs, dead, expiries>>
 
 -----------------------------------------------------------------------------
 (* Acquiring the lock.  A command may arrive late and repeatedly, even after its sender has crashed. *)
 
 Ask(i) ==
-    /\ inst[i].claim = {} /\ inst[i].sentIn # inst[i].epoch
+    /\ MaxToken > 0 /\ inst[i].claim = {} /\ inst[i].sentIn # inst[i].epoch
     /\ inst' = [inst EXCEPT ![i].sentIn = inst[i].epoch, ![i].reply = {}]
     /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
 
@@ -208,9 +320,14 @@ Admitted(i, s) ==
     /\ srv[s].gate.epoch = inst[i].sentIn \/ Bug("command-ignores-epoch")
 
 Grant(i, s) ==
-    LET new == [owner |-> i, token |-> tokens + 1]
+    LET new == [owner |-> i, token |-> tokens + 1, inWindow |-> srv[s].window]
+        rivals == {g \in Valid : Conflict(new, g)}
     IN /\ tokens < MaxToken /\ \A h \in srv[s].lock : ~Conflict(new, h)
-       /\ srv' = [srv EXCEPT ![s].lock = @ \cup {new}]
+       /\ srv' = [t \in DOMAIN srv |->
+                    IF t = s THEN [srv[s] EXCEPT !.lock = @ \cup {new}, !.counter = IF Events = {} THEN 0 ELSE new.token,
+                                                 !.exposed = @ \/ new.inWindow, !.doubled = @ \cup rivals]
+                    ELSE IF \E h \in rivals \cap srv[t].lock : h.inWindow /\ srv[t].exposed
+                         THEN [srv[t] EXCEPT !.doubled = @ \cup {new}] ELSE srv[t]]
        /\ inst' = [inst EXCEPT ![i].reply = {new}]
        /\ live' = live \cup {new} /\ tokens' = tokens + 1
        /\ UNCHANGED <<copy, epochs, dead, expiries>>
@@ -242,22 +359,22 @@ End == \E g \in live : live' = live \ {g} /\ UNCHANGED <<srv, inst, copy, tokens
 
 OwnerForgets(i) ==
     /\ inst[i].claim \ live # {}
-    /\ inst' = [inst EXCEPT ![i].claim = {}]
+    /\ inst' = [inst EXCEPT ![i].claim = {}, ![i].lost = {}]
     /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
 
 (* A grant that is renewed in a later epoch also expires here; by A3, only after all instances have left. *)
 ServerForgets(s) == \E g \in srv[s].lock :
     /\ \/ g \notin live
-       \/ /\ srv[s].backup.epoch < inst[g.owner].epoch
+       \/ /\ srv[s].backup.epoch < inst[g.owner].epoch /\ Events = {}
           /\ Bug("no-A3") \/ \A i \in Alive : inst[i].epoch > srv[s].backup.epoch
     /\ srv' = [srv EXCEPT ![s].lock = @ \ {g}, ![s].reclaimed = @ \ {g}]
     /\ UNCHANGED <<inst, copy, live, tokens, epochs, dead, expiries>>
 
 -----------------------------------------------------------------------------
 Next ==
-    \/ Promote \/ End
-    \/ \E s \in DOMAIN srv : Replicate(s) \/ GateExpires(s) \/ GraceEnds(s) \/ ServerForgets(s)
-    \/ \E i \in Alive : Adopt(i) \/ Ask(i) \/ Receive(i) \/ OwnerForgets(i) \/ Die(i)
+    \/ Promote \/ Freeze \/ End
+    \/ \E s \in DOMAIN srv : Replicate(s) \/ Snapshot(s) \/ GateExpires(s) \/ GraceEnds(s) \/ ServerForgets(s)
+    \/ \E i \in Alive : Adopt(i) \/ Ask(i) \/ Receive(i) \/ OwnerForgets(i) \/ Die(i) \/ Leave(i) \/ Pause(i)
     \/ \E i \in Alive, s \in DOMAIN srv : Heartbeat(i, s) \/ Reclaim(i, s) \/ TakeAgain(i, s)
     \/ \E i \in Instances, s \in DOMAIN srv : Take(i, s) \/ HandOver(i, s)
 
@@ -269,12 +386,29 @@ Symmetry == IF Bug("no-A1") THEN {} ELSE Permutations(Instances \ Readers)
 -----------------------------------------------------------------------------
 (* Properties *)
 
-Valid == UNION {inst[i].claim : i \in Alive} \cap live
+(* Live instances never hold conflicting valid grants, unless one was made in a window. *)
+MutualExclusion == \A g, h \in Valid : Conflict(g, h) => g.inWindow \/ h.inWindow
 
-(* Live instances never hold conflicting valid grants. *)
-MutualExclusion == \A g, h \in Valid : ~Conflict(g, h)
+(* Whether a server is where a holder renews and releases its grant. *)
+Serves(s, g) == srv[s].gate.epoch = inst[g.owner].epoch /\ inst[g.owner].todo = {}
 
-(* A renewal or release in the holder's epoch finds its grant. *)
+Confirms(s, g) == g \in srv[s].lock \ inst[g.owner].lost
+
+(* A renewal or release in the holder's epoch succeeds, unless there has been a grant in a window. *)
 HoldersKeepLocks == \A g \in Valid, s \in DOMAIN srv :
-    srv[s].gate.epoch = inst[g.owner].epoch /\ inst[g.owner].todo = {} => g \in srv[s].lock
+    Serves(s, g) /\ ~srv[s].window /\ (\A t \in DOMAIN srv : ~srv[t].exposed) => Confirms(s, g)
+
+(* It fails if the server has granted the lock to someone else in the meantime. *)
+HoldersFindOut == \A g \in Valid, s \in DOMAIN srv : Serves(s, g) /\ g \in srv[s].doubled => ~Confirms(s, g)
+
+(* A running instance never adopts the epoch of another server that has had no recovery. *)
+NoRecoveryIsSkipped == \A i \in Joined : \A b \in inst[i].beat :
+    b.gate.epoch < 0 => inst[i].paused \/ b.server = inst[i].server
+
+(* Without a failover or a restart, there is no recovery. *)
+NoFalseRecovery == Count = 1 => srv[1].pending = {}
+
+(* A recovery does not wait for an instance whose shutdown is in the server's data. *)
+NobodyWaitsForLeavers == \A s \in DOMAIN srv, i \in srv[1].left :
+    i \in srv[s].pending => i \notin srv[s].left
 =============================================================================

@@ -72,6 +72,21 @@ class RecoveryProtocolBugsTests {
 		find(bug, configuration);
 	}
 
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			pause-ignored           | RecoveryFrozen   | NoFalseRecovery
+			members-always-brought  | RecoveryLeave    | NobodyWaitsForLeavers
+			snapshot-accepted       | RecoverySnapshot | HoldersKeepLocks
+			opened-epoch-is-higher  | RecoveryJoin     | HoldersKeepLocks
+			opened-epochs-ordered   | RecoveryThaw     | NoRecoveryIsSkipped
+			counter-ignored         | RecoverySnapshot | HoldersFindOut
+			earlier-grant-ignored   | RecoverySnapshot | HoldersFindOut
+			""")
+	void missingRuleForAnEventIsFound(String bug, String configuration, String property) throws Exception {
+		Verdict verdict = new ModelChecker("Recovery", this.directory).check(Configurations.plant(configuration, bug));
+		assertThat(verdict.violated()).isEqualTo(property);
+	}
+
 	private void find(String bug, String configuration) throws Exception {
 		Verdict verdict = new ModelChecker("Recovery", this.directory).check(Configurations.plant(configuration, bug));
 		assertThat(verdict.violated()).isIn("MutualExclusion", "HoldersKeepLocks");

@@ -39,19 +39,20 @@ class RecoveryProtocolTests {
 
 	@Test
 	void locksSurviveAFailover() throws Exception {
-		check("RecoveryFailover", 13_000);
+		check("RecoveryFailover", 14_000);
 	}
 
 	@Test
 	@Tag("proof")
 	void locksSurviveAnExpiredGateAndLateCommands() throws Exception {
-		check("RecoveryLate", 61_000);
+		check("RecoveryLate", 65_000);
 	}
 
 	@ParameterizedTest
 	@Tag("proof")
-	@CsvSource({ "RecoveryFailback, 925000", "RecoveryChain, 455000", "RecoveryCrash, 160000",
-			"RecoveryReaders, 705000" })
+	@CsvSource({ "RecoveryFailback, 1034000", "RecoveryChain, 455000", "RecoveryCrash, 178000",
+			"RecoveryReaders, 713000", "RecoveryFrozen, 156000", "RecoveryThaw, 2000", "RecoveryPause, 240000",
+			"RecoveryJoin, 329000", "RecoveryLeave, 616000", "RecoverySnapshot, 214000" })
 	void locksSurviveInLargerWorlds(String configuration, long leastStates) throws Exception {
 		check(configuration, leastStates);
 	}
