@@ -404,7 +404,7 @@ final class Recovery {
 		});
 	}
 
-	/** Resends releases, so that free locks do not appear busy when a recovery ends. */
+	/** Resends releases, so that released locks do not appear busy after a recovery. */
 	CompletionStage<?> resendReleases() {
 		return this.releases.resendAll()
 			.thenApply((sent) -> true)
