@@ -25,7 +25,9 @@ import javax.net.ssl.TrustManagerFactory;
 
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
+import org.redisson.Redisson;
 import org.redisson.api.RScript.ReturnType;
+import org.redisson.api.RedissonClient;
 import org.redisson.config.BaseConfig;
 import org.redisson.config.Config;
 import org.redisson.config.CredentialsResolver;
@@ -42,6 +44,9 @@ public final class RedissonApi {
 
 	/** The result type of a script that returns a number. */
 	public static final ReturnType LONG = returnType("LONG", "INTEGER");
+
+	/** Matches the names of the threads of a client, except that of its timer. */
+	public static final String THREADS_BUT_TIMER = "redisson-(netty-)?\\d+-\\d+";
 
 	/** The result type of a script that returns a list. */
 	static final ReturnType LIST = returnType("LIST", "MULTI");
@@ -110,6 +115,18 @@ public final class RedissonApi {
 			Object target = isInConfig(setter) ? this.config : this.servers;
 			invoke(method(target.getClass(), setter, type), target, value);
 		}
+	}
+
+	/**
+	 * Creates a client.
+	 * @param config its configuration
+	 * @param onTimerThread runs once on the timer thread of the client
+	 * @return the client
+	 */
+	public static RedissonClient create(Config config, Runnable onTimerThread) {
+		RedissonClient client = Redisson.create(config);
+		RedissonDemotedMaster.runOnTimer(client, onTimerThread);
+		return client;
 	}
 
 	/** Returns the mapper that a client with the given configuration uses. */

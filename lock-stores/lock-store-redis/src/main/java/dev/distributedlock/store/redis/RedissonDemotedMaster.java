@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis;
 
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
@@ -87,6 +88,16 @@ final class RedissonDemotedMaster {
 		catch (RuntimeException | LinkageError ex) {
 			logger.debug("The state of the connection pool is unknown", ex);
 			return false;
+		}
+	}
+
+	static void runOnTimer(RedissonClient client, Runnable task) {
+		try {
+			((Redisson) client).getServiceManager().newTimeout((timeout) -> task.run(), 0, TimeUnit.MILLISECONDS);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.warn("With this version of Redisson, the JVM does not exit until the application context is closed",
+					ex);
 		}
 	}
 

@@ -22,6 +22,7 @@ import com.rabbitmq.stream.EnvironmentBuilder;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
@@ -39,6 +40,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -121,6 +123,11 @@ public final class RabbitLockStoreAutoConfiguration {
 					ex.toString());
 			return false;
 		}
+	}
+
+	@Bean("dev.distributedlock.exitWatcher")
+	ExitWatcher distributedLockExitWatcher(ConfigurableApplicationContext context) {
+		return new ExitWatcher(context, "rabbitmq-stream-.*");
 	}
 
 	@Bean("dev.distributedlock.storeAddress")

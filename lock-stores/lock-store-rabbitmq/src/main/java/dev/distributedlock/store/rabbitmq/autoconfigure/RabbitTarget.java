@@ -25,6 +25,7 @@ import javax.net.ssl.SSLException;
 
 import com.rabbitmq.stream.Environment;
 import com.rabbitmq.stream.EnvironmentBuilder;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 
@@ -64,6 +65,8 @@ record RabbitTarget(EnvironmentBuilder client, String description) {
 		EnvironmentBuilder client = Environment.builder()
 			.username(setting(properties, amqp, "username", "guest"))
 			.password(setting(properties, amqp, "password", "guest"));
+		// Runs on the event loop of each connection.
+		client.netty().channelCustomizer((channel) -> ExitWatcher.markCurrentThread());
 		String bundle = properties.getProperty(STREAM + "ssl.bundle", "");
 		if (properties.getProperty(STREAM + "ssl.enabled", Boolean.class, !bundle.isEmpty())) {
 			client.tls();

@@ -22,10 +22,12 @@ import java.util.stream.Stream;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.store.redis.RecoveryOutcome;
 import dev.distributedlock.store.redis.RedisLockStore;
+import dev.distributedlock.store.redis.RedissonApi;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.redisson.api.RedissonClient;
@@ -140,6 +142,11 @@ public final class RedisLockStoreAutoConfiguration {
 	@ConditionalOnClass(RedissonClient.class)
 	@ConditionalOnProperty(name = "distributed-lock.redis.client", havingValue = "redisson", matchIfMissing = true)
 	static final class RedissonConfiguration {
+
+		@Bean("dev.distributedlock.exitWatcher")
+		ExitWatcher distributedLockExitWatcher(ConfigurableApplicationContext context) {
+			return new ExitWatcher(context, RedissonApi.THREADS_BUT_TIMER);
+		}
 
 		@Bean("dev.distributedlock.redissonConnector")
 		@Lazy

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.settings.InstanceName;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.store.redis.ManagedStore;
 import dev.distributedlock.store.redis.ManagedStore.Marker;
@@ -34,7 +35,6 @@ import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 import org.jspecify.annotations.Nullable;
-import org.redisson.Redisson;
 import org.redisson.api.RScript;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.codec.StringCodec;
@@ -117,8 +117,9 @@ final class RedissonConnector {
 		AtomicBoolean restarted = new AtomicBoolean();
 		Supplier<RedissonClient> clients = () -> {
 			try {
-				return Redisson.create(restarted.getAndSet(true)
-						? new Config(target.config()).setLazyInitialization(true) : target.config());
+				return RedissonApi.create(restarted.getAndSet(true)
+						? new Config(target.config()).setLazyInitialization(true) : target.config(),
+						ExitWatcher::markCurrentThread);
 			}
 			catch (RuntimeException ex) {
 				throw RedisDiagnosis.unavailable(target.description(), origin, ex);

@@ -24,8 +24,10 @@ import java.util.stream.Stream;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.store.redis.RedissonApi;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore;
 import io.netty.channel.ConnectTimeoutException;
@@ -40,6 +42,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
@@ -116,6 +119,11 @@ public final class RedlockLockStoreAutoConfiguration {
 	private static boolean isSilence(Throwable problem) {
 		return Stream.of(TimeoutException.class, RedisTimeoutException.class, ConnectTimeoutException.class)
 			.anyMatch((type) -> StoreProbe.find(problem, type) != null);
+	}
+
+	@Bean("dev.distributedlock.exitWatcher")
+	ExitWatcher distributedLockExitWatcher(ConfigurableApplicationContext context) {
+		return new ExitWatcher(context, RedissonApi.THREADS_BUT_TIMER);
 	}
 
 	@Bean("dev.distributedlock.storeAddress")

@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.store.DelegatingLockStore;
@@ -36,7 +37,6 @@ import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redis.RedissonVersion;
 import dev.distributedlock.store.redlock.RedlockLockStore.Member;
 import org.jspecify.annotations.Nullable;
-import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
@@ -141,7 +141,7 @@ final class RedlockServers implements AutoCloseable {
 			.setPingConnectionInterval(1_000)
 			.setTimeout(timeoutMillis)
 			.setConnectTimeout(timeoutMillis);
-		RedissonClient client = Redisson.create(config);
+		RedissonClient client = RedissonApi.create(config, ExitWatcher::markCurrentThread);
 		this.clients.add(client);
 		watch.watch(client);
 		RedissonLockStore store = ConfiguredValues.use("distributed-lock.key-prefix", keyPrefix,
