@@ -16,26 +16,43 @@
 package dev.distributedlock.store.redis.autoconfigure;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.stream.Stream;
 
 import javax.cache.Caching;
 import javax.cache.spi.CachingProvider;
 
+import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 
 /**
- * Hides the JCache provider in Redisson's jar, so that the application keeps its caches.
- * Spring Boot and Hibernate use a provider if it is the only one.
+ * Hides the JCache provider in Redisson's jar where it would change the application's
+ * caches: beside another provider, because Spring Boot and Hibernate only use a unique
+ * one, and when Spring Boot detects the cache type, because it prefers JCache to Caffeine
+ * and Redis.
  * <p>
- * An application that uses this provider keeps it. That is assumed if it has Redisson's
- * own starter, has a configuration file for these caches, or requests JCache and has no
- * other provider. A provider that is requested by its name need not be visible.
+ * The provider stays visible if the application has Redisson's own starter or a
+ * configuration file for these caches. It can always be requested by its name.
  */
 final class RedissonCachingProviderInitializer
 		implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+	static final String REMEDY = "Set spring.cache.type: to 'jcache' if the caches are in Redisson, and otherwise to the type that the application uses.";
+
+	private static final Logger logger = LoggerFactory.getLogger(RedissonCachingProviderInitializer.class);
+
+	private static final String PROVIDER = "org.redisson.jcache.JCachingProvider";
+
+	private static final List<String> JCACHE_BEANS = List.of("javax.cache.configuration.Configuration",
+			"org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer",
+			"org.springframework.boot.autoconfigure.cache.JCacheManagerCustomizer");
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
@@ -43,22 +60,69 @@ final class RedissonCachingProviderInitializer
 			.of("org/redisson/spring/starter/RedissonAutoConfiguration.class", "redisson-jcache.yaml",
 					"redisson-jcache.json")
 			.anyMatch((file) -> context.getResource("classpath:" + file).exists());
-		if (!used && ClassUtils.isPresent("javax.cache.Caching", context.getClassLoader())) {
-			hide("jcache".equalsIgnoreCase(context.getEnvironment().getProperty("spring.cache.type")));
+		if (!used && ClassUtils.isPresent("javax.cache.Caching", context.getClassLoader())
+				&& ClassUtils.isPresent(PROVIDER, context.getClassLoader())
+				&& System.getProperty(Caching.JAVAX_CACHE_CACHING_PROVIDER) == null) {
+			try {
+				hide(context);
+			}
+			catch (ServiceConfigurationError ex) {
+				// An application that uses caches runs into this failure on its own.
+			}
 		}
 	}
 
-	private static void hide(boolean requested) {
-		try {
-			// This is the registry itself, not a copy.
-			if (Caching.getCachingProviders() instanceof Collection<CachingProvider> providers
-					&& (providers.size() > 1 || !requested)) {
-				providers.removeIf((provider) -> provider.getClass().getName().startsWith("org.redisson."));
-			}
+	private static void hide(ConfigurableApplicationContext context) {
+		// This is the registry itself, which all contexts of the class loader share.
+		if (!(Caching.getCachingProviders() instanceof Collection<CachingProvider> providers)) {
+			return;
 		}
-		catch (ServiceConfigurationError ex) {
-			// An application that uses caches runs into this failure on its own.
+		if (providers.stream().anyMatch((provider) -> !isRedisson(provider))) {
+			providers.removeIf(RedissonCachingProviderInitializer::isRedisson);
+			logger.info(
+					"Redisson's JCache provider is hidden, because the application has another one. To use it, set spring.cache.jcache.provider={}",
+					PROVIDER);
 		}
+		else if (Stream.of("spring.cache.type", "spring.cache.jcache.config", "spring.cache.jcache.provider")
+			.anyMatch(context.getEnvironment()::containsProperty)) {
+			Caching.getCachingProvider(PROVIDER);
+		}
+		else {
+			providers.clear();
+			context.addBeanFactoryPostProcessor(RedissonCachingProviderInitializer::afterDetection);
+		}
+	}
+
+	private static boolean isRedisson(CachingProvider provider) {
+		return provider.getClass().getName().equals(PROVIDER);
+	}
+
+	private static void afterDetection(ConfigurableListableBeanFactory beans) {
+		boolean detected = names(beans, "org.springframework.cache.CacheManager").filter(beans::containsBeanDefinition)
+			.map((name) -> String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName()))
+			.anyMatch((origin) -> origin.startsWith("org.springframework.boot."));
+		if (!detected || names(beans, "javax.cache.CacheManager").findAny().isPresent()) {
+			// Adds it to the registry again.
+			Caching.getCachingProvider(PROVIDER);
+			return;
+		}
+		List<String> unused = JCACHE_BEANS.stream().flatMap((type) -> names(beans, type)).toList();
+		if (!unused.isEmpty()) {
+			throw new StoreStartupException(
+					"The beans " + unused + " configure JCache, but Redisson's provider is not used "
+							+ "without spring.cache.type=jcache, so each instance could have its own caches.",
+					REMEDY, null);
+		}
+		logger.info("Redisson's JCache provider is hidden, so that it does not replace the application's caches. {}",
+				REMEDY);
+	}
+
+	private static Stream<String> names(ConfigurableListableBeanFactory beans, String type) {
+		ClassLoader classes = beans.getBeanClassLoader();
+		return ClassUtils.isPresent(type, classes)
+				? Stream.of(beans.getBeanNamesForType(ClassUtils.resolveClassName(type, classes), true,
+						/* allowEagerInit= */ false))
+				: Stream.empty();
 	}
 
 }

@@ -20,10 +20,12 @@ import dev.distributedlock.store.redis.RedissonVersion;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.util.ClassUtils;
 
 /**
  * Reports why a Redisson client defined by the application or another starter could not
@@ -48,12 +50,24 @@ final class RedissonClientFailureAnalyzer implements FailureAnalyzer {
 			if (t instanceof StoreStartupException) {
 				return null;
 			}
+			if (lacksJCache(t) && ClassUtils.isPresent("org.redisson.Redisson", null)) {
+				return new FailureAnalysis(
+						"The application needs JCache, but Redisson's provider is only used on request: "
+								+ t.getMessage(),
+						RedissonCachingProviderInitializer.REMEDY, t);
+			}
 			creation |= t instanceof BeanCreationException;
 			if (creation && t.getClass().getName().startsWith("org.redisson.client.Redis")) {
 				return RedisDiagnosis.clientFailed(t);
 			}
 		}
 		return null;
+	}
+
+	private static boolean lacksJCache(Throwable failure) {
+		return String.valueOf(failure.getMessage()).startsWith("No CachingProviders")
+				|| (failure instanceof NoSuchBeanDefinitionException missing && missing.getNumberOfBeansFound() == 0
+						&& String.valueOf(missing.getResolvableType()).equals("javax.cache.CacheManager"));
 	}
 
 }

@@ -45,8 +45,8 @@ class RedissonCachingProviderInitializerTests {
 	private Path jar;
 
 	@Test
-	void applicationWithoutProviderHasNoneAfterwards() throws IOException {
-		assertThat(providers()).isEmpty();
+	void onlyProviderStaysVisibleIfSpringBootDetectsNoCacheType() throws IOException {
+		assertThat(providers()).containsExactly(JCachingProvider.class);
 	}
 
 	@Test
