@@ -93,6 +93,10 @@ public final class DataSourceTransactions {
 	 * @throws SQLException if the connection failed
 	 */
 	public boolean include(Connection connection) throws SQLException {
+		if (connection.getAutoCommit() && TransactionSynchronizationManager.isActualTransactionActive()) {
+			// Atomikos enlists a connection when its first statement is created.
+			connection.createStatement().close();
+		}
 		return !connection.getAutoCommit() && DataSourceUtils
 			.isConnectionTransactional(DataSourceUtils.getTargetConnection(connection), this.dataSource)
 				&& (this.manager.isActive() || this.autoCommit.getAsBoolean());

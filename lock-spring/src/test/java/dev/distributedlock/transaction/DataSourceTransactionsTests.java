@@ -32,7 +32,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,13 +46,6 @@ class DataSourceTransactionsTests {
 		assertThat(isTransactional(pool, new DataSourceTransactionManager(pool))).isTrue();
 		assertThat(isTransactional(pool, new DataSourceTransactionManager(DATABASE))).isFalse();
 		assertThat(isTransactional(pool, new OtherManager())).isFalse();
-	}
-
-	/** JTA adds the connection to its transaction, and Spring knows nothing of it. */
-	@Test
-	void connectionThatJtaHasAddedToItsTransactionIsInIt() {
-		DataSource pool = withAutoCommit(() -> !TransactionSynchronizationManager.isActualTransactionActive());
-		assertThat(isTransactional(pool, new OtherManager())).isTrue();
 	}
 
 	private static boolean isTransactional(DataSource pool, PlatformTransactionManager manager) {

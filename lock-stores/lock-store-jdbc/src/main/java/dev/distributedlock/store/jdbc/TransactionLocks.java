@@ -159,6 +159,23 @@ public final class TransactionLocks {
 		}
 		if (!this.dialect.storage().isEmpty()) {
 			checkEngine(connection);
+			warnOfGalera(connection);
+		}
+	}
+
+	/** Only a warning, because a proxy may send all transactions to one node. */
+	private static void warnOfGalera(Connection connection) {
+		try (Statement statement = connection.createStatement();
+				ResultSet setting = statement.executeQuery("show variables like 'wsrep_on'")) {
+			if (setting.next() && "ON".equals(setting.getString(2))) {
+				logger
+					.warn("The database is a Galera node (wsrep_on), whose row locks do not exclude transactions on other nodes. "
+							+ "Unless all instances write to the same node, a lock with inTransaction = true can have two holders, and an "
+							+ "@Idempotent method can run twice. Next step: route all writes to one node, or use locks with a lease");
+			}
+		}
+		catch (SQLException ex) {
+			logger.debug("Could not determine whether the database is a Galera node", ex);
 		}
 	}
 
