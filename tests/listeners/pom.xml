@@ -8,7 +8,7 @@
 	</parent>
 	<artifactId>lock-listener-tests</artifactId>
 	<name>Distributed Lock: listener recipe tests</name>
-	<description>The code of docs/jobs-and-messages.md, with real brokers during a store outage</description>
+	<description>Applications without a web server: listeners during a store outage, and command-line programs</description>
 
 	<dependencies>
 		<dependency>
@@ -51,6 +51,51 @@
 				</exclusion>
 			</exclusions>
 		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-redlock</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-zookeeper</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-etcd</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-consul</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-kubernetes</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-kafka</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-rabbitmq</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-raft</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.apache.curator</groupId>
+			<artifactId>curator-test</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
@@ -68,7 +113,6 @@
 							</compileSourceRoots>
 							<testIncludes>
 								<include>dev/distributedlock/**/*.java</include>
-								<include>com/example/shop/recipes/LockFailures.java</include>
 								<include>com/example/shop/recipes/*Redelivery.java</include>
 							</testIncludes>
 						</configuration>

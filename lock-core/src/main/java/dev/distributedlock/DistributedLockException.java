@@ -15,7 +15,9 @@
  */
 package dev.distributedlock;
 
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,47 @@ public abstract class DistributedLockException extends RuntimeException {
 	 */
 	public Optional<String> lockName() {
 		return Optional.ofNullable(this.lockName);
+	}
+
+	/**
+	 * Returns whether the failed call can be repeated: it may succeed a moment later, and
+	 * its body did not run or was rolled back. A rollback does not undo messages or HTTP
+	 * calls.
+	 * <p>
+	 * A failure to acquire a nested lock is no longer retryable once it has left the body
+	 * of the enclosing locked call, which may already have had effects. What a caller has
+	 * done outside of any lock is not known.
+	 * @return whether a retry is safe and useful
+	 */
+	public boolean isRetryable() {
+		return false;
+	}
+
+	/**
+	 * Returns whether the same request may succeed later or on another instance, so that
+	 * a message should be redelivered. Unlike {@link #isRetryable()}, this says nothing
+	 * about work that has been done.
+	 * @return {@code false} if the request itself has caused the failure
+	 */
+	public boolean isTemporary() {
+		return true;
+	}
+
+	/**
+	 * Returns whether a failure is, or was caused by, a {@linkplain #isTemporary()
+	 * temporary} lock failure. Listener containers wrap the exceptions of their
+	 * listeners.
+	 * @param failure any failure
+	 * @return {@code false} if there is no lock exception in its chain of causes
+	 */
+	public static boolean hasTemporaryCause(Throwable failure) {
+		Set<Throwable> seen = new HashSet<>();
+		for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
+			if (cause instanceof DistributedLockException lock) {
+				return lock.isTemporary();
+			}
+		}
+		return false;
 	}
 
 }

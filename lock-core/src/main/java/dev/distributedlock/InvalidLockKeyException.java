@@ -39,4 +39,9 @@ public class InvalidLockKeyException extends DistributedLockException {
 		this(message, null);
 	}
 
+	@Override
+	public boolean isTemporary() {
+		return false;
+	}
+
 }

@@ -18,6 +18,7 @@ package dev.distributedlock;
 import java.time.Duration;
 import java.util.Optional;
 
+import dev.distributedlock.internal.NestedFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,11 @@ public class LockBusyException extends DistributedLockException {
 	 */
 	public Optional<LockHolder> holder() {
 		return Optional.ofNullable(this.holder);
+	}
+
+	@Override
+	public boolean isRetryable() {
+		return !NestedFailure.marks(this);
 	}
 
 }

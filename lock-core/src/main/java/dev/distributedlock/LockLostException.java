@@ -71,4 +71,9 @@ public class LockLostException extends DistributedLockException {
 		return this.workMayHaveTakenEffect;
 	}
 
+	@Override
+	public boolean isRetryable() {
+		return !this.workMayHaveTakenEffect;
+	}
+
 }

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock;
 
+import dev.distributedlock.internal.NestedFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,12 +90,9 @@ public class LockStoreException extends DistributedLockException {
 		return nonRetryable(message, null);
 	}
 
-	/**
-	 * Returns whether the same command can succeed a moment later.
-	 * @return whether to retry
-	 */
+	@Override
 	public boolean isRetryable() {
-		return this.retryable;
+		return this.retryable && !NestedFailure.marks(this);
 	}
 
 }

@@ -97,7 +97,7 @@ public final class LockTemplate implements LockOperations {
 		try (LeaseGroup held = join(granted)) {
 			return body.run(lease);
 		}
-		catch (LockLostException ex) {
+		catch (DistributedLockException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
 	}

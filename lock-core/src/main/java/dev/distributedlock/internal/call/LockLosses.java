@@ -15,7 +15,9 @@
  */
 package dev.distributedlock.internal.call;
 
+import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockLostException;
+import dev.distributedlock.internal.NestedFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +56,16 @@ public final class LockLosses {
 	 * Converts an exception that the body of a call has thrown to the exception of that
 	 * call. Even if it comes from a nested call whose body did not run, the outer body
 	 * may have had effects before that.
-	 * @param lost the exception of the body
+	 * @param failure the exception of the body
 	 * @return the same exception, or a new one that has it as its cause
 	 */
-	public static LockLostException outOfBody(LockLostException lost) {
+	public static DistributedLockException outOfBody(DistributedLockException failure) {
+		if (!(failure instanceof LockLostException lost)) {
+			if (failure.isRetryable()) {
+				failure.addSuppressed(new NestedFailure());
+			}
+			return failure;
+		}
 		// A rollback, which always has a cause, also undid the work of the outer body.
 		if (lost.workMayHaveTakenEffect() || lost.getCause() != null) {
 			return lost;
@@ -68,12 +76,13 @@ public final class LockLosses {
 	}
 
 	/**
-	 * Converts any failure of a body as {@link #outOfBody(LockLostException)} does.
+	 * Converts any failure of a body as {@link #outOfBody(DistributedLockException)}
+	 * does.
 	 * @param failure the failure of the body
 	 * @return the failure of the call
 	 */
 	public static Throwable outOfBody(Throwable failure) {
-		return (failure instanceof LockLostException lost) ? outOfBody(lost) : failure;
+		return (failure instanceof DistributedLockException lock) ? outOfBody(lock) : failure;
 	}
 
 }

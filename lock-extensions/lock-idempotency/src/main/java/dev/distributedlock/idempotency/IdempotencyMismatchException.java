@@ -37,4 +37,9 @@ public sealed class IdempotencyMismatchException extends DistributedLockExceptio
 		super(message, cause, name);
 	}
 
+	@Override
+	public boolean isTemporary() {
+		return false;
+	}
+
 }

@@ -29,6 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -97,7 +98,7 @@ record IdempotentCalls(ResultTable results, Databases databases, ResultJson json
 		catch (DuplicateKeyException ex) {
 			// The snapshot is older than the lock, and does not contain the previous
 			// holder's result.
-			throw overtaken(method.name(), ex);
+			throw new PessimisticLockingFailureException("Another transaction has stored the result", ex);
 		}
 	}
 

@@ -18,8 +18,8 @@ package dev.distributedlock.interceptor.call;
 import java.util.List;
 import java.util.function.Supplier;
 
+import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.internal.call.LeaseGroup;
@@ -56,11 +56,18 @@ final class BlockingCall {
 		// as a suppressed exception. If the method returns normally, the caller gets an
 		// exception if the lock was lost.
 		try (held) {
+			return proceed(operation, invocation);
+		}
+	}
+
+	/** Runs the body of a call that holds its locks. */
+	static @Nullable Object proceed(LockedMethod operation, MethodInvocation invocation) throws Throwable {
+		try {
 			return operation.results().check(invocation.proceed());
 		}
-		// A nested call may report that it lost its lock before it began, but this one
-		// may already have had an effect.
-		catch (LockLostException ex) {
+		// A nested call may report that it did not begin, but this one may already have
+		// had an effect.
+		catch (DistributedLockException ex) {
 			throw LockLosses.outOfBody(ex);
 		}
 	}

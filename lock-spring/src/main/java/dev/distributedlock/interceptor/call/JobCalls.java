@@ -23,13 +23,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockMonitor;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
-import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.job.Job;
 import dev.distributedlock.job.JobCall;
 import dev.distributedlock.job.JobLocks;
@@ -112,17 +110,12 @@ public final class JobCalls implements BeanPostProcessor {
 		JobCall call = new JobCall(operation.requestsFor(invocation).get(0).key(),
 				(request) -> template.acquire(operation.location(), List.of(request), invocation.getArguments()),
 				(key) -> (registry instanceof LockMonitor monitor) ? monitor.findHolder(key) : Optional.empty(),
-				() -> operation.results().check(invocation.proceed()), operation.whenBusy().value());
-		try {
-			if (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof JobRun noted) {
-				return noted.proceed(call);
-			}
-			try (JobRun run = jobs.begin(register(jobs, operations, operation))) {
-				return run.proceed(call);
-			}
+				() -> BlockingCall.proceed(operation, invocation), operation.whenBusy().value());
+		if (((ProxyMethodInvocation) invocation).getUserAttribute(RUN) instanceof JobRun noted) {
+			return noted.proceed(call);
 		}
-		catch (LockLostException ex) {
-			throw LockLosses.outOfBody(ex);
+		try (JobRun run = jobs.begin(register(jobs, operations, operation))) {
+			return run.proceed(call);
 		}
 	}
 

@@ -168,7 +168,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		if (this.transactions.get() instanceof InterceptedTransactions intercepted) {
 			intercepted.lockedInTransaction(invocation, operation.location(), wait.call().requests(), waited == null);
 		}
-		return operation.results().check(invocation.proceed());
+		return BlockingCall.proceed(operation, invocation);
 	}
 
 	private Call call(LockedMethod operation, MethodInvocation invocation) {

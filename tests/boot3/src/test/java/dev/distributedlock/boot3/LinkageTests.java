@@ -61,6 +61,7 @@ class LinkageTests {
 			Map.entry("RedisLockStoreAutoConfiguration$DataRedisConfiguration", "org/springframework/boot/data/redis/"),
 			Map.entry("ConnectionDetailsLocation", "org/springframework/boot/data/redis/"),
 			Map.entry("LockDataSource$Hikari", "com/zaxxer/hikari/Hikari(DataSource.get)?CredentialsProvider"),
+			Map.entry("LockMethodRetryPredicate", "org/springframework/resilience/"),
 			Map.entry("LockGrpcAutoConfiguration", "io/grpc/|org/springframework/grpc/"),
 			Map.entry("LockGrpcExceptionHandler", "io/grpc/|org/springframework/grpc/"));
 

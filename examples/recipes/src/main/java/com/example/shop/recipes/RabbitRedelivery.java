@@ -1,5 +1,7 @@
 package com.example.shop.recipes;
 
+import dev.distributedlock.DistributedLockException;
+
 import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.rabbit.retry.MessageRecoverer;
 import org.springframework.amqp.rabbit.retry.RejectAndDontRequeueRecoverer;
@@ -14,7 +16,7 @@ public class RabbitRedelivery {
 	MessageRecoverer rabbitRecoverer() {
 		MessageRecoverer reject = new RejectAndDontRequeueRecoverer();
 		return (message, failure) -> {
-			if (LockFailures.isTemporary(failure)) {
+			if (DistributedLockException.hasTemporaryCause(failure)) {
 				throw new ImmediateRequeueAmqpException(failure);
 			}
 			reject.recover(message, failure);
