@@ -49,7 +49,6 @@ s#(contains[(]"dev[.]distributedlock:lock-spring-boot)-starter#\13-starter#
 
 # Applications on Spring Framework 6 use Spring Retry.
 s#resilience[.]annotation[.]#retry.annotation.#
-s#@EnableResilientMethods#@EnableRetry(order = 1000)#
 s#EnableResilientMethods#EnableRetry#
 s#(@Retryable[(].*)delay = ([0-9]+)#\1backoff = @org.springframework.retry.annotation.Backoff(delay = \2)#
 s#maxRetries = ([0-9]+)#maxAttempts = \1 + 1#

@@ -61,7 +61,7 @@ class DistributedLockAopAutoConfigurationTests {
 			assertThat(context.getBean(RecordingLockRegistry.class).events()).containsExactly("LOCK", "UNLOCK");
 			assertThat(context).hasSingleBean(LockDefinitions.class);
 			assertThat(context.getBean(DistributedLockAdvisor.class).getOrder())
-				.isEqualTo(Ordered.LOWEST_PRECEDENCE - 100);
+				.isEqualTo(Ordered.LOWEST_PRECEDENCE - 1);
 		});
 	}
 

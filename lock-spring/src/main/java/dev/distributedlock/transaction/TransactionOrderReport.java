@@ -60,7 +60,7 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 	private void compare(int locks) {
 		OptionalInt security = security();
 		all(BeanFactoryTransactionAttributeSourceAdvisor.class).mapToInt(Ordered::getOrder)
-			.filter((order) -> order <= locks)
+			.filter((order) -> order < locks)
 			.forEach((order) -> logger
 				.warn("Transaction advice has order {} and lock advice has order {}: when a method has both, its "
 						+ "transaction begins before its lock is taken, and what it reads may be older than the "

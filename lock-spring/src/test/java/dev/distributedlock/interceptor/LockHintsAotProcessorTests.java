@@ -83,6 +83,15 @@ class LockHintsAotProcessorTests {
 	}
 
 	@Test
+	void resultsAndTheClassFileAreReadable() {
+		RuntimeHints hints = hints(WholeRecord.class);
+		assertReadable(hints, Line.class, "sku");
+		assertThat(
+				RuntimeHintsPredicates.resource().forResource(WholeRecord.class.getName().replace('.', '/') + ".class"))
+			.accepts(hints);
+	}
+
+	@Test
 	void beansWithoutLocksAreLeftAlone() {
 		assertUnreadable(hints(Other.class), Other.class, "name");
 	}
@@ -182,7 +191,8 @@ class LockHintsAotProcessorTests {
 	static class WholeRecord {
 
 		@DistributedLock(name = "addresses", key = "#address")
-		public void run(Address address) {
+		public Line run(Address address) {
+			return new Line("tea", 1);
 		}
 
 	}

@@ -85,8 +85,9 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	/**
 	 * Returns the advice around the transaction. At higher isolation levels, databases
 	 * roll back one of two identical calls, at any statement or at commit.
+	 * @param order the order of the lock advice
 	 */
-	Advisor aroundTransaction() {
+	Advisor aroundTransaction(int order) {
 		DefaultPointcutAdvisor around = new DefaultPointcutAdvisor(getPointcut(), (MethodInterceptor) (call) -> {
 			try {
 				Object result = call.proceed();
@@ -101,7 +102,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 				throw IdempotentCalls.overtaken(idempotent(this.operations.of(call)).orElseThrow().name(), ex);
 			}
 		});
-		around.setOrder(Ordered.LOWEST_PRECEDENCE - 1);
+		around.setOrder(order);
 		return around;
 	}
 

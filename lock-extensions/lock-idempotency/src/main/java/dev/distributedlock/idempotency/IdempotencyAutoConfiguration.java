@@ -21,9 +21,11 @@ import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
+import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.idempotency.IdempotentCalls.Outcomes;
+import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
@@ -82,8 +84,8 @@ public final class IdempotencyAutoConfiguration {
 
 	@Bean("dev.distributedlock.idempotencyRollbackAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static Advisor distributedLockIdempotencyRollbackAdvisor(IdempotencyAdvisor advisor) {
-		return advisor.aroundTransaction();
+	static Advisor distributedLockIdempotencyRollbackAdvisor(IdempotencyAdvisor advisor, DistributedLockAdvisor locks) {
+		return advisor.aroundTransaction(locks.getOrder());
 	}
 
 	@Bean("dev.distributedlock.idempotencyStartup")
@@ -96,14 +98,15 @@ public final class IdempotencyAutoConfiguration {
 	@Lazy
 	@DependsOnDatabaseInitialization
 	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes) {
+			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes,
+			Environment environment) {
 		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
-		boolean hasDefault = ApplicationDataSource.hasDefault(dataSource, "@Idempotent");
+		StartupDatabase database = StartupDatabase.probe(dataSource, "@Idempotent", environment);
 		ResultTable results = new ResultTable(properties.qualified(ResultTable.NAME), dataSource);
-		if (hasDefault) {
+		if (database == StartupDatabase.AVAILABLE) {
 			prepare(results, dataSource, properties);
 		}
-		Databases databases = !hasDefault ? Databases.NO_DEFAULT
+		Databases databases = (database == StartupDatabase.NONE) ? Databases.NO_DEFAULT
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();
 		return new IdempotentCalls(results, databases, new ResultJson(json.getIfAvailable(JsonMapper::shared)),

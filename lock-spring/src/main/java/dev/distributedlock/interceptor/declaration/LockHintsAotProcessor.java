@@ -48,10 +48,14 @@ final class LockHintsAotProcessor implements BeanRegistrationAotProcessor {
 		}
 		return (generation, code) -> {
 			ReflectionHints hints = generation.getRuntimeHints().reflection();
+			// The class file is searched for calls that bypass the proxy.
+			generation.getRuntimeHints().resources().registerType(type);
 			locked.forEach((method) -> {
 				hints.registerMethod(method, ExecutableMode.INVOKE);
 				// Expressions read the properties of arguments.
 				this.binding.registerReflectionHints(hints, method.getGenericParameterTypes());
+				// Results are checked for unfinished work, and stored by @Idempotent.
+				this.binding.registerReflectionHints(hints, method.getGenericReturnType());
 			});
 		};
 	}

@@ -67,7 +67,7 @@ class TransactionOrderTests {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Outermost.class));
 		assertThat(output)
 			.containsOnlyOnce("Transaction advice has order " + Ordered.HIGHEST_PRECEDENCE
-					+ " and lock advice has order 2147483547")
+					+ " and lock advice has order 2147483646")
 			.containsOnlyOnce("remove the order from @EnableTransactionManagement")
 			.containsOnlyOnce("Payments.pay(boolean) takes lock [payments] inside transaction '"
 					+ Payments.class.getName() + ".pay'");

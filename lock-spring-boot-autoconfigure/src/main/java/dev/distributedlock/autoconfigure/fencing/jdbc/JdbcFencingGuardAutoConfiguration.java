@@ -21,6 +21,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.settings.DatabaseSchema;
+import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -32,10 +33,10 @@ import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
+import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -51,7 +52,6 @@ import org.springframework.util.StringUtils;
 @ConditionalOnClass({ JdbcTemplate.class, DataSourceScriptDatabaseInitializer.class })
 @ConditionalOnSingleCandidate(DataSource.class)
 @EnableConfigurationProperties(JdbcFencingGuardProperties.class)
-@ImportRuntimeHints(FencingSchemaRuntimeHints.class)
 public final class JdbcFencingGuardAutoConfiguration {
 
 	private static final String INITIALIZE_SCHEMA = "distributed-lock.fencing.jdbc.initialize-schema";
@@ -75,6 +75,10 @@ public final class JdbcFencingGuardAutoConfiguration {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
 		PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
+		if (StartupDatabase.probe(dataSource, "fencing", environment) != StartupDatabase.AVAILABLE) {
+			settings.setMode(DatabaseInitializationMode.NEVER);
+			return new DataSourceScriptDatabaseInitializer(dataSource, settings);
+		}
 		settings.setSchemaLocations(StringUtils.hasText(properties.platform())
 				? platforms.resolveAll(properties.platform(), properties.schema())
 				: platforms.resolveAll(dataSource, properties.schema()));

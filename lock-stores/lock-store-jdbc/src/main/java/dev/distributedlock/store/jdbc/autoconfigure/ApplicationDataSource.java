@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.store.jdbc.autoconfigure;
 
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -26,11 +24,8 @@ import java.util.concurrent.TimeoutException;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -46,8 +41,6 @@ import org.springframework.transaction.PlatformTransactionManager;
  * Finds the application data source whose database holds the locks.
  */
 public final class ApplicationDataSource {
-
-	private static final Logger logger = LoggerFactory.getLogger(ApplicationDataSource.class);
 
 	private ApplicationDataSource() {
 	}
@@ -97,36 +90,6 @@ public final class ApplicationDataSource {
 			.map(BeanWrapperImpl::new)
 			.anyMatch((manager) -> manager.isReadableProperty("dataSource")
 					&& source.equals(manager.getPropertyValue("dataSource")));
-	}
-
-	/**
-	 * Returns whether a data source leads to a database at startup, and logs if it does
-	 * not. A routing data source may need a tenant.
-	 * @param source the data source
-	 * @param feature what cannot be checked otherwise
-	 * @return {@code true} even if that database is unavailable
-	 */
-	public static boolean hasDefault(DataSource source, String feature) {
-		try (Connection connection = source.getConnection()) {
-			// A lazy connection chooses its target only now.
-			connection.getMetaData();
-			return true;
-		}
-		catch (SQLException | RuntimeException ex) {
-			if (isOfDatabase(ex)) {
-				return true;
-			}
-			logger.info("The data source has no default database ({}), so tables for {} are neither created nor "
-					+ "checked at startup", ex.getMessage(), feature);
-			return false;
-		}
-	}
-
-	/** Drivers set an SQLSTATE, and pools use a subclass for their timeouts. */
-	private static boolean isOfDatabase(Exception failure) {
-		SQLException sql = StoreProbe.find(failure, SQLException.class);
-		return sql != null
-				&& (sql.getSQLState() != null || sql.getCause() != null || sql.getClass() != SQLException.class);
 	}
 
 	/**

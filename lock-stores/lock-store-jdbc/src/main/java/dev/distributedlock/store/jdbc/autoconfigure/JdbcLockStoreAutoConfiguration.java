@@ -43,7 +43,6 @@ import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -65,7 +64,6 @@ import org.springframework.util.StringUtils;
 		EmbeddedDatabaseConnection.class, DependsOnDatabaseInitialization.class })
 @ConditionalOnLockStore(JdbcLockStore.NAME)
 @EnableConfigurationProperties({ DistributedLockProperties.class, JdbcLockStoreProperties.class })
-@ImportRuntimeHints(JdbcSchemaRuntimeHints.class)
 public final class JdbcLockStoreAutoConfiguration {
 
 	private static final String STORE = "dev.distributedlock.store";

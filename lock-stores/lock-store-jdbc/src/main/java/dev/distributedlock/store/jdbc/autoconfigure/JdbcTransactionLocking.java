@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 import dev.distributedlock.transaction.DataSourceTransactions;
@@ -64,11 +65,13 @@ final class JdbcTransactionLocking implements TransactionLocking {
 	 * Creates an instance.
 	 * @param dataSource the data source, as transaction managers know it
 	 * @param table the table, for databases that need one
+	 * @param database what the data source leads to at startup
 	 */
-	JdbcTransactionLocking(DataSource dataSource, String table) {
+	JdbcTransactionLocking(DataSource dataSource, String table, StartupDatabase database) {
 		this.dataSource = dataSource;
 		this.table = table;
-		this.transactions = new DataSourceTransactions(dataSource, () -> this.autoCommit);
+		this.transactions = (database == StartupDatabase.UNAVAILABLE) ? new DataSourceTransactions(dataSource)
+				: new DataSourceTransactions(dataSource, () -> this.autoCommit);
 	}
 
 	/**

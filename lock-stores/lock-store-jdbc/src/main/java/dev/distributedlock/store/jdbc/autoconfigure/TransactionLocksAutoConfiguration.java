@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
+import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.store.jdbc.TransactionLocks;
 
@@ -34,6 +35,7 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
@@ -54,12 +56,13 @@ public final class TransactionLocksAutoConfiguration {
 	@DependsOnDatabaseInitialization
 	@ConditionalOnMissingBean(TransactionLocking.class)
 	JdbcTransactionLocking distributedLockTransactionLocking(ObjectProvider<DataSource> dataSources,
-			ListableBeanFactory beans, JdbcLockStoreProperties properties) {
+			ListableBeanFactory beans, JdbcLockStoreProperties properties, Environment environment) {
 		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
+		StartupDatabase database = StartupDatabase.probe(dataSource, "locks with inTransaction = true", environment);
 		JdbcTransactionLocking locking = new JdbcTransactionLocking(dataSource,
-				properties.qualified(TransactionLocks.DEFAULT_TABLE));
+				properties.qualified(TransactionLocks.DEFAULT_TABLE), database);
 		try {
-			if (ApplicationDataSource.hasDefault(dataSource, "locks with inTransaction = true")) {
+			if (database == StartupDatabase.AVAILABLE) {
 				locking.checkDefaultDatabase(properties.createsTables(dataSource));
 			}
 			return locking;

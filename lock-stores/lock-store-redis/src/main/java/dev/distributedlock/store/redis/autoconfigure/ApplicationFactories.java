@@ -34,7 +34,7 @@ import org.springframework.util.ClassUtils;
 final class ApplicationFactories {
 
 	/** The customizer types in Spring Boot 4 and 3. */
-	private static final List<String> CUSTOMIZERS = List.of(
+	static final List<String> CUSTOMIZERS = List.of(
 			"org.springframework.boot.data.redis.autoconfigure.LettuceClientConfigurationBuilderCustomizer",
 			"org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer",
 			"org.springframework.boot.autoconfigure.data.redis.LettuceClientConfigurationBuilderCustomizer",
