@@ -44,6 +44,7 @@
 				<module>boot3</module>
 				<module>listeners</module>
 				<module>migration</module>
+				<module>neighbors</module>
 			</modules>
 		</profile>
 	</profiles>

@@ -112,6 +112,21 @@ public abstract class DatabaseServer extends TestServer {
 		return other;
 	}
 
+	/**
+	 * Returns a MariaDB server that is the only node of a Galera cluster.
+	 * @return the server, which has not been started
+	 */
+	public static DatabaseServer galeraNode() {
+		Path provider = Path.of("/usr/lib/galera/libgalera_smm.so");
+		Assumptions.assumeTrue(
+				Files.exists(provider) || System.getenv().getOrDefault("TEST_SERVERS_REQUIRED", "").contains("galera"),
+				"apt-get install galera-4");
+		return new MariaDb("--binlog-format=ROW", "--wsrep-on=ON", "--wsrep-provider=" + provider,
+				"--wsrep-cluster-address=gcomm://", "--wsrep-node-address=127.0.0.1",
+				"--wsrep-provider-options=gcache.size=16M;gmcast.listen_addr=tcp://127.0.0.1:"
+						+ RedisServer.freePort());
+	}
+
 	/** Creates the data directory, and returns the command that runs the server on it. */
 	abstract List<String> prepare(Path program, Path data, int port) throws IOException;
 
@@ -360,8 +375,11 @@ public abstract class DatabaseServer extends TestServer {
 
 	private static final class MariaDb extends MySqlFamily {
 
-		private MariaDb() {
+		private final List<String> options;
+
+		private MariaDb(String... options) {
 			super("mariadb", "mariadb-server-core mariadb-client-core", "mariadbd");
+			this.options = List.of(options);
 		}
 
 		/**
@@ -370,7 +388,7 @@ public abstract class DatabaseServer extends TestServer {
 		@Override
 		List<String> prepare(Path program, Path data, int port) throws IOException {
 			return concat(super.prepare(program, data, port),
-					List.of("--log-bin=binlog", "--binlog-format=STATEMENT", "--server-id=1"));
+					List.of("--log-bin=binlog", "--binlog-format=STATEMENT", "--server-id=1"), this.options);
 		}
 
 		@Override
