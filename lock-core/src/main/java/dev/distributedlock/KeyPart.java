@@ -15,15 +15,24 @@
  */
 package dev.distributedlock;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
 import java.util.HexFormat;
-import java.util.Objects;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,37 +46,78 @@ final class KeyPart {
 	/** Decimal numbers with more digits exceed the maximum key length. */
 	private static final int MAX_SCALE = LockKey.MAX_BYTES;
 
+	/** Also ends the traversal of a value that contains itself. */
+	private static final int MAX_DEPTH = 32;
+
+	/** Text inside a composite value that could be mistaken for its structure. */
+	private static final Pattern AMBIGUOUS = Pattern.compile("[()\\[\\],=']|\\A(null)?\\z");
+
 	private KeyPart() {
 	}
 
 	static String text(@Nullable Object part) {
-		Object value = content(part);
-		if (value == null) {
-			throw new InvalidLockKeyException("A part of a lock key must not be null");
-		}
-		String text = stringOf(value);
+		String text = text(part, Position.ALONE, 0);
 		if (text.isBlank()) {
 			throw new InvalidLockKeyException("A part of a lock key must not be blank");
 		}
 		return text;
 	}
 
-	/**
-	 * Unwraps a container, whose own string form would differ from that of its content.
-	 */
-	private static @Nullable Object content(@Nullable Object part) {
-		Object value = part;
-		while (value != null && !(value instanceof String || value instanceof Long)) {
-			Object inner = inner(value);
-			if (inner == value) {
-				return value;
-			}
-			value = inner;
+	private static String text(@Nullable Object value, Position position, int depth) {
+		if (value instanceof Long || value instanceof Integer) {
+			return value.toString();
 		}
-		return value;
+		if (value instanceof CharSequence text) {
+			return position.quote(identifying(text.toString(), value));
+		}
+		if (value == null) {
+			if (position != Position.NESTED) {
+				throw new InvalidLockKeyException("A part of a lock key must not be null");
+			}
+			return "null";
+		}
+		if (depth > MAX_DEPTH) {
+			throw new InvalidLockKeyException(
+					"A part of a lock key must not be nested more than " + MAX_DEPTH + " levels deep");
+		}
+		Object content = content(value);
+		return (content != value) ? text(content, position, depth + 1) : composite(value, position, depth + 1);
 	}
 
-	private static @Nullable Object inner(Object value) {
+	private static String composite(Object value, Position position, int depth) {
+		List<@Nullable Object> components = KeyPartType.of(value.getClass()).components(value);
+		if (components != null && components.size() == 1) {
+			// One method may receive OrderId(42), and another one 42.
+			return text(components.get(0), (position == Position.ALONE) ? Position.WRAPPED : position, depth);
+		}
+		if (components != null) {
+			return nested(components, depth).collect(Collectors.joining(",", "(", ")"));
+		}
+		if (value instanceof Map.Entry<?, ?> entry) {
+			return nested(Arrays.asList(entry.getKey(), entry.getValue()), depth).collect(Collectors.joining("="));
+		}
+		Collection<?> elements = (position != Position.ALONE) ? elements(value) : null;
+		if (elements == null) {
+			return position.quote(stringOf(value));
+		}
+		// The order of other collections differs between equal values.
+		Stream<String> texts = nested(elements, depth);
+		return ((elements instanceof List || elements instanceof Deque) ? texts : texts.sorted())
+			.collect(Collectors.joining(",", "[", "]"));
+	}
+
+	private static Stream<String> nested(Collection<?> values, int depth) {
+		return values.stream().map((value) -> text(value, Position.NESTED, depth));
+	}
+
+	private static @Nullable Collection<?> elements(Object value) {
+		if (value.getClass().isArray() && !(value instanceof byte[] || value instanceof char[])) {
+			return IntStream.range(0, Array.getLength(value)).mapToObj((i) -> Array.get(value, i)).toList();
+		}
+		return (value instanceof Map<?, ?> map) ? map.entrySet() : (value instanceof Collection<?> all) ? all : null;
+	}
+
+	private static @Nullable Object content(Object value) {
 		if (value instanceof Optional<?> optional) {
 			return optional.orElse(null);
 		}
@@ -80,16 +130,10 @@ final class KeyPart {
 		if (value instanceof OptionalDouble optional) {
 			return (optional.isPresent()) ? optional.getAsDouble() : null;
 		}
-		return KeyPartType.of(value.getClass()).unbox(value);
+		return value;
 	}
 
 	private static String stringOf(Object value) {
-		if (value instanceof Long || value instanceof Integer) {
-			return value.toString();
-		}
-		if (value instanceof CharSequence text) {
-			return identifying(text.toString(), value);
-		}
 		if (value instanceof BigDecimal number) {
 			return decimal(number);
 		}
@@ -109,12 +153,7 @@ final class KeyPart {
 			throw new InvalidLockKeyException("A part of a lock key must not be the class of a proxy or a lambda "
 					+ "expression, whose name differs between instances: use an explicit name");
 		}
-		KeyPartType type = KeyPartType.of(value.getClass());
-		String rejection = type.rejectionOfInstances();
-		if (rejection != null) {
-			throw new InvalidLockKeyException(rejection);
-		}
-		return identifying(Objects.requireNonNullElse(value.toString(), ""), value);
+		return identifying(KeyPartType.of(value.getClass()).stringOf(value), value);
 	}
 
 	// 1.0 and 1.00 are the same amount, and NUMERIC columns return ids with any scale.
@@ -150,6 +189,23 @@ final class KeyPart {
 					+ "use a property that identifies it, such as its id");
 		}
 		return text;
+	}
+
+	private enum Position {
+
+		/** The part itself, which must be a single value. */
+		ALONE,
+
+		/** The only component of the part. */
+		WRAPPED,
+
+		/** One of several values. */
+		NESTED;
+
+		String quote(String text) {
+			return (this == NESTED && AMBIGUOUS.matcher(text).find()) ? "'" + text.replace("'", "''") + "'" : text;
+		}
+
 	}
 
 }

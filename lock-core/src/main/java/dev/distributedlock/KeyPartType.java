@@ -15,13 +15,22 @@
  */
 package dev.distributedlock;
 
-import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Cached facts about a class whose values are used as key parts.
@@ -43,16 +52,57 @@ final class KeyPartType {
 	 */
 	private static final Map<Class<?>, KeyPartType> JDK_TYPES = new ConcurrentHashMap<>();
 
-	private final Class<?> type;
+	/** Kotlin adds a suffix for internal properties and for value classes. */
+	private static final Pattern COMPONENT = Pattern.compile("component(\\d+)([-$].*)?");
 
-	private final @Nullable Method unboxing;
+	private final Class<?> type;
 
 	private final @Nullable String rejection;
 
+	/** Those of a record with a generated string form, or of a Kotlin value class. */
+	private final List<? extends AccessibleObject> accessors;
+
+	/** Those of a Kotlin data class. */
+	private final List<Method> properties;
+
+	/** How generated {@code toString()} methods begin. */
+	private final Pattern generated;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
 	private KeyPartType(Class<?> type) {
 		this.type = type;
-		this.unboxing = unboxing(type);
-		this.rejection = (this.unboxing == null) ? UnstableKeyTypes.rejection(type) : null;
+		Method text = Stream.of(type.getMethods())
+			.filter((it) -> it.getName().equals("toString") && it.getParameterCount() == 0)
+			.findFirst()
+			.orElseThrow();
+		this.rejection = UnstableKeyTypes.rejection(type, text);
+		// The toString() that the compiler generates is final; a handwritten one hardly
+		// ever is.
+		this.accessors = (type.isRecord() && Modifier.isFinal(text.getModifiers()))
+				? Stream.of(type.getRecordComponents()).map(KeyPartType::reader).toList()
+				: methods(type, Pattern.compile("unbox-impl")).toList();
+		this.properties = methods(type, COMPONENT)
+			.sorted(Comparator.comparing((it) -> Integer.valueOf(COMPONENT.matcher(it.getName()).replaceFirst("$1"))))
+			.toList();
+		this.generated = Pattern.compile("([\\w.$]*[.$])?" + "(" + Pattern.quote(type.getSimpleName()) + "|"
+				+ Pattern.quote(text.getDeclaringClass().getSimpleName()) + ")" + " ?[(\\[{]");
+	}
+
+	/**
+	 * Prefers the field, as {@code equals} does, because an accessor may mask its value.
+	 */
+	private static AccessibleObject reader(RecordComponent component) {
+		return Stream.of(component.getDeclaringRecord().getDeclaredFields())
+			.filter((field) -> field.getName().equals(component.getName()) && field.trySetAccessible())
+			.map(AccessibleObject.class::cast)
+			.findFirst()
+			.orElseGet(component::getAccessor);
+	}
+
+	private static Stream<Method> methods(Class<?> type, Pattern name) {
+		return Stream.of(type.getDeclaredMethods())
+			.filter((it) -> it.getParameterCount() == 0 && !it.isBridge() && name.matcher(it.getName()).matches());
 	}
 
 	static KeyPartType of(Class<?> type) {
@@ -69,62 +119,46 @@ final class KeyPartType {
 	}
 
 	/**
-	 * Returns the reason why no instance of this class or its subclasses can be a key
-	 * part.
+	 * Returns the components of a value, or {@code null} if its string form identifies
+	 * it.
 	 */
-	@Nullable String rejection() {
-		return (this.rejection == null && Modifier.isFinal(this.type.getModifiers())) ? rejectionOfInstances()
-				: this.rejection;
+	@Nullable List<@Nullable Object> components(Object value) {
+		List<? extends AccessibleObject> readers = (this.accessors.isEmpty() && isDataClass(value)) ? this.properties
+				: this.accessors;
+		return !readers.isEmpty() ? readers.stream().map((reader) -> read(reader, value)).toList() : null;
 	}
 
-	/** Returns the reason why instances of exactly this class cannot be key parts. */
-	@Nullable String rejectionOfInstances() {
-		return (this.rejection == null && this.unboxing == null && !hasOwnText(this.type))
-				? "A part of a lock key must have a meaningful string form, but " + this.type.getTypeName()
-						+ " does not override toString(): use a property that identifies it, such as its id"
-				: this.rejection;
+	/** Kotlin does not mark a generated string form, and that of a pair has no name. */
+	private boolean isDataClass(Object value) {
+		return !this.properties.isEmpty() && this.rejection == null
+				&& (this.type.getName().startsWith("kotlin.") || this.generated.matcher(value.toString()).lookingAt());
 	}
 
-	private static boolean hasOwnText(Class<?> type) {
+	private @Nullable Object read(AccessibleObject reader, Object value) {
 		try {
-			return type.isPrimitive() || type.isArray()
-					|| type.getMethod("toString").getDeclaringClass() != Object.class;
+			reader.trySetAccessible();
+			return (reader instanceof Field field) ? field.get(value) : ((Method) reader).invoke(value);
 		}
-		// A native image has no reflection data for the type. A string with an identity
-		// hash is still rejected.
-		catch (NoSuchMethodException ex) {
-			return true;
-		}
-	}
-
-	/**
-	 * Returns the content of a Kotlin value class, and that of a record with a single
-	 * component, such as {@code OrderId(42)}. One method may receive the object and
-	 * another one its content, and both must give the same key.
-	 */
-	@Nullable Object unbox(Object value) {
-		if (this.unboxing == null) {
-			return value;
-		}
-		try {
-			return this.unboxing.invoke(value);
-		}
-		catch (IllegalAccessException | InvocationTargetException ex) {
-			throw new InvalidLockKeyException("The value of a " + this.type.getTypeName() + " could not be read", ex);
+		catch (ReflectiveOperationException ex) {
+			throw new InvalidLockKeyException("The components of a " + this.type.getTypeName() + " could not be read",
+					ex);
 		}
 	}
 
-	private static @Nullable Method unboxing(Class<?> type) {
-		try {
-			boolean wrapper = UnstableKeyTypes.hasGeneratedText(type) && type.getRecordComponents().length == 1
-					&& UnstableKeyTypes.rejection(type.getRecordComponents()[0].getType()) == null;
-			Method unboxing = wrapper ? type.getRecordComponents()[0].getAccessor()
-					: type.getDeclaredMethod("unbox-impl");
-			return (unboxing.trySetAccessible()) ? unboxing : null;
+	/** Returns the string form of a value without components. */
+	String stringOf(Object value) {
+		if (this.rejection != null) {
+			throw new InvalidLockKeyException(this.rejection);
 		}
-		catch (NoSuchMethodException ex) {
-			return null;
+		String text = Objects.requireNonNullElse(value.toString(), "");
+		if (!this.warned.get() && !this.warned.getAndSet(true) && this.generated.matcher(text).lookingAt()) {
+			LoggerFactory.getLogger(KeyPartType.class)
+				.warn("A lock key contains the name of the class {}, from its toString(). Renaming the class or a field changes the key, "
+						+ "so old and new instances would not exclude each other, and @Idempotent methods would run again. "
+						+ "Use its properties as the key, or a record without its own toString()",
+						this.type.getTypeName());
 		}
+		return text;
 	}
 
 }

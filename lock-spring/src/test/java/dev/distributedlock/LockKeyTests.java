@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.Set;
 import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -152,8 +151,7 @@ class LockKeyTests {
 	}
 
 	static List<Object> textsWithIdentityHashes() {
-		return List.of(new Line("1", new Item()), new Line("1", new int[0]), new Line("1", new String[0]),
-				new Line("1", (Supplier<String>) () -> ""), new Digest("1", new byte[1]), "digest-[B@1b2c3d",
+		return List.of(new Line("1", new Item()), new Line("1", (Supplier<String>) () -> ""), "digest-[B@1b2c3d",
 				"of com.example.Item@1b2c3d", "Command(order=Shop$Order@40fa8766)", new ReentrantLock(),
 				List.of(new Item()).toString(), new Numbered());
 	}
@@ -171,11 +169,10 @@ class LockKeyTests {
 				Arguments.of(new GregorianCalendar(), "toInstant()"), Arguments.of(TimeZone.getDefault(), "getID()"),
 				Arguments.of(InetAddress.getLoopbackAddress(), "getHostAddress()"),
 				Arguments.of(Thread.currentThread(), "task"), Arguments.of(new CompletableFuture<>(), "task"),
-				Arguments.of(ByteBuffer.allocate(1), "size"), Arguments.of(new Tagged("1", Set.of()), "'tags'"),
-				Arguments.of(new Dated("1", List.of()), "'days'"),
-				Arguments.of(new Priced("1", BigDecimal.ONE), "'price'"),
-				Arguments.of(new Weighed("1", 2e23), "'weight'"), Arguments.of(OffsetDateTime.now(), "toInstant()"),
-				Arguments.of(ZonedDateTime.now(), "toInstant()"), Arguments.of(((Runnable) () -> {
+				Arguments.of(ByteBuffer.allocate(1), "size"),
+				Arguments.of(new Dated("1", List.of(new Date(0))), "toInstant()"),
+				Arguments.of(OffsetDateTime.now(), "toInstant()"), Arguments.of(ZonedDateTime.now(), "toInstant()"),
+				Arguments.of(((Runnable) () -> {
 				}).getClass(), "proxy"), Arguments.of(new TestingAuthenticationToken("sam", "secret"), "name"));
 	}
 
@@ -205,7 +202,7 @@ class LockKeyTests {
 			.isEqualTo(LockKey.of("orders", "1E+999999999"));
 		assertThat(LockKey.of("files", Path.of("in", "1.csv"))).isEqualTo(LockKey.of("files", "in/1.csv"));
 		assertThat(LockKey.of("orders", new OrderId(42))).isEqualTo(LockKey.of("orders", 42));
-		assertThat(LockKey.of("trees", new Tree("1", null)).value()).isEqualTo("trees:Tree[id=1, parent=null]");
+		assertThat(LockKey.of("trees", new Tree("1", null)).value()).isEqualTo("trees:(1,null)");
 	}
 
 	@ParameterizedTest
@@ -313,22 +310,10 @@ class LockKeyTests {
 	record Line(String sku, Object item) {
 	}
 
-	record Digest(String id, byte[] bytes) {
-	}
-
 	record OrderId(long value) {
 	}
 
-	record Weighed(String id, double weight) {
-	}
-
-	record Tagged(String id, Set<String> tags) {
-	}
-
 	record Dated(String id, List<Date> days) {
-	}
-
-	record Priced(String id, BigDecimal price) {
 	}
 
 	record Tree(String id, @Nullable Tree parent) {

@@ -25,10 +25,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.distributedlock.InvalidLockKeyException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.expression.AccessException;
@@ -54,6 +56,8 @@ final class StableMethods extends ReflectiveMethodResolver {
 			"org.springframework.util.ObjectUtils.nullSafeHashCode");
 
 	private static final int MAX_DEPTH = 4;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	@Override
 	public @Nullable MethodExecutor resolve(EvaluationContext context, Object target, String name,
@@ -87,8 +91,21 @@ final class StableMethods extends ReflectiveMethodResolver {
 				requireNoIdentity(text.toString(), receiver, MAX_DEPTH);
 				requireNoIdentity(text.toString(), given, MAX_DEPTH);
 			}
+			if (result.getValue() instanceof String text && text.indexOf('[') > 0) {
+				warnOfJavaNames(text, receiver);
+				Arrays.stream(given).forEach((argument) -> warnOfJavaNames(text, argument));
+			}
 			return result;
 		};
+	}
+
+	private void warnOfJavaNames(String text, @Nullable Object value) {
+		if (value instanceof Record && text.contains(value.getClass().getSimpleName() + '[')
+				&& !this.warned.getAndSet(true)) {
+			LoggerFactory.getLogger(StableMethods.class)
+				.warn("A key expression uses the string form of {}, so renaming that record changes "
+						+ "the key. Use the record itself, as in order-#{#id}", value.getClass().getName());
+		}
 	}
 
 	/** Checks the result of {@code toString} or {@code hashCode}, read as a property. */
