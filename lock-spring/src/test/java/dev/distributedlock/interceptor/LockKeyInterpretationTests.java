@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -130,7 +131,9 @@ class LockKeyInterpretationTests {
 		for (Throwable failure : List.of(new IllegalStateException("no"), new IOException("no"),
 				new AssertionError("no"))) {
 			moody.failure = failure;
-			assertFailsAsCold(key, moody);
+			assertThatException().isThrownBy(() -> key.warm(moody))
+				.isNotInstanceOf(InvalidLockKeyException.class)
+				.withStackTraceContaining(failure.toString());
 			moody.failure = null;
 			assertThat(key.warm(moody)).isEqualTo(LockKey.of("interpreted"));
 		}

@@ -15,8 +15,11 @@
  */
 package dev.distributedlock.interceptor.expression;
 
+import java.lang.reflect.InvocationTargetException;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -29,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.expression.AccessException;
 import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.Expression;
 import org.springframework.expression.ExpressionException;
@@ -54,6 +59,10 @@ import org.springframework.expression.spel.support.StandardEvaluationContext;
  * the kind of its value, never argument values.
  */
 public final class LockKeyExpression implements LockKeys {
+
+	private static final List<Class<?>> OF_VALUES = List.of(IllegalArgumentException.class, NullPointerException.class,
+			IndexOutOfBoundsException.class, NoSuchElementException.class, ArithmeticException.class,
+			DateTimeException.class);
 
 	private final List<Expression> parts;
 
@@ -170,13 +179,32 @@ public final class LockKeyExpression implements LockKeys {
 		try {
 			return part.getValue(context);
 		}
-		// Getters of arguments and SpEL itself may throw anything.
 		catch (RuntimeException ex) {
+			Throwable cause = ex;
+			while (cause.getCause() != null && (cause instanceof ExpressionException || cause instanceof AccessException
+					|| cause instanceof InvocationTargetException)) {
+				cause = cause.getCause();
+			}
+			if (!meansInvalidValue(cause)) {
+				// The application's code has failed, perhaps temporarily.
+				throw (cause instanceof RuntimeException failure) ? failure : ex;
+			}
 			String reason = (ex instanceof InvalidLockKeyException) ? ex.getMessage()
 					: (ex instanceof SpelEvaluationException spel)
 							? spel.getMessageCode() + " at position " + spel.getPosition() : ex.getClass().getName();
 			throw new InvalidLockKeyException(this.conversion.subject() + " could not be evaluated: " + reason, ex);
 		}
+	}
+
+	/**
+	 * As with {@code UUID.fromString(#id)} or {@code #ids.get(0)}, whose messages contain
+	 * values.
+	 */
+	private static boolean meansInvalidValue(Throwable failure) {
+		return failure instanceof ExpressionException || failure instanceof AccessException
+				|| failure instanceof ConversionException || failure instanceof InvalidLockKeyException
+				|| (failure.getClass().getName().matches("java\\.(lang|util|time)\\..*")
+						&& OF_VALUES.stream().anyMatch((type) -> type.isInstance(failure)));
 	}
 
 }

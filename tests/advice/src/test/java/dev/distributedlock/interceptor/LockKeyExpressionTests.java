@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for the variables and results of key expressions.
@@ -215,7 +216,7 @@ class LockKeyExpressionTests {
 	void evaluationExceptionIsWrapped() {
 		LockedBeans.with(Keys.class, (keys, locks) -> {
 			refuses(() -> keys.bean(null), "#bean.id", "Keys.bean(", "PROPERTY_OR_FIELD_NOT_READABLE_ON_NULL");
-			refuses(() -> keys.throwing(new Throwing()), "#throwing.id", "Keys.throwing(");
+			assertThatIllegalStateException().isThrownBy(() -> keys.throwing(new Throwing()));
 			assertThat(locks.requests()).isEmpty();
 		});
 	}
