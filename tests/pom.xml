@@ -41,6 +41,7 @@
 		<profile>
 			<id>merge</id>
 			<modules>
+				<module>api</module>
 				<module>boot3</module>
 				<module>listeners</module>
 				<module>migration</module>

@@ -48,7 +48,10 @@ public abstract class DistributedLockException extends RuntimeException {
 	 * @param lockName the name of the lock, if the exception concerns a single one
 	 */
 	protected DistributedLockException(String message, @Nullable Throwable cause, @Nullable String lockName) {
-		super(message, cause);
+		super(message);
+		if (cause != null) {
+			initCause(cause);
+		}
 		this.lockName = lockName;
 	}
 
@@ -64,8 +67,8 @@ public abstract class DistributedLockException extends RuntimeException {
 
 	/**
 	 * Returns whether the failed call can be repeated: it may succeed a moment later, and
-	 * its body did not run or was rolled back. A rollback does not undo messages or HTTP
-	 * calls.
+	 * its body did not run, or was a {@code @Transactional} method that was rolled back.
+	 * A rollback does not undo messages or HTTP calls.
 	 * <p>
 	 * A failure to acquire a nested lock is no longer retryable once it has left the body
 	 * of the enclosing locked call, which may already have had effects. What a caller has

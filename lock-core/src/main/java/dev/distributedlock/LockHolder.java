@@ -16,36 +16,39 @@
 package dev.distributedlock;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
 import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The holder of a lock, as reported by the store.
- *
- * @param instance the name of the holding instance
- * @param token the fencing token of the holder
- * @param heldFor how long it has held the lock, {@code null} if the store does not know
- * @param remaining how long the store keeps the lock without a further renewal,
- * {@code null} if the store does not know
- * @param others the number of other holders
- * @param maxHolders how many may hold the lock at a time while the current holders have
- * it: 1, {@link LockRequest#SHARED} or a number of permits; 0 if unknown
+ * <p>
+ * Immutable.
  */
-public record LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
-		int others, int maxHolders) {
+public final class LockHolder {
 
-	/**
-	 * Creates a holder with an unknown mode.
-	 * @param instance the name of the holding instance
-	 * @param token the fencing token of the holder
-	 * @param heldFor how long it has held the lock
-	 * @param remaining how long the store keeps the lock
-	 * @param others the number of other holders
-	 */
-	public LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
-			int others) {
-		this(instance, token, heldFor, remaining, others, 0);
+	private final String instance;
+
+	private final long token;
+
+	private final @Nullable Duration heldFor;
+
+	private final @Nullable Duration remaining;
+
+	private final int others;
+
+	private final int maxHolders;
+
+	private LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
+			int others, int maxHolders) {
+		this.instance = instance;
+		this.token = token;
+		this.heldFor = heldFor;
+		this.remaining = remaining;
+		this.others = others;
+		this.maxHolders = maxHolders;
 	}
 
 	/**
@@ -56,7 +59,16 @@ public record LockHolder(String instance, long token, @Nullable Duration heldFor
 	 * @param remaining how long the store keeps the lock
 	 */
 	public LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining) {
-		this(instance, token, heldFor, remaining, 0);
+		this(instance, token, heldFor, remaining, 0, 0);
+	}
+
+	/**
+	 * Returns a copy with the given number of other holders.
+	 * @param others the number
+	 * @return the copy
+	 */
+	public LockHolder withOthers(int others) {
+		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, others, this.maxHolders);
 	}
 
 	/**
@@ -74,6 +86,76 @@ public record LockHolder(String instance, long token, @Nullable Duration heldFor
 	 */
 	public String mode() {
 		return LockModes.name(this.maxHolders);
+	}
+
+	/**
+	 * Returns the name of the holding instance.
+	 * @return the value
+	 */
+	public String instance() {
+		return this.instance;
+	}
+
+	/**
+	 * Returns the fencing token of the holder.
+	 * @return the value
+	 */
+	public long token() {
+		return this.token;
+	}
+
+	/**
+	 * Returns how long it has held the lock, {@code null} if the store does not know.
+	 * @return the value, {@code null} if it is not set
+	 */
+	public @Nullable Duration heldFor() {
+		return this.heldFor;
+	}
+
+	/**
+	 * Returns how long the store keeps the lock without a further renewal, {@code null}
+	 * if the store does not know.
+	 * @return the value, {@code null} if it is not set
+	 */
+	public @Nullable Duration remaining() {
+		return this.remaining;
+	}
+
+	/**
+	 * Returns the number of other holders.
+	 * @return the value
+	 */
+	public int others() {
+		return this.others;
+	}
+
+	/**
+	 * Returns how many may hold the lock at a time while the current holders have it: 1,
+	 * {@link LockRequest#SHARED} or a number of permits; 0 if unknown.
+	 * @return the value
+	 */
+	public int maxHolders() {
+		return this.maxHolders;
+	}
+
+	private List<?> values() {
+		return Arrays.asList(this.instance, this.token, this.heldFor, this.remaining, this.others, this.maxHolders);
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof LockHolder that && values().equals(that.values());
+	}
+
+	@Override
+	public int hashCode() {
+		return values().hashCode();
+	}
+
+	@Override
+	public String toString() {
+		return "LockHolder[instance=%s, token=%s, heldFor=%s, remaining=%s, others=%s, maxHolders=%s]"
+			.formatted(values().toArray());
 	}
 
 }

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 
+import dev.distributedlock.internal.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  * An {@link Optional} and a Kotlin value class are replaced by their content, and a key
  * by its parts. Numbers that are equal by {@link java.math.BigDecimal#compareTo} give the
  * same part: {@code 1.0} equals {@code 1}.
+ * <p>
+ * A record or a Kotlin data class without its own {@code toString()} is replaced by its
+ * components, so that renaming it does not change the key: {@code (eu,7)}, or just
+ * {@code 7} if there is only one. Components may be collections, as in
+ * {@code (eu,[1,2],[a=1])}, where sets and maps are sorted. Strings that look like this
+ * structure are quoted.
  * <p>
  * Values that cannot identify a lock are rejected with {@link InvalidLockKeyException}
  * before any I/O: {@code null}, blank strings, malformed UTF-16 (which several clients

@@ -18,9 +18,7 @@ package dev.distributedlock;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-import javax.crypto.Mac;
-
-import org.jspecify.annotations.Nullable;
+import dev.distributedlock.internal.Sha256;
 
 /**
  * How lock keys are shown in logs, exception messages and responses. Keys may contain
@@ -32,8 +30,8 @@ public enum LockKeyDisplay {
 	 * Shows a fingerprint such as {@code sha256/1b4f0e98}: the first four bytes of the
 	 * SHA-256 hash of the key's UTF-8 bytes. Operators can distinguish keys and check a
 	 * guess ({@code printf %s orders:42 | sha256sum}) without personal data in the
-	 * output. Anybody else can find a key by brute force, unless a {@linkplain #useSecret
-	 * secret} is set.
+	 * output. Anybody else can find a key by brute force, unless
+	 * {@code distributed-lock.logging.secret} is set.
 	 */
 	FINGERPRINT,
 
@@ -48,30 +46,6 @@ public enum LockKeyDisplay {
 	 */
 	private static final Pattern MISLEADING = Pattern.compile("[\\p{Cc}\\p{Cf}\\x{2028}\\x{2029}]");
 
-	// Static, because fingerprints must be equal wherever they are shown, even by code
-	// that no application configures.
-	private static volatile @Nullable Mac secret;
-
-	/**
-	 * Sets a secret for fingerprints, so that only those who know it can check guesses.
-	 * Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
-	 * @param value the secret, the same for all instances; {@code null} for none
-	 */
-	public static void useSecret(@Nullable String value) {
-		if (value != null && value.isBlank()) {
-			throw new IllegalArgumentException("The fingerprint secret must not be blank");
-		}
-		secret = (value != null) ? Sha256.keyed(value) : null;
-	}
-
-	/**
-	 * Returns whether fingerprints are computed with a secret (HMAC).
-	 * @return {@code true} if a secret is set
-	 */
-	public static boolean hasSecret() {
-		return secret != null;
-	}
-
 	/**
 	 * Returns the display form of a key: {@code orders:42}, or {@code sha256/1b4f0e98}.
 	 * @param key the identity of the lock
@@ -81,9 +55,7 @@ public enum LockKeyDisplay {
 		if (this == PLAIN) {
 			return key.value();
 		}
-		Mac keyed = secret;
-		byte[] hash = (keyed != null) ? Sha256.of(key.value(), keyed) : Sha256.of(key.value());
-		return "sha256/" + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+		return "sha256/" + HexFormat.of().formatHex(Sha256.fingerprint(key.value()), 0, HASH_BYTES);
 	}
 
 	/**

@@ -141,6 +141,8 @@ public interface LockLease extends AutoCloseable {
 	 * Keeps the lock held for at least the given time from now, even if this lease is
 	 * closed earlier. Blocks for one round trip if the remaining lease is shorter.
 	 * @param time the minimum time
+	 * @throws IllegalArgumentException if it exceeds the maximum lease time; nothing
+	 * changes
 	 * @throws LockLostException if the lock is no longer held
 	 * @throws LockStoreException if the store did not confirm the time. Later renewals
 	 * request it again; if this lease is closed before one succeeds, the lock is held

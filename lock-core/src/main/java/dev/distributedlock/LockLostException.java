@@ -15,6 +15,7 @@
  */
 package dev.distributedlock;
 
+import dev.distributedlock.internal.NestedFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ public class LockLostException extends DistributedLockException {
 
 	@Override
 	public boolean isRetryable() {
-		return !this.workMayHaveTakenEffect;
+		return !this.workMayHaveTakenEffect && !NestedFailure.marks(this);
 	}
 
 }

@@ -17,9 +17,7 @@ package dev.distributedlock;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
@@ -61,35 +59,17 @@ public interface LockMonitor {
 	Optional<LockHolder> findHolder(LockKey key);
 
 	/**
-	 * Queries the stores in use for the locks that any instance holds or waits for.
-	 * Blocks for one round trip to each store. Stores that cannot list their locks are
-	 * skipped, unless none can.
+	 * Queries the store for the locks that any instance holds or waits for. Blocks until
+	 * it responds.
 	 * @param within restricts the result to this key and the keys that start with its
 	 * parts, such as all locks with one name; {@code null} for all locks
-	 * @param limit the maximum number of locks to return from each store
-	 * @return the locks by store name, in no particular order
-	 * @throws LockStoreException if a store does not respond
-	 * @throws UnsupportedOperationException if no store can list its locks
+	 * @param limit the maximum number of locks to return
+	 * @return the locks, in no particular order
+	 * @throws LockStoreException if the store does not respond
+	 * @throws UnsupportedOperationException if the store cannot list its locks
 	 */
-	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
+	default List<StoredLock> stored(@Nullable LockKey within, int limit) {
 		throw new UnsupportedOperationException("The locks of other instances cannot be listed");
-	}
-
-	/**
-	 * Queries the stores in use as {@link #stored(LockKey, int)} does, but skips stores
-	 * that do not respond, provided that at least one does.
-	 * @param within restricts the result to this key and the keys that start with its
-	 * parts; {@code null} for all locks
-	 * @param limit the maximum number of locks to return from each store
-	 * @param failureHandler receives the name and the failure of each store that does not
-	 * respond
-	 * @return the locks by store name, in no particular order
-	 * @throws LockStoreException if no store responds
-	 * @throws UnsupportedOperationException if no store can list its locks
-	 */
-	default Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit,
-			BiConsumer<String, LockStoreException> failureHandler) {
-		return stored(within, limit);
 	}
 
 	/**

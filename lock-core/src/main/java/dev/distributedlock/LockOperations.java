@@ -75,6 +75,8 @@ public interface LockOperations {
 	 * @param request what to lock
 	 * @param body the code
 	 * @return what the code returned, or empty if it did not run
+	 * @throws IllegalStateException after the code has run, if it returned {@code null}:
+	 * use {@code tryRun}, or return an {@link Optional}
 	 * @throws X what the code threw
 	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
 	 * {@link LockLostException}
@@ -104,11 +106,75 @@ public interface LockOperations {
 	 * @param request what to lock
 	 * @param body the code
 	 * @return what the code returned, or empty if it did not run
+	 * @throws IllegalStateException after the code has run, if it returned {@code null}:
+	 * use {@code tryRun}, or return an {@link Optional}
 	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
 	 * {@link LockLostException}
 	 */
 	default <T> Optional<T> tryExecute(LockRequest request, ThrowingBody<T> body) {
 		return tryExecute(request, LockOperations.<T, RuntimeException>throwing(body));
+	}
+
+	/**
+	 * Runs code without a result under a lock.
+	 * @param <X> the type of the exception thrown by the code
+	 * @param request what to lock
+	 * @param action the code
+	 * @throws X what the code threw
+	 * @throws DistributedLockException as for {@link LockRegistry#acquire}, and
+	 * {@link LockLostException}
+	 */
+	@LowPriorityInOverloadResolution
+	default <X extends Throwable> void run(LockRequest request, Action<X> action) throws X {
+		execute(request, withResult(action));
+	}
+
+	/**
+	 * Runs code without a result under a lock. This form is for languages without checked
+	 * exceptions.
+	 * @param request what to lock
+	 * @param action the code
+	 * @throws DistributedLockException as for {@link LockRegistry#acquire}, and
+	 * {@link LockLostException}
+	 */
+	default void run(LockRequest request, ThrowingAction action) {
+		execute(request, withResult(action));
+	}
+
+	/**
+	 * Runs code without a result under a lock unless another holder keeps it for the
+	 * whole wait time.
+	 * @param <X> the type of the exception thrown by the code
+	 * @param request what to lock
+	 * @param action the code
+	 * @return whether the code ran
+	 * @throws X what the code threw
+	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
+	 * {@link LockLostException}
+	 */
+	@LowPriorityInOverloadResolution
+	default <X extends Throwable> boolean tryRun(LockRequest request, Action<X> action) throws X {
+		return tryExecute(request, withResult(action)).isPresent();
+	}
+
+	/**
+	 * Runs code without a result under a lock unless another holder keeps it for the
+	 * whole wait time. This form is for languages without checked exceptions.
+	 * @param request what to lock
+	 * @param action the code
+	 * @return whether the code ran
+	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
+	 * {@link LockLostException}
+	 */
+	default boolean tryRun(LockRequest request, ThrowingAction action) {
+		return tryExecute(request, withResult(action)).isPresent();
+	}
+
+	private static ThrowingBody<Boolean> withResult(ThrowingAction action) {
+		return (lease) -> {
+			action.run(lease);
+			return true;
+		};
 	}
 
 	// The cast is erased, so any throwable passes through at run time.
@@ -159,6 +225,32 @@ public interface LockOperations {
 		 */
 		@Override
 		T run(LockLease lease) throws X;
+
+	}
+
+	/** Code without a result that runs under a lock and may throw anything. */
+	@FunctionalInterface
+	interface ThrowingAction {
+
+		/**
+		 * Runs the code.
+		 * @param lease the lease under which it runs
+		 * @throws Throwable if it fails
+		 */
+		void run(LockLease lease) throws Throwable;
+
+	}
+
+	/**
+	 * Code without a result that runs under a lock.
+	 *
+	 * @param <X> the type of the exception
+	 */
+	@FunctionalInterface
+	interface Action<X extends Throwable> extends ThrowingAction {
+
+		@Override
+		void run(LockLease lease) throws X;
 
 	}
 

@@ -23,6 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lock options by lock name. Options configured for a lock's name take precedence over
  * those in the code, which take precedence over the defaults, so that operators can tune
@@ -48,6 +50,8 @@ public final class LockSettings {
 
 	private final Map<String, LockOptions> byCanonicalName = new HashMap<>();
 
+	private final Map<String, Integer> permits;
+
 	/**
 	 * Creates settings.
 	 * @param defaults the options of locks that specify none; values missing here default
@@ -57,6 +61,11 @@ public final class LockSettings {
 	 * separators are treated as equal, and the first one takes precedence
 	 */
 	public LockSettings(LockOptions defaults, Map<String, LockOptions> overrides) {
+		this(defaults, overrides, Map.of());
+	}
+
+	private LockSettings(LockOptions defaults, Map<String, LockOptions> overrides, Map<String, Integer> permits) {
+		this.permits = permits;
 		this.given = Objects.requireNonNull(defaults, "'defaults' must not be null");
 		this.defaults = defaults.orElse(BUILT_IN);
 		this.overrides = Collections.unmodifiableMap(new LinkedHashMap<>(overrides));
@@ -70,7 +79,45 @@ public final class LockSettings {
 	 * @return the copy
 	 */
 	public LockSettings orElse(LockOptions fallback) {
-		return new LockSettings(this.given.orElse(fallback), this.overrides);
+		return new LockSettings(this.given.orElse(fallback), this.overrides, this.permits);
+	}
+
+	/**
+	 * Returns a copy that overrides the number of permits of a semaphore. Exclusive and
+	 * shared requests with that name stay as they are, because their code relies on it.
+	 * @param name the lock's name; as with options, the first value for a name takes
+	 * precedence
+	 * @param permits the number, at least one
+	 * @return the copy
+	 */
+	public LockSettings withPermits(String name, int permits) {
+		if (permits < 1) {
+			throw new IllegalArgumentException("'permits' must be at least 1 but was " + permits);
+		}
+		Map<String, Integer> all = new HashMap<>(this.permits);
+		all.putIfAbsent(canonicalName(name), permits);
+		return new LockSettings(this.given, this.overrides, all);
+	}
+
+	/**
+	 * Returns the configured number of permits.
+	 * @param name the lock's name
+	 * @return the number, {@code null} if there is none
+	 */
+	public @Nullable Integer permits(String name) {
+		return this.permits.get(canonicalName(name));
+	}
+
+	/**
+	 * Returns the effective {@link LockRequest#maxHolders()} of a request.
+	 * @param name the lock's name
+	 * @param requested the number in the code
+	 * @return the configured number if the request is for a semaphore, and otherwise the
+	 * requested one
+	 */
+	public int maxHolders(String name, int requested) {
+		return (requested == 1 || requested == LockRequest.SHARED) ? requested
+				: Objects.requireNonNullElse(permits(name), requested);
 	}
 
 	/**

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock;
 
+import dev.distributedlock.internal.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,14 +28,14 @@ class LockKeyDisplayTests {
 
 	@AfterEach
 	void forgetSecret() {
-		LockKeyDisplay.useSecret(null);
+		Sha256.useSecret(null);
 	}
 
 	/** The values are those of {@code sha256sum} and {@code openssl}. */
 	@Test
 	void fingerprintDependsOnTheSecret() {
 		assertThat(LockKeyDisplay.FINGERPRINT.text(KEY)).isEqualTo("sha256/8a5f217d");
-		LockKeyDisplay.useSecret("planned by test");
+		Sha256.useSecret("planned by test");
 		assertThat(LockKeyDisplay.FINGERPRINT.text(KEY)).isEqualTo("sha256/4dc66472");
 		assertThat(LockKeyDisplay.FINGERPRINT.describe("orders", KEY)).isEqualTo("'orders' (key sha256/4dc66472)");
 		assertThat(LockKeyDisplay.PLAIN.text(KEY)).isEqualTo("orders:42");
@@ -43,13 +44,13 @@ class LockKeyDisplayTests {
 	@Test
 	void identityOfALockDoesNotDependOnTheSecret() {
 		String digest = LockKey.digest("a long text");
-		LockKeyDisplay.useSecret("planned by test");
+		Sha256.useSecret("planned by test");
 		assertThat(LockKey.digest("a long text")).isEqualTo(digest);
 	}
 
 	@Test
 	void blankSecretIsRefused() {
-		assertThatIllegalArgumentException().isThrownBy(() -> LockKeyDisplay.useSecret(" "));
+		assertThatIllegalArgumentException().isThrownBy(() -> Sha256.useSecret(" "));
 	}
 
 	@Test

@@ -296,7 +296,8 @@ final class Acquirer implements LockBatches.Factory {
 	}
 
 	/** Resolves the options of a request, and checks that the store supports them. */
-	ResolvedRequest call(LockRequest request, @Nullable Duration waitLimit, @Nullable Thread thread) {
+	ResolvedRequest call(LockRequest asked, @Nullable Duration waitLimit, @Nullable Thread thread) {
+		LockRequest request = asked.permits(this.settings.maxHolders(asked.name(), asked.maxHolders()));
 		Duration passedOn = DecoratedCalls.arrive(this.settings, this.clock);
 		Duration limit = (waitLimit != null) ? waitLimit : passedOn;
 		LockOptions options = this.settings.resolve(request.name(), request.options());

@@ -226,6 +226,11 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 
 	@Override
 	public void extend(Duration leaseTime) {
+		checkExtension(leaseTime);
+		extendNow(leaseTime);
+	}
+
+	private void checkExtension(Duration leaseTime) {
 		Objects.requireNonNull(leaseTime, "'leaseTime' must not be null");
 		// LockOptions checks the bounds.
 		LockOptions.builder().leaseTime(leaseTime).build();
@@ -234,7 +239,6 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 			throw this.rejections.leaseTooLong(leaseTime, longest);
 		}
 		ensureValid();
-		extendNow(leaseTime);
 	}
 
 	/**
@@ -273,11 +277,14 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	@Override
 	public void holdAtLeast(Duration time) {
 		boolean longer = remaining().compareTo(time) < 0;
+		if (longer) {
+			checkExtension(time);
+		}
 		synchronized (this.lock) {
 			this.section.keptUntil = Math.max(this.section.keptUntil, this.time.nanos() + time.toNanos());
 		}
 		if (longer) {
-			extend(time);
+			extendNow(time);
 		}
 	}
 

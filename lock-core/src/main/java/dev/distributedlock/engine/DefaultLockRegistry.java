@@ -18,7 +18,6 @@ package dev.distributedlock.engine;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -76,8 +75,6 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 
 	private final Timeline time;
 
-	private final String storeName;
-
 	private final StoreGateway gateway;
 
 	private final Engine engine;
@@ -103,7 +100,6 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		this.shutdownTimeout = builder.shutdownTimeout;
 		this.shutdownTimeLeft = builder.shutdownTimeout;
 		this.timer = new TimerThread("distributed-lock-timer", builder.ticker);
-		this.storeName = builder.storeName;
 		this.time = (builder.ticker instanceof Timeline timeline) ? timeline : this.timer;
 		Duration timeout = builder.commandTimeout();
 		Rejections rejections = new Rejections(builder.keys, builder.storeName, timeout);
@@ -166,6 +162,10 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 		return this.acquirer.acquireAsync(request, waitLimit, this.tracer);
 	}
 
+	/**
+	 * {@inheritDoc}
+	 * @hidden
+	 */
 	@Override
 	@Internal
 	public LockSequence sequence(List<LockRequest> requests) {
@@ -222,9 +222,8 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	}
 
 	@Override
-	public Map<String, List<StoredLock>> stored(@Nullable LockKey within, int limit) {
-		return Map.of(this.storeName,
-				this.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> WaitForGraph.locksOf(store, within, limit)));
+	public List<StoredLock> stored(@Nullable LockKey within, int limit) {
+		return this.gateway.ask(StoreFeature.ADMINISTRATION, (store) -> WaitForGraph.locksOf(store, within, limit));
 	}
 
 	@Override
@@ -266,6 +265,7 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	 * Waits until the current holders have finished, for at most the shutdown timeout.
 	 * The registry keeps working, and {@link #close()} waits only for the rest of that
 	 * time.
+	 * @hidden
 	 */
 	@Internal
 	public void awaitHolders() {

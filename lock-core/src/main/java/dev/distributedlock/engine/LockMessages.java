@@ -138,8 +138,8 @@ final class LockMessages {
 
 	/** Returns the holder of a section in the form used by stores. */
 	static LockHolder holder(CriticalSection section, String instance, long now) {
-		return new LockHolder(instance, section.token, section.heldFor(now), section.validFor(now), 0,
-				section.request().maxHolders());
+		return new LockHolder(instance, section.token, section.heldFor(now), section.validFor(now))
+			.withMaxHolders(section.request().maxHolders());
 	}
 
 	static void ownerGone(CriticalSection section, Thread thread) {

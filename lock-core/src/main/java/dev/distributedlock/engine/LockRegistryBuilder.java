@@ -195,6 +195,7 @@ public final class LockRegistryBuilder {
 	 * nothing.
 	 * @param tracer the tracer
 	 * @return this
+	 * @hidden
 	 */
 	@Internal
 	public LockRegistryBuilder tracer(LockTracer tracer) {
@@ -220,6 +221,7 @@ public final class LockRegistryBuilder {
 	 * @param heldPools returns the pool from which the current thread holds a connection,
 	 * {@code null} for none; called for each blocking acquisition
 	 * @return this
+	 * @hidden
 	 */
 	@Internal
 	public LockRegistryBuilder heldPools(Supplier<@Nullable HeldPool> heldPools) {
@@ -232,6 +234,7 @@ public final class LockRegistryBuilder {
 	 * {@code maxWaiting}. By default, no thread belongs to a web server.
 	 * @param requestThreads finds the pool of a thread; called only if it has to wait
 	 * @return this
+	 * @hidden
 	 */
 	@Internal
 	public LockRegistryBuilder requestThreads(RequestThreads.Lookup requestThreads) {

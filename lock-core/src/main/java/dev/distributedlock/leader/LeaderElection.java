@@ -363,6 +363,7 @@ public final class LeaderElection implements AutoCloseable {
 	 * Ends this instance's leadership as {@link #close()} does, but keeps the lock for
 	 * calls that are still in progress after ten seconds, until they end or this election
 	 * is closed.
+	 * @hidden
 	 */
 	@Internal
 	public void stepDown() {

@@ -86,6 +86,7 @@ public abstract class CommandDeadline {
 	 * @param <T> the type of the result
 	 * @param call the call
 	 * @return its result
+	 * @hidden
 	 */
 	@Internal
 	public final <T> T applyTo(Supplier<T> call) {

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * A decorator that prefixes all keys, so that its locks are independent of those of
  * applications with a different prefix or none. The prefix counts toward the
  * {@linkplain LockKey#MAX_BYTES length} of a key. It is only visible in the store itself.
+ *
+ * @hidden
  */
 @Internal
 public final class PrefixedLockStore extends DelegatingLockStore {

@@ -31,6 +31,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The listeners of a store. A failure of one does not affect the others. Thread-safe.
+ *
+ * @hidden
  */
 @Internal
 public final class StoreListeners {

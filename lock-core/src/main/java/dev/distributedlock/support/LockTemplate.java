@@ -65,14 +65,20 @@ public final class LockTemplate implements LockOperations {
 	@Override
 	public <T extends @Nullable Object, X extends Throwable> T execute(LockRequest request, Body<T, X> body) throws X {
 		this.transactions.beforeAcquire(describe(request), List.of(request));
-		return run(requireResult(request, this.registry.acquire(request)), body);
+		return runUnder(requireResult(request, this.registry.acquire(request)), body);
 	}
 
 	@Override
 	public <T, X extends Throwable> Optional<T> tryExecute(LockRequest request, Body<T, X> body) throws X {
 		this.transactions.beforeAcquire(describe(request), List.of(request));
 		Optional<LockLease> granted = requireResult(request, this.registry.tryAcquire(request));
-		return (granted.isPresent()) ? Optional.ofNullable(run(granted.get(), body)) : Optional.empty();
+		T result = granted.isPresent() ? runUnder(granted.get(), body) : null;
+		if (granted.isPresent() && result == null) {
+			throw new IllegalStateException(
+					"The code under the lock '" + request.name() + "' has run, but returned null, "
+							+ "which would look like a busy lock. Use tryRun, or return an Optional");
+		}
+		return Optional.ofNullable(result);
 	}
 
 	/**
@@ -84,6 +90,7 @@ public final class LockTemplate implements LockOperations {
 	 * @return the leases, to be closed when the call is over; if there is a transaction,
 	 * closing them leaves the release to it
 	 * @throws DistributedLockException as for {@link LockRegistry#acquireAll(List)}
+	 * @hidden
 	 */
 	@Internal
 	public LeaseGroup acquire(String call, List<LockRequest> requests, @Nullable Object... arguments) {
@@ -92,7 +99,7 @@ public final class LockTemplate implements LockOperations {
 		return join(sequence.acquire());
 	}
 
-	private <T extends @Nullable Object, X extends Throwable> T run(LockLease lease, Body<T, X> body) throws X {
+	private <T extends @Nullable Object, X extends Throwable> T runUnder(LockLease lease, Body<T, X> body) throws X {
 		LeaseGroup granted = checked(lease);
 		try (LeaseGroup held = join(granted)) {
 			return body.run(lease);

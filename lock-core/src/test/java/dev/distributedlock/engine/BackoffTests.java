@@ -31,7 +31,7 @@ class BackoffTests {
 	@Test
 	void lockWithoutAnExpiryIsNotPolledConstantly() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
-		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ZERO, 0);
+		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ZERO);
 		Duration pauses = Duration.ZERO;
 		for (int i = 0; i < 12; i++) {
 			pauses = pauses.plusNanos(backoff.afterDenial(holder));
@@ -42,7 +42,7 @@ class BackoffTests {
 	@Test
 	void leaseExpiryIsNotMissed() {
 		Backoff backoff = new Backoff(/* signals= */ true, Backoff.RANDOM);
-		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ofMillis(100), 0);
+		LockHolder holder = new LockHolder("there", 1, Duration.ofSeconds(5), Duration.ofMillis(100));
 		assertThat(Duration.ofNanos(backoff.afterDenial(holder))).isBetween(Duration.ofMillis(100),
 				Duration.ofMillis(110));
 	}

@@ -123,9 +123,7 @@ class ChaosDeadlockWatchTests {
 		}
 		DefaultLockRegistry operator = this.instances.get(random.nextInt(this.instances.size()));
 		List<StoredLock> held = operator.stored(null, 100)
-			.values()
 			.stream()
-			.flatMap(List::stream)
 			.filter((lock) -> !lock.holders().isEmpty())
 			.toList();
 		if (random.nextInt(4) == 0 && !held.isEmpty()) {

@@ -283,13 +283,7 @@ class DistributedDeadlockDetectorTests {
 	}
 
 	private static List<String> stored(DefaultLockRegistry instance, int limit) {
-		return instance.stored(null, limit)
-			.values()
-			.stream()
-			.flatMap(List::stream)
-			.map(StoredLock::key)
-			.map(LockKey::value)
-			.toList();
+		return instance.stored(null, limit).stream().map(StoredLock::key).map(LockKey::value).toList();
 	}
 
 	@Test

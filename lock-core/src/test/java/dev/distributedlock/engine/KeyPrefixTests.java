@@ -80,7 +80,7 @@ class KeyPrefixTests {
 	}
 
 	private static List<LockKey> listed(DefaultLockRegistry registry, LockKey within) {
-		return registry.stored(within, 10).values().iterator().next().stream().map(StoredLock::key).toList();
+		return registry.stored(within, 10).stream().map(StoredLock::key).toList();
 	}
 
 	@Test

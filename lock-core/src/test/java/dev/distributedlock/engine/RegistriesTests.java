@@ -20,6 +20,7 @@ import java.time.Duration;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.store.AcquireCommand;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -37,6 +38,7 @@ class RegistriesTests {
 	private final Registries registries = new Registries();
 
 	@Test
+	@Tag("merge")
 	void leaseLeftOpenIsReportedAndBlocksNobody() {
 		this.registries.create().acquire(ORDER);
 		assertLeft("leases of this thread", "'orders'", "sections=1");

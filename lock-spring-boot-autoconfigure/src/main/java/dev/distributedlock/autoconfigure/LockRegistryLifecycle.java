@@ -16,6 +16,7 @@
 package dev.distributedlock.autoconfigure;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.internal.Safeguard;
 import dev.distributedlock.store.LockStore;
 import org.jspecify.annotations.Nullable;
 
@@ -65,7 +66,12 @@ final class LockRegistryLifecycle implements SmartLifecycle {
 		}
 		this.running = false;
 		if (this.registry != null) {
-			DestructionOrder.workersFirst(this.context.getBeanFactory());
+			try {
+				DestructionOrder.workersFirst(this.context.getBeanFactory());
+			}
+			catch (RuntimeException | LinkageError ex) {
+				new Safeguard("The lock registry may be closed before the executors that use it").failed(ex);
+			}
 			this.registry.awaitHolders();
 		}
 	}

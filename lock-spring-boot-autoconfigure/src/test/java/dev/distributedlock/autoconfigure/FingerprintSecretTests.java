@@ -18,6 +18,7 @@ package dev.distributedlock.autoconfigure;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.internal.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,7 @@ class FingerprintSecretTests {
 
 	@AfterEach
 	void forgetSecret() {
-		LockKeyDisplay.useSecret(null);
+		Sha256.useSecret(null);
 	}
 
 	@Test

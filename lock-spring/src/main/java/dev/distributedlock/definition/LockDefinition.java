@@ -17,7 +17,6 @@ package dev.distributedlock.definition;
 
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
-import dev.distributedlock.internal.LockModes;
 
 /**
  * A lock declared in the application, as used by startup reports, meters and the
@@ -55,14 +54,6 @@ public record LockDefinition(String name, String location, String key, LockOptio
 
 		/** An exclusive lock that is always acquired. */
 		public static final Behavior PLAIN = new Behavior(1, false, "THROW");
-
-		/**
-		 * Returns the mode in readable form.
-		 * @return {@code exclusive}, {@code shared}, or {@code permits=3}
-		 */
-		public String mode() {
-			return LockModes.name(this.maxHolders);
-		}
 
 	}
 

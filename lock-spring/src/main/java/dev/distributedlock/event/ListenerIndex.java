@@ -45,6 +45,11 @@ final class ListenerIndex {
 		return types.stream().filter((type) -> isHeard(context, type)).collect(Collectors.toUnmodifiableSet());
 	}
 
+	static int count(@Nullable ApplicationContext context) {
+		return (context instanceof AbstractApplicationContext known)
+				? known.getApplicationListeners().size() + count(known.getParent()) : 0;
+	}
+
 	private static boolean isHeard(ApplicationContext context, Class<?> type) {
 		ResolvableType event = ResolvableType.forClassWithGenerics(PayloadApplicationEvent.class, type);
 		for (@Nullable

@@ -22,8 +22,8 @@
  * ones. A holder that was paused, partitioned from its store or forgotten by it can
  * therefore no longer write once its successor has begun. The strength of this guarantee
  * depends on the guard: the check and the write must be one atomic step. The {@code jdbc}
- * subpackage contains the guard for relational databases; {@code docs/fencing.md}
- * explains what to do for other resources.
+ * subpackage contains the guard for relational databases; the fencing guide explains what
+ * to do for other resources.
  */
 @NullMarked
 package dev.distributedlock.fencing;

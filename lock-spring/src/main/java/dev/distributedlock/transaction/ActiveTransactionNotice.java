@@ -23,6 +23,7 @@ import java.util.function.Function;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.Guides;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +92,8 @@ final class ActiveTransactionNotice {
 			logger.warn("{}. The lock is held until the transaction ends. Data that the transaction has read may "
 					+ "be older than the lock (with REPEATABLE READ or SERIALIZABLE, everything it reads), and it "
 					+ "keeps its connection while it waits for the lock. {} Reported once for each method; see "
-					+ "docs/transactions.md", what(call, locks, transaction).replace(" would take ", " takes "), FIX);
+					+ Guides.URL + "transactions.md", what(call, locks, transaction).replace(" would take ", " takes "),
+					FIX);
 		}
 	}
 

@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.Guides;
+import dev.distributedlock.internal.Safeguard;
 import dev.distributedlock.internal.call.CallContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,6 +46,8 @@ final class EarlyEntitiesNotice {
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("org.hibernate.Session");
 
+	private final Safeguard inspection = new Safeguard("Entities that were read before a lock may not be reported");
+
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	private static boolean isPresent(String type) {
@@ -62,7 +66,8 @@ final class EarlyEntitiesNotice {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);
-		List<String> before = locks.isEmpty() ? List.of() : ManagedEntities.knownTo(arguments, sameContext);
+		List<String> before = locks.isEmpty() ? List.of()
+				: this.inspection.get(() -> ManagedEntities.knownTo(arguments, sameContext)).orElse(List.of());
 		if (!before.isEmpty() && this.reported.add(call)) {
 			logger.warn("{} takes lock {} after these entities were read: {}. They may be older than the lock: "
 					+ "saving them overwrites what the previous holder has committed, and a persistence context "
@@ -70,7 +75,7 @@ final class EarlyEntitiesNotice {
 					+ "read them before, also set spring.jpa.open-in-view=false; otherwise, the call keeps a "
 					+ "database connection while it waits. Alternatively, refresh the entities under the lock; a "
 					+ "@Version attribute turns a lost update into an error. Reported once for each method; see "
-					+ "docs/transactions.md", call, locks, String.join(", ", before));
+					+ Guides.URL + "transactions.md", call, locks, String.join(", ", before));
 		}
 	}
 

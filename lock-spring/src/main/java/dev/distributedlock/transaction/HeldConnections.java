@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.internal.Safeguard;
 import dev.distributedlock.internal.hook.HeldPool;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,9 @@ public final class HeldConnections {
 
 	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
 			&& isPresent("org.hibernate.engine.spi.SharedSessionContractImplementor");
+
+	private final Safeguard inspection = new Safeguard(
+			"Callers that wait for a lock with a database connection are not recognized, so they can exhaust the connection pool");
 
 	private final Function<DataSource, @Nullable Integer> sizes;
 
@@ -66,6 +70,10 @@ public final class HeldConnections {
 	 * @return the pool, {@code null} if there is none or its size is not known
 	 */
 	public @Nullable HeldPool ofCurrentThread() {
+		return this.inspection.get(this::find).orElse(null);
+	}
+
+	private @Nullable HeldPool find() {
 		for (Map.Entry<Object, Object> resource : TransactionSynchronizationManager.getResourceMap().entrySet()) {
 			DataSource source = sourceOf(resource.getKey(), resource.getValue());
 			if (source != null) {

@@ -18,6 +18,7 @@ package dev.distributedlock.transaction;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockLease;
@@ -64,6 +65,14 @@ final class OwnTransactions {
 	boolean areDeclared(MethodInvocation invocation) {
 		Object target = invocation.getThis();
 		return areDeclared(invocation.getMethod(), (target != null) ? AopUtils.getTargetClass(target) : null);
+	}
+
+	/** Returns whether a method always runs in a transaction. */
+	boolean enclose(MethodInvocation invocation) {
+		TransactionDefinition declared = this.attributes.getTransactionAttribute(invocation.getMethod(),
+				AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
+		return declared != null && (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
+				|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 	}
 
 	/**

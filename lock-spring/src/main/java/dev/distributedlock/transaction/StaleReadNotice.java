@@ -25,6 +25,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.internal.Guides;
+import dev.distributedlock.internal.Safeguard;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class StaleReadNotice {
 
 	private static final Logger logger = LoggerFactory.getLogger(StaleReadNotice.class);
+
+	private final Safeguard inspection = new Safeguard(
+			"Stale reads under transaction-scoped locks may not be reported");
 
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
@@ -70,7 +75,7 @@ final class StaleReadNotice {
 			String cause = this.reported.contains(call) ? null : cause(call, resource, joined);
 			if (cause != null && this.reported.add(call)) {
 				logger.warn("{} takes a transaction-scoped lock, but reads under the lock may return older data: {}. "
-						+ "Reported once for each method; see docs/transactions.md", call, cause);
+						+ "Reported once for each method; see " + Guides.URL + "transactions.md", call, cause);
 			}
 		}
 	}
@@ -98,8 +103,8 @@ final class StaleReadNotice {
 					+ "READ_COMMITTED, or acquire the lock in the method that begins the transaction" : null;
 		}
 		// A warning must not fail the call.
-		catch (SQLException | RuntimeException ex) {
-			logger.debug("The transaction of {} could not be inspected", call, ex);
+		catch (SQLException | RuntimeException | LinkageError ex) {
+			this.inspection.failed(ex);
 			return null;
 		}
 	}

@@ -52,6 +52,8 @@ class LockOperationsKotlinTests {
 
 	@Test
 	fun lambdaOfATryRunsUnderTheLock() {
+		locks.run(request) { lease -> lease.ensureValid() }
+		assertThat(locks.tryRun(request) { lease -> lease.ensureValid() }).isTrue()
 		val name: Optional<String> = locks.tryExecute(request) { lease -> lease.name() }
 		assertThat(name).contains("orders")
 	}

@@ -60,15 +60,12 @@ public final class LockLosses {
 	 * @return the same exception, or a new one that has it as its cause
 	 */
 	public static DistributedLockException outOfBody(DistributedLockException failure) {
-		if (!(failure instanceof LockLostException lost)) {
-			if (failure.isRetryable()) {
-				failure.addSuppressed(new NestedFailure());
-			}
-			return failure;
+		if (failure.isRetryable()) {
+			failure.addSuppressed(new NestedFailure());
 		}
-		// A rollback, which always has a cause, also undid the work of the outer body.
-		if (lost.workMayHaveTakenEffect() || lost.getCause() != null) {
-			return lost;
+		// A rollback always has a cause, and has considered earlier transactions itself.
+		if (!(failure instanceof LockLostException lost) || lost.workMayHaveTakenEffect() || lost.getCause() != null) {
+			return failure;
 		}
 		return new LockLostException(
 				"A nested call found that the lock was lost; earlier work may have taken effect. " + lost.getMessage(),

@@ -295,7 +295,8 @@ public final class LockRecord {
 		// The clock of this instance may be behind the holder's clock.
 		long at = Math.max(now, holder.since());
 		return new LockHolder(holder.instance(), holder.first(), duration(at - holder.since()),
-				duration(holder.until() - at), this.holders.count() - 1);
+				duration(holder.until() - at))
+			.withOthers(this.holders.count() - 1);
 	}
 
 	/**

@@ -17,9 +17,18 @@ package dev.distributedlock.idempotency;
 
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -30,10 +39,12 @@ import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.Ordered;
-import org.springframework.core.env.PropertyResolver;
+import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.interceptor.TransactionAspectSupport;
 
 /**
@@ -46,40 +57,68 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	private static final long serialVersionUID = 1L;
 
-	/** A row that was changed after the transaction's snapshot. */
-	private static final int MARIADB_CHANGED = 1020;
+	/**
+	 * The error codes of MariaDB, SQL Server and Oracle for a row that was changed after
+	 * the snapshot.
+	 */
+	private static final Set<Integer> CHANGED = Set.of(1020, 3960, 8177);
 
 	private final transient LockedMethodSource operations;
 
-	private final transient PropertyResolver properties;
+	private final transient Map<LockedMethod, Optional<IdempotentMethod>> parsed = new ConcurrentHashMap<>();
 
 	private final transient Supplier<IdempotentCalls> calls;
 
-	IdempotencyAdvisor(LockedMethodSource operations, PropertyResolver properties, Supplier<IdempotentCalls> calls) {
+	IdempotencyAdvisor(LockedMethodSource operations, Supplier<IdempotentCalls> calls) {
 		this.operations = operations;
-		this.properties = properties;
 		this.calls = calls;
 		setOrder(Ordered.LOWEST_PRECEDENCE);
+		setClassFilter(this::check);
 		setAdvice((MethodInterceptor) this::invoke);
+	}
+
+	/**
+	 * Checks all methods before the proxy is generated, where Spring would hide the
+	 * message.
+	 */
+	private boolean check(Class<?> type) {
+		List<IdempotentMethod> methods = this.operations.of(type)
+			.values()
+			.stream()
+			.map(this::idempotent)
+			.flatMap(Optional::stream)
+			.toList();
+		methods.forEach(IdempotentMethod::checkResultType);
+		return !methods.isEmpty();
 	}
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
-		Optional<IdempotentMethod> found = this.operations.find(method, targetClass).flatMap(this::idempotent);
-		found.ifPresent(IdempotentMethod::checkResultType);
-		return found.isPresent();
+		return this.operations.find(method, targetClass).flatMap(this::idempotent).isPresent();
 	}
 
 	private Optional<IdempotentMethod> idempotent(LockedMethod operation) {
-		return IdempotentMethod.of(operation, this.properties);
+		return this.parsed.computeIfAbsent(operation, (key) -> IdempotentMethod.of(key, this.operations.strings()));
 	}
 
 	private @Nullable Object invoke(MethodInvocation call) throws Throwable {
 		IdempotentMethod method = idempotent(this.operations.of(call)).orElseThrow();
 		TransactionStatus transaction = TransactionAspectSupport.currentTransactionStatus();
+		if (transaction.isRollbackOnly()) {
+			// Spring would roll back silently, and the caller would get a result.
+			throw new UnexpectedRollbackException("The call to '" + method.name()
+					+ "' did not run, because its transaction can only be "
+					+ "rolled back. If it is a retry, give the retry advice a lower order than the transaction advice");
+		}
 		IdempotentCalls calls = this.calls.get();
 		calls.results().checkIncludedIn(transaction);
-		return calls.result(method.lock().keys().of(call), method, call, transaction);
+		List<LockKey> keys = new ArrayList<>(method.lock().keys().of(call));
+		// The order of a set differs between instances, whereas {#tenant, #id} has a
+		// meaning.
+		if (!method.lock().definition().key().strip().startsWith("{")) {
+			keys.sort(Comparator.comparing(LockKey::value));
+		}
+		return calls.result(keys, method, call, transaction);
 	}
 
 	/**
@@ -95,15 +134,26 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 				return result;
 			}
 			catch (PessimisticLockingFailureException | UncategorizedSQLException ex) {
-				if (ex instanceof UncategorizedSQLException
-						&& !(ex.getCause() instanceof SQLException cause && cause.getErrorCode() == MARIADB_CHANGED)) {
+				if (!isOvertaken(ex)) {
 					throw ex;
 				}
-				throw IdempotentCalls.overtaken(idempotent(this.operations.of(call)).orElseThrow().name(), ex);
+				String name = idempotent(this.operations.of(call)).orElseThrow().name();
+				throw new LockBusyException("A call to '" + name + "' was rolled back because another "
+						+ "transaction finished first. Call again to get the result", name, Duration.ZERO, null)
+					.initCause(ex);
 			}
 		});
 		around.setOrder(order);
 		return around;
+	}
+
+	/** Deadlocks and lock timeouts are the application's own, and reach it unchanged. */
+	private static boolean isOvertaken(DataAccessException failure) {
+		// Other databases than PostgreSQL, which has no error codes, use this state for
+		// deadlocks.
+		return failure.getCause() instanceof DuplicateKeyException
+				|| (failure.getRootCause() instanceof SQLException sql && (CHANGED.contains(sql.getErrorCode())
+						|| ("40001".equals(sql.getSQLState()) && sql.getErrorCode() == 0)));
 	}
 
 }

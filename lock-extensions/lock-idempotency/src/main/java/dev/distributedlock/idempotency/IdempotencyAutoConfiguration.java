@@ -27,6 +27,7 @@ import dev.distributedlock.idempotency.IdempotentCalls.Databases;
 import dev.distributedlock.idempotency.IdempotentCalls.Outcomes;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.jdbc.autoconfigure.ApplicationDataSource;
@@ -67,6 +68,8 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 /**
  * Auto-configuration for idempotent methods. Their results are stored in the database
  * that is used for transaction-scoped locks, and that database's settings apply.
+ *
+ * @hidden
  */
 // Last, because the advice must be defined after the lock advice.
 @AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
@@ -77,9 +80,9 @@ public final class IdempotencyAutoConfiguration {
 
 	@Bean("dev.distributedlock.idempotencyAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static IdempotencyAdvisor distributedLockIdempotencyAdvisor(LockedMethodSource operations, Environment environment,
+	static IdempotencyAdvisor distributedLockIdempotencyAdvisor(LockedMethodSource operations,
 			ObjectProvider<IdempotentCalls> calls) {
-		return new IdempotencyAdvisor(operations, environment, calls::getObject);
+		return new IdempotencyAdvisor(operations, calls::getObject);
 	}
 
 	@Bean("dev.distributedlock.idempotencyRollbackAdvisor")
@@ -89,9 +92,9 @@ public final class IdempotencyAutoConfiguration {
 	}
 
 	@Bean("dev.distributedlock.idempotencyStartup")
-	IdempotencyStartup distributedLockIdempotencyStartup(LockedMethodSource operations, Environment environment,
+	IdempotencyStartup distributedLockIdempotencyStartup(LockedMethodSource operations,
 			ObjectProvider<IdempotentCalls> calls) {
-		return new IdempotencyStartup(operations, environment, calls, new TimerThread("distributed-lock-answers"));
+		return new IdempotencyStartup(operations, calls, new TimerThread("distributed-lock-answers"));
 	}
 
 	@Bean("dev.distributedlock.idempotentCalls")
@@ -134,7 +137,7 @@ public final class IdempotencyAutoConfiguration {
 			throw new StoreStartupException(
 					"The results of idempotent calls cannot be stored in the application's database: "
 							+ ex.getMessage(),
-					"Create the table '" + results.name() + "' as shown in docs/idempotency.md, or set "
+					"Create the table '" + results.name() + "' as shown in " + Guides.URL + "idempotency.md, or set "
 							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. If it is in another schema, "
 							+ "set '" + DatabaseSchema.PROPERTY
 							+ "'. If its columns differ from those in the script, drop " + "it first.",

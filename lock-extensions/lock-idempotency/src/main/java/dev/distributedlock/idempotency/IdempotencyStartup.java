@@ -29,23 +29,22 @@ import dev.distributedlock.internal.concurrent.TimerThread;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.core.env.PropertyResolver;
 
 /**
  * If an application has idempotent methods, checks for their table at startup, and
  * deletes expired results hourly.
  */
-record IdempotencyStartup(LockedMethodSource operations, PropertyResolver properties,
-		ObjectProvider<IdempotentCalls> calls, TimerThread timer) implements SmartInitializingSingleton, AutoCloseable {
+record IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls,
+		TimerThread timer) implements SmartInitializingSingleton, AutoCloseable {
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		Map<String, IdempotentMethod> methods = new HashMap<>();
-		this.operations.forEachClass((type, operations) -> operations
-			.forEach((called, operation) -> IdempotentMethod.of(operation, this.properties).ifPresent((method) -> {
-				add(method, methods);
-				rejectCalls(method, SelfInvocations.find(type, Map.of(called, operation)));
-			})));
+		this.operations.forEachClass((type, operations) -> operations.forEach(
+				(called, operation) -> IdempotentMethod.of(operation, this.operations.strings()).ifPresent((method) -> {
+					add(method, methods);
+					rejectCalls(method, SelfInvocations.find(type, Map.of(called, operation)));
+				})));
 		if (methods.isEmpty()) {
 			return;
 		}

@@ -15,12 +15,10 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.idempotency.ResultTable.StoredResult;
 import org.aopalliance.intercept.MethodInvocation;
@@ -119,14 +117,6 @@ record IdempotentCalls(ResultTable results, Databases databases, ResultJson json
 		catch (RuntimeException ex) {
 			logger.warn("Expired results of idempotent calls could not be deleted. A later call will retry", ex);
 		}
-	}
-
-	/** Returns the exception for a call that was rolled back because of another one. */
-	static LockBusyException overtaken(String name, RuntimeException cause) {
-		LockBusyException busy = new LockBusyException("A call to '" + name + "' was rolled back because another "
-				+ "transaction finished first. Call again to get the result", name, Duration.ZERO, null);
-		busy.addSuppressed(cause);
-		return busy;
 	}
 
 	/** The databases that the data source routes to. */

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -32,14 +33,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
+import dev.distributedlock.interceptor.declaration.DeclaredStrings;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.env.PropertyResolver;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.interceptor.RollbackRuleAttribute;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
@@ -65,7 +65,7 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 	private static final String ENTITY = "jakarta.persistence.Entity";
 
 	/** Returns a locked method, empty if it is not idempotent. */
-	static Optional<IdempotentMethod> of(LockedMethod operation, PropertyResolver properties) {
+	static Optional<IdempotentMethod> of(LockedMethod operation, DeclaredStrings strings) {
 		if (operation.locks().isEmpty()) {
 			return Optional.empty();
 		}
@@ -74,16 +74,16 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 			.flatMap(
 					(method) -> Stream.ofNullable(AnnotatedElementUtils.findMergedAnnotation(method, Idempotent.class)))
 			.findFirst()
-			.map((declared) -> new IdempotentMethod(properties.resolvePlaceholders(declared.name()),
-					lock(declared, operation, site, properties), retention(declared.retention(), site, properties),
+			.map((declared) -> new IdempotentMethod(strings.resolve("name", declared.name(), site),
+					lock(declared, operation, site, strings), retention(declared.retention(), site, strings),
 					GenericTypeResolver.resolveType(site.method().getGenericReturnType(), site.type()),
 					transaction(site)));
 	}
 
 	/** The method may have other locks. */
 	private static DeclaredLock lock(Idempotent declared, LockedMethod operation, DeclarationSite site,
-			PropertyResolver properties) {
-		String name = properties.resolvePlaceholders(declared.name());
+			DeclaredStrings strings) {
+		String name = strings.resolve("name", declared.name(), site);
 		return operation.locks()
 			.stream()
 			.filter((lock) -> lock.definition().key().equals(declared.key()) && lock.definition().name().equals(name))
@@ -141,9 +141,11 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 	 * result.
 	 */
 	private static TransactionAttribute transaction(DeclarationSite site) {
-		TransactionAttribute declared = new AnnotationTransactionAttributeSource(
-				/* publicMethodsOnly= */ false)
-			.getTransactionAttribute(site.method(), site.type());
+		// Not the application's source, whose rules must not change. Only these matter,
+		// and a placeholder is not a valid timeout.
+		AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
+		attributes.setEmbeddedValueResolver((value) -> "");
+		TransactionAttribute declared = attributes.getTransactionAttribute(site.method(), site.type());
 		if (declared == null) {
 			throw site.invalid("is not transactional, so its result could not be committed together with its work",
 					"Add @Transactional.");
@@ -154,15 +156,10 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 		return declared;
 	}
 
-	private static Duration retention(String declared, DeclarationSite site, PropertyResolver properties) {
-		try {
-			Duration retention = DurationFormatterUtils.detectAndParse(properties.resolvePlaceholders(declared));
-			if (retention.toSeconds() > 0) {
-				return retention;
-			}
-		}
-		catch (IllegalArgumentException ex) {
-			// Rejected below.
+	private static Duration retention(String declared, DeclarationSite site, DeclaredStrings strings) {
+		Duration retention = strings.duration("retention", declared, site, Function.identity());
+		if (retention != null && retention.toSeconds() > 0 && retention.toDays() <= Integer.MAX_VALUE) {
+			return retention;
 		}
 		throw site.invalid("retention", declared, "is not a duration of at least one second",
 				"Use a duration with a unit, such as 24h or 7d.");

@@ -32,6 +32,7 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.testsupport.StartupFailure;
 import jakarta.persistence.Entity;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -63,6 +64,7 @@ class IdempotencyAutoConfigurationTests {
 
 	/** On a classpath that really lacks them. */
 	@Test
+	@Tag("merge")
 	void applicationNeedsNeitherMetersNorSecurityNorWebNorJpa() throws Exception {
 		List<URL> urls = new ArrayList<>();
 		for (String entry : System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))

@@ -74,13 +74,11 @@ class LocksOfTheClusterTests {
 					.doesNotContain("instances", "stored", "truncated");
 				assertThat(web.get().uri("/actuator/locks?cluster=true&name=orders&limit=10")).hasStatusOk()
 					.bodyJson()
-					.isLenientlyEqualTo(
-							"""
-									{"truncated": false, "instances": ["shop-1", "shop-2"], "stored": [{"store": "in-memory", "waiters": [],
-									  "key": "orders:sha256/8314733e",
-									  "holders": [{"instance": "shop-2", "token": %d, "mode": "exclusive"}]}]}
-									"""
-								.formatted(lease.token()));
+					.isLenientlyEqualTo("""
+							{"truncated": false, "instances": ["shop-1", "shop-2"], "stored": [{"waiters": [],
+							  "key": "orders:sha256/8314733e",
+							  "holders": [{"instance": "shop-2", "token": %d, "mode": "exclusive"}]}]}
+							""".formatted(lease.token()));
 				assertThat(web.get().uri("/actuator/locks?cluster=true&state=held")).hasStatusOk()
 					.bodyText()
 					.contains("shop-2")

@@ -56,6 +56,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link LocksPageEndpoint} and its auto-configuration.
  */
+@Tag("merge")
 class LocksPageEndpointTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()

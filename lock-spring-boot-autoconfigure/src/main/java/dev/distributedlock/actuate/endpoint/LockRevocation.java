@@ -16,7 +16,6 @@
 package dev.distributedlock.actuate.endpoint;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -127,9 +126,7 @@ public final class LockRevocation {
 		try {
 			// A grant has a range of tokens, of which the store returns the first.
 			return this.monitor.stored(key, SEARCHED)
-				.values()
 				.stream()
-				.flatMap(List::stream)
 				.filter((lock) -> lock.key().equals(key))
 				.flatMap((lock) -> lock.holders().stream())
 				.filter((holder) -> holder.token() <= token)

@@ -25,6 +25,7 @@ import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.internal.LockModes;
 import dev.distributedlock.job.JobStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +47,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param stored the locks of all instances, {@code null} unless requested
  * @param truncated whether the list of stored locks is incomplete, {@code null} unless
  * requested
- * @param unavailableStores the names of the stores that did not respond, {@code null} if
- * all did
  * @param heldTotal the number of grants, {@code null} if {@code held} is complete
  * @param waitingTotal the number of pending acquisitions, {@code null} if {@code waiting}
  * is complete
@@ -57,7 +56,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 record LocksDescriptor(String store, @Nullable String instance, @Nullable List<JobStatus> jobs,
 		List<DefinitionDescriptor> definitions, List<HeldDescriptor> held, List<WaitingDescriptor> waiting,
 		@Nullable List<String> instances, @Nullable List<StoredLockDescriptor> stored, @Nullable Boolean truncated,
-		@Nullable List<String> unavailableStores, @Nullable Integer heldTotal, @Nullable Integer waitingTotal,
+		@Nullable Integer heldTotal, @Nullable Integer waitingTotal,
 		@Nullable List<Deadlock> deadlocks) implements OperationResponseBody {
 
 	/**
@@ -75,7 +74,7 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 	 * options
 	 */
 	public record DefinitionDescriptor(String name, String location, String key, String mode, boolean fair,
-			@Nullable String whenBusy, LockOptions options, LockOptions configured, LockOptions declared) {
+			String whenBusy, OptionsDescriptor options, OptionsDescriptor configured, OptionsDescriptor declared) {
 
 		static DefinitionDescriptor of(LockDefinition definition, LockSettings settings, List<JobStatus> jobs) {
 			LockOptions ofSchedule = jobs.stream()
@@ -84,14 +83,24 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 				.findAny()
 				.orElse(LockOptions.NONE);
 			LockDefinition.Behavior behavior = definition.behavior();
-			return new DefinitionDescriptor(definition.name(), definition.location(), definition.key(), behavior.mode(),
-					behavior.fair(), textOrNull(behavior.whenBusy()),
-					settings.resolve(definition.name(), definition.options().orElse(ofSchedule)),
-					settings.configured(definition.name()), definition.options());
+			return new DefinitionDescriptor(definition.name(), definition.location(), definition.key(),
+					LockModes.name(settings.maxHolders(definition.name(), behavior.maxHolders())), behavior.fair(),
+					behavior.whenBusy(),
+					OptionsDescriptor.of(settings.resolve(definition.name(), definition.options().orElse(ofSchedule))),
+					OptionsDescriptor.of(settings.configured(definition.name())),
+					OptionsDescriptor.of(definition.options()));
 		}
 
-		private static @Nullable String textOrNull(String text) {
-			return (text.isEmpty()) ? null : text;
+	}
+
+	/** Description of {@link LockOptions}. */
+	public record OptionsDescriptor(@Nullable Duration waitTime, @Nullable Duration leaseTime, @Nullable Boolean renew,
+			@Nullable Duration maxHold, @Nullable Duration holdAtLeast, @Nullable Integer maxWaiting,
+			@Nullable Integer maxKeys) {
+
+		static OptionsDescriptor of(LockOptions options) {
+			return new OptionsDescriptor(options.waitTime(), options.leaseTime(), options.renew(), options.maxHold(),
+					options.holdAtLeast(), options.maxWaiting(), options.maxKeys());
 		}
 
 	}
@@ -140,17 +149,15 @@ record LocksDescriptor(String store, @Nullable String instance, @Nullable List<J
 	 * Description of a lock that any instance holds or waits for, as reported by its
 	 * store.
 	 *
-	 * @param store the name of the store
 	 * @param key the identity of the lock or its fingerprint
 	 * @param holders its holders
 	 * @param waiters the names of the waiting instances, in the order of the store's
 	 * queue; empty if the store has no queue
 	 */
-	public record StoredLockDescriptor(String store, String key, List<HolderDescriptor.Holder> holders,
-			List<String> waiters) {
+	public record StoredLockDescriptor(String key, List<HolderDescriptor.Holder> holders, List<String> waiters) {
 
-		static StoredLockDescriptor of(String store, StoredLock lock, String key) {
-			return new StoredLockDescriptor(store, key,
+		static StoredLockDescriptor of(StoredLock lock, String key) {
+			return new StoredLockDescriptor(key,
 					lock.holders().stream().map((holder) -> HolderDescriptor.Holder.of(holder, null)).toList(),
 					lock.waiters());
 		}

@@ -15,9 +15,7 @@
  */
 package dev.distributedlock.actuate.endpoint;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,6 +39,7 @@ import dev.distributedlock.actuate.endpoint.LocksDescriptor.HeldDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.StoredLockDescriptor;
 import dev.distributedlock.actuate.endpoint.LocksDescriptor.WaitingDescriptor;
 import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.internal.Sha256;
 import dev.distributedlock.job.Job;
 import dev.distributedlock.job.JobStatus;
 import dev.distributedlock.store.LockStore;
@@ -119,19 +118,19 @@ public final class LocksEndpoint {
 	/**
 	 * Describes the declared locks, the locks that this instance holds or waits for and,
 	 * on request, those of all instances.
-	 * @param cluster whether to query the stores for the locks of all instances
+	 * @param cluster whether to query the store for the locks of all instances
 	 * @param name the lock name to filter by, or {@code null} for all locks
 	 * @param state describes only locks that are held, or only those that are waited for,
-	 * among the first {@value #MAX_LIMIT} in each store; {@code null} for both
-	 * @param limit the maximum number of locks to return from the stores, 1 to
+	 * among the first {@value #MAX_LIMIT} in the store; {@code null} for both
+	 * @param limit the maximum number of locks to return from the store, 1 to
 	 * {@value #MAX_LIMIT}; {@value #DEFAULT_LIMIT} if {@code null}
 	 * @param page the 1-based page number, with the limit as the page size, among the
-	 * first {@value #MAX_LIMIT} locks in each store; {@code null} for an arbitrary
+	 * first {@value #MAX_LIMIT} locks in the store; {@code null} for an arbitrary
 	 * selection
 	 * @return the description
-	 * @throws InvalidEndpointRequestException if a parameter is invalid, or if no store
-	 * can list its locks
-	 * @throws dev.distributedlock.LockStoreException if no store responds
+	 * @throws InvalidEndpointRequestException if a parameter is invalid, or if the store
+	 * cannot list its locks
+	 * @throws dev.distributedlock.LockStoreException if the store does not respond
 	 */
 	@ReadOperation
 	public LocksDescriptor locks(@Nullable Boolean cluster, @Nullable String name, @Nullable State state,
@@ -213,7 +212,7 @@ public final class LocksEndpoint {
 		if (page != null && page < 1) {
 			throw invalid("'page' must be at least 1 but was " + page, null);
 		}
-		if (name != null && !showKeys && LockKeyDisplay.hasSecret() && !isDeclared(name)) {
+		if (name != null && !showKeys && Sha256.hasSecret() && !isDeclared(name)) {
 			throw invalid(
 					"'name' must be the name of a declared lock, so that fingerprints of guessed keys stay secret",
 					null);
@@ -223,8 +222,7 @@ public final class LocksEndpoint {
 		// Fetch one extra lock to detect truncation.
 		int asked = 1 + ((state != null || page != null) ? MAX_LIMIT : max);
 		boolean all = Boolean.TRUE.equals(cluster);
-		List<String> unavailable = new ArrayList<>();
-		Map<String, List<StoredLock>> found = all ? stored(name, asked, unavailable) : Map.of();
+		List<StoredLock> found = all ? stored(name, asked) : List.of();
 		List<StoredLockDescriptor> stored = describe(found, state, page != null, names(name), display);
 		List<LockMonitor.Held> held = this.monitor.held()
 			.stream()
@@ -246,9 +244,8 @@ public final class LocksEndpoint {
 				held.stream().limit(MAX_LIMIT).map((grant) -> HeldDescriptor.of(grant, display)).toList(),
 				waiting.stream().limit(MAX_LIMIT).map((waiter) -> WaitingDescriptor.of(waiter, display)).toList(),
 				all ? instances(found) : null, all ? stored.stream().skip(before).limit(max).toList() : null,
-				all ? stored.size() > before + max || found.values().stream().anyMatch((locks) -> locks.size() >= asked)
-						: null,
-				unavailable.isEmpty() ? null : unavailable, totalIfMore(held), totalIfMore(waiting), deadlocks(name));
+				all ? stored.size() > before + max || found.size() >= asked : null, totalIfMore(held),
+				totalIfMore(waiting), deadlocks(name));
 	}
 
 	private List<Job> jobsNamed(@Nullable String name) {
@@ -276,24 +273,20 @@ public final class LocksEndpoint {
 		return (locks.size() > MAX_LIMIT) ? locks.size() : null;
 	}
 
-	private List<String> instances(Map<String, List<StoredLock>> found) {
-		Stream<String> others = found.values()
-			.stream()
-			.flatMap(List::stream)
+	private List<String> instances(List<StoredLock> found) {
+		Stream<String> others = found.stream()
 			.flatMap((lock) -> Stream.concat(lock.holders().stream().map(LockHolder::instance),
 					lock.waiters().stream()));
 		return Stream.concat(Stream.ofNullable(this.instance), others).distinct().sorted().toList();
 	}
 
-	private static List<StoredLockDescriptor> describe(Map<String, List<StoredLock>> found, @Nullable State state,
-			boolean sorted, KnownNames names, LockKeyDisplay display) {
-		List<StoredLockDescriptor> described = new ArrayList<>();
-		found.forEach((store, locks) -> (sorted ? inStableOrder(locks) : locks).stream()
+	private static List<StoredLockDescriptor> describe(List<StoredLock> found, @Nullable State state, boolean sorted,
+			KnownNames names, LockKeyDisplay display) {
+		return (sorted ? inStableOrder(found) : found).stream()
 			.filter((lock) -> state != State.HELD || !lock.holders().isEmpty())
 			.filter((lock) -> state != State.WAITING || !lock.waiters().isEmpty())
-			.forEach((lock) -> described
-				.add(StoredLockDescriptor.of(store, lock, names.identity(lock.key(), display)))));
-		return described;
+			.map((lock) -> StoredLockDescriptor.of(lock, names.identity(lock.key(), display)))
+			.toList();
 	}
 
 	/**
@@ -307,26 +300,15 @@ public final class LocksEndpoint {
 	}
 
 	/** Lists locks other than claims, which must not use up the limit. */
-	private Map<String, List<StoredLock>> stored(@Nullable String name, int limit, List<String> unavailable) {
-		for (int asked = limit + CLAIMS_PER_JOB * jobsNamed(name).size();; asked *= 4) {
-			unavailable.clear();
-			Map<String, List<StoredLock>> found = new LinkedHashMap<>(storedWithClaims(name, asked, unavailable));
-			boolean complete = true;
-			for (Map.Entry<String, List<StoredLock>> store : found.entrySet()) {
-				List<StoredLock> all = store.getValue();
-				store.setValue(all.stream().filter((lock) -> !Job.isClaim(lock.key())).limit(limit).toList());
-				complete &= all.size() < asked || store.getValue().size() == limit;
-			}
-			if (complete) {
-				return found;
-			}
-		}
-	}
-
-	private Map<String, List<StoredLock>> storedWithClaims(@Nullable String name, int limit, List<String> unavailable) {
+	private List<StoredLock> stored(@Nullable String name, int limit) {
 		try {
-			return this.monitor.stored((name != null) ? lockKey(name, null, null) : null, limit,
-					(store, failure) -> unavailable.add(store));
+			for (int asked = limit + CLAIMS_PER_JOB * jobsNamed(name).size();; asked *= 4) {
+				List<StoredLock> all = this.monitor.stored((name != null) ? lockKey(name, null, null) : null, asked);
+				List<StoredLock> locks = all.stream().filter((lock) -> !Job.isClaim(lock.key())).limit(limit).toList();
+				if (all.size() < asked || locks.size() == limit) {
+					return locks;
+				}
+			}
 		}
 		catch (UnsupportedOperationException ex) {
 			throw invalid(String.valueOf(ex.getMessage()), ex);

@@ -16,7 +16,9 @@
 package dev.distributedlock.autoconfigure.settings;
 
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
+import dev.distributedlock.interceptor.declaration.DeclaredStrings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
@@ -27,13 +29,13 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.core.env.Environment;
 
 /**
  * Rejects durations under {@code distributed-lock} that have no unit, as the annotations
  * do. Spring Boot reads {@code 5} as milliseconds.
  */
-public record DurationUnitCheck(Environment environment) implements ConfigurationPropertiesBindHandlerAdvisor {
+public record DurationUnitCheck(
+		UnaryOperator<String> placeholders) implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("distributed-lock");
 
@@ -45,7 +47,7 @@ public record DurationUnitCheck(Environment environment) implements Configuratio
 					Object result) {
 				ConfigurationProperty property = context.getConfigurationProperty();
 				if (result instanceof Duration time && !time.isZero() && property != null && ROOT.isAncestorOf(name)) {
-					check(name, DurationUnitCheck.this.environment.resolvePlaceholders(property.getValue().toString()));
+					check(name, DurationUnitCheck.this.placeholders.apply(property.getValue().toString()));
 				}
 				return super.onSuccess(name, target, context, result);
 			}
@@ -53,7 +55,7 @@ public record DurationUnitCheck(Environment environment) implements Configuratio
 	}
 
 	private static void check(ConfigurationPropertyName name, String text) {
-		if (text.chars().allMatch(Character::isDigit)) {
+		if (DeclaredStrings.lacksUnit(text)) {
 			throw new InvalidConfigurationPropertyValueException(name.toString(), text,
 					"It has no unit. Write " + text + "s for seconds, or " + text + "ms for milliseconds.");
 		}

@@ -16,6 +16,8 @@
 package dev.distributedlock.autoconfigure.settings;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
@@ -57,13 +59,27 @@ public final class LockSettingsMapper {
 		if (handOver.maxTime().isZero() || handOver.maxTime().isNegative()) {
 			throw invalid("hand-over.max-time", handOver.maxTime(), "It must be positive");
 		}
-		LockSettings settings = new LockSettings(properties.defaults(), properties.locks());
-		checkConsistency("defaults", settings, properties.defaults());
-		properties.locks().forEach((name, lock) -> checkConsistency("locks." + name, settings, lock));
+		return settings(properties.defaults(), properties.locks());
+	}
+
+	private static LockSettings settings(LockProperties defaults, Map<String, LockProperties> locks) {
+		if (defaults.permits() != null) {
+			throw invalid("defaults.permits", defaults.permits(),
+					"Set it for one lock: distributed-lock.locks.<name>.permits");
+		}
+		Map<String, LockOptions> overrides = new LinkedHashMap<>();
+		locks.forEach((name, lock) -> overrides.put(name, lock.options()));
+		LockSettings settings = new LockSettings(defaults.options(), overrides);
+		checkConsistency("defaults", settings, defaults);
+		for (Map.Entry<String, LockProperties> lock : locks.entrySet()) {
+			checkConsistency("locks." + lock.getKey(), settings, lock.getValue());
+			Integer permits = lock.getValue().permits();
+			settings = (permits != null) ? settings.withPermits(lock.getKey(), permits) : settings;
+		}
 		return settings;
 	}
 
-	private static void checkConsistency(String path, LockSettings settings, LockOptions lock) {
+	private static void checkConsistency(String path, LockSettings settings, LockProperties lock) {
 		String name = path.substring(path.indexOf('.') + 1);
 		ConfiguredValues.use("distributed-lock." + path + ".hold-at-least", lock.holdAtLeast(),
 				() -> settings.resolve(name, LockOptions.NONE));

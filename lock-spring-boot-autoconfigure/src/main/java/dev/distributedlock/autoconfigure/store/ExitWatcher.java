@@ -21,6 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.internal.concurrent.DaemonThreads;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -85,6 +86,8 @@ public final class ExitWatcher implements SmartInitializingSingleton, Disposable
 					return;
 				}
 			}
+			LoggerFactory.getLogger(ExitWatcher.class)
+				.info("Closing the application context, because only the lock client keeps the JVM alive. To keep running, set spring.main.keep-alive=true");
 			Thread closing = new Thread(this.context::close, "distributed-lock-context-close");
 			// The JVM must not exit between the client and the remaining beans.
 			closing.setDaemon(false);

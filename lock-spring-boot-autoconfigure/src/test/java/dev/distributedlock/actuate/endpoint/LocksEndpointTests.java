@@ -95,7 +95,6 @@ class LocksEndpointTests {
 			LocksDescriptor shown = endpoint().locks(true, null, null, null, null);
 			assertThat(shown.truncated()).isFalse();
 			assertThat(shown.stored()).singleElement().satisfies((lock) -> {
-				assertThat(lock.store()).isEqualTo("in-memory");
 				// printf %s orders:alice | sha256sum
 				assertThat(lock.key()).isEqualTo("orders:sha256/8314733e");
 				assertThat(lock.waiters()).isEmpty();

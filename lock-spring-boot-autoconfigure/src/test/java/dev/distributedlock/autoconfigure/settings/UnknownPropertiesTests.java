@@ -15,8 +15,6 @@
  */
 package dev.distributedlock.autoconfigure.settings;
 
-import java.util.Map;
-
 import dev.distributedlock.autoconfigure.DistributedLockAopAutoConfiguration;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
@@ -31,7 +29,6 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,24 +57,6 @@ class UnknownPropertiesTests {
 		this.runner.withPropertyValues(property + "=1")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll(property, "did you mean '" + meant + "'"));
-	}
-
-	@Test
-	void formerNameOfTheStorePropertyFailsStartup() {
-		this.runner.withPropertyValues("distributed-lock.backend=jdbc")
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContainingAll("distributed-lock.backend", "distributed-lock.store=jdbc"));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "DISTRIBUTEDLOCK_BACKEND", "DISTRIBUTED_LOCK_BACKEND" })
-	void formerNameOfTheStoreVariableFailsStartup(String variable) {
-		this.runner
-			.withInitializer((context) -> context.getEnvironment()
-				.getPropertySources()
-				.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment", Map.of(variable, "jdbc"))))
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContainingAll("distributed-lock.store=jdbc", "DISTRIBUTEDLOCK_STORE"));
 	}
 
 	@ParameterizedTest

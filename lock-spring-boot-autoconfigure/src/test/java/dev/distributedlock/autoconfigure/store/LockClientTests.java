@@ -18,6 +18,7 @@ package dev.distributedlock.autoconfigure.store;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,6 +30,7 @@ class LockClientTests {
 
 	/** As if a listener on a thread of the client had called {@link System#exit}. */
 	@Test
+	@Tag("merge")
 	void clientWithHangingThreadsDoesNotBlockShutdown() {
 		CompletableFuture<Void> never = new CompletableFuture<>();
 		assertThat(CompletableFuture.runAsync(() -> LockClient.closeInTime(never::join)))

@@ -20,10 +20,12 @@ import java.util.function.Supplier;
 
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.internal.call.LockLosses;
+import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.support.LockTemplate;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +39,8 @@ final class BlockingCall {
 	private BlockingCall() {
 	}
 
-	static @Nullable Object run(Supplier<LockTemplate> template, LockedMethod operation, MethodInvocation invocation)
-			throws Throwable {
+	static @Nullable Object run(Supplier<LockTemplate> template, Supplier<LockTransactions> transactions,
+			LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		List<LockRequest> requests = operation.requestsFor(invocation);
 		if (requests.isEmpty()) {
 			return invocation.proceed();
@@ -56,7 +58,16 @@ final class BlockingCall {
 		// as a suppressed exception. If the method returns normally, the caller gets an
 		// exception if the lock was lost.
 		try (held) {
-			return proceed(operation, invocation);
+			try {
+				return operation.results().check(invocation.proceed());
+			}
+			catch (DistributedLockException ex) {
+				// Only the method's own transaction is known to contain all of its work.
+				boolean rolledBack = ex instanceof LockLostException && ex.getCause() != null
+						&& transactions.get() instanceof InterceptedTransactions intercepted
+						&& intercepted.enclose(invocation);
+				throw rolledBack ? ex : LockLosses.outOfBody(ex);
+			}
 		}
 	}
 

@@ -93,9 +93,10 @@ public final class DistributedLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return this.locksInTransaction.runInLine(operation, invocation);
 		}
 		return switch (operation.returns()) {
-			case VALUE ->
-				operation.job() ? JobCalls.run(this.registry.get(), template(invocation), jobs(), this.operations,
-						operation, invocation) : BlockingCall.run(() -> template(invocation), operation, invocation);
+			case VALUE -> operation.job()
+					? JobCalls.run(this.registry.get(), template(invocation), jobs(), this.operations, operation,
+							invocation)
+					: BlockingCall.run(() -> template(invocation), this.transactions, operation, invocation);
 			case STAGE -> (REACTOR_IS_PRESENT && Schedulers.isInNonBlockingThread())
 					? PublisherCall.publisher(this.registry, this.reactiveTransactions, operation, invocation)
 					: StageCall.run(this.registry, SingletonSupplier.of(() -> transactionsOf(invocation)), operation,

@@ -43,4 +43,11 @@ public interface InterceptedTransactions extends LockTransactions {
 	 */
 	void lockedInTransaction(MethodInvocation invocation, String call, List<LockRequest> requests, boolean nested);
 
+	/**
+	 * Returns whether a method declares a transaction around its whole body.
+	 * @param invocation the call
+	 * @return whether a rollback undoes all of its writes
+	 */
+	boolean enclose(MethodInvocation invocation);
+
 }

@@ -112,7 +112,8 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 	 * @return the request
 	 */
 	public LockRequest request(LockKey key) {
-		return new LockRequest(this.definition.name(), key, this.definition.options(), this.maxHolders, this.fair);
+		return new LockRequest(this.definition.name(), key, this.definition.options()).permits(this.maxHolders)
+			.fair(this.fair);
 	}
 
 }

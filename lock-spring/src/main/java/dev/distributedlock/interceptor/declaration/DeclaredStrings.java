@@ -16,7 +16,8 @@
 package dev.distributedlock.interceptor.declaration;
 
 import java.time.Duration;
-import java.util.function.BiFunction;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.InvalidLockKeyException;
@@ -26,20 +27,25 @@ import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.DeclarationSite;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
 /**
  * Reads the string attributes of an annotation and resolves their placeholders.
  */
-final class DeclaredStrings {
+public final class DeclaredStrings {
 
 	/** A template such as {@code #{#id}}, or a variable such as {@code #id}. */
 	private static final Pattern EXPRESSION = Pattern.compile("#\\{|(?<!\\w)#[a-zA-Z_]");
 
 	private final PropertyResolver properties;
 
-	DeclaredStrings(PropertyResolver properties) {
+	private final BeanFactory beans;
+
+	DeclaredStrings(PropertyResolver properties, BeanFactory beans) {
+		this.beans = beans;
 		this.properties = properties;
 	}
 
@@ -67,34 +73,42 @@ final class DeclaredStrings {
 
 	/** Reads the options. Durations are {@code 500ms}, {@code PT5S} or a placeholder. */
 	LockOptions options(DistributedLock lock, DeclarationSite declaration) {
-		LockOptions waitTime = time("waitTime", lock.waitTime(), declaration, LockOptions.Builder::waitTime);
-		LockOptions leaseTime = time("leaseTime", lock.leaseTime(), declaration, LockOptions.Builder::leaseTime);
-		LockOptions maxHold = time("maxHold", lock.maxHold(), declaration, LockOptions.Builder::maxHold);
-		LockOptions holdAtLeast = time("holdAtLeast", lock.holdAtLeast(), declaration,
-				LockOptions.Builder::holdAtLeast);
-		LockOptions maxWaiting = LockOptions.builder()
-			.maxWaiting((lock.maxWaiting() >= 0) ? lock.maxWaiting() : null)
-			.build();
-		return waitTime.orElse(leaseTime).orElse(maxHold).orElse(holdAtLeast).orElse(maxWaiting);
+		LockOptions.Builder options = LockOptions.builder()
+			.maxWaiting((lock.maxWaiting() >= 0) ? lock.maxWaiting() : null);
+		duration("waitTime", lock.waitTime(), declaration, (time) -> options.waitTime(time).build());
+		duration("leaseTime", lock.leaseTime(), declaration, (time) -> options.leaseTime(time).build());
+		duration("maxHold", lock.maxHold(), declaration, (time) -> options.maxHold(time).build());
+		duration("holdAtLeast", lock.holdAtLeast(), declaration, (time) -> options.holdAtLeast(time).build());
+		return options.build();
 	}
 
-	private LockOptions time(String attribute, String declared, DeclarationSite declaration,
-			BiFunction<LockOptions.Builder, Duration, LockOptions.Builder> option) {
+	/**
+	 * Reads a duration, which needs a unit.
+	 * @param <T> the type of the result
+	 * @param attribute the name of the attribute
+	 * @param declared its value
+	 * @param declaration where it is declared
+	 * @param use receives the duration, and throws an {@link IllegalArgumentException} if
+	 * it is out of range
+	 * @return what that function returns, {@code null} if the attribute is empty
+	 */
+	public <T> @Nullable T duration(String attribute, String declared, DeclarationSite declaration,
+			Function<Duration, T> use) {
 		if (declared.isEmpty()) {
-			return LockOptions.NONE;
+			return null;
 		}
 		String resolved = resolve(attribute, declared, declaration).trim();
 		String subject = resolved.equals(declared) ? "" : "(resolved to \"" + resolved + "\") ";
 		Duration duration;
 		try {
-			duration = duration(resolved);
+			duration = parse(resolved);
 		}
 		catch (IllegalArgumentException | ArithmeticException ex) {
 			throw declaration.invalid(attribute, declared, subject + "cannot be used: " + ex.getMessage(),
-					"Use a duration such as 500ms, 5s, 2m or PT5S.", ex);
+					"Use a duration such as 500ms, 5s, 24h or PT5S.");
 		}
 		try {
-			return option.apply(LockOptions.builder(), duration).build();
+			return use.apply(duration);
 		}
 		catch (IllegalArgumentException ex) {
 			throw declaration.invalid(attribute, declared, subject + "cannot be used: " + ex.getMessage(),
@@ -112,19 +126,39 @@ final class DeclaredStrings {
 		};
 	}
 
-	private static Duration duration(String text) {
+	private static Duration parse(String text) {
 		if (text.equals("0")) {
 			return Duration.ZERO;
 		}
-		if (text.chars().allMatch((c) -> Character.isDigit(c) || c == '-' || c == '+')) {
+		if (lacksUnit(text)) {
 			throw new IllegalArgumentException("'" + text + "' is not a duration: it has no unit");
 		}
 		return DurationFormatterUtils.detectAndParse(text);
 	}
 
-	String resolve(String attribute, String declared, DeclarationSite declaration) {
+	/**
+	 * Returns whether a duration is a bare number, which Spring would read as
+	 * milliseconds.
+	 * @param text the duration
+	 * @return whether it has no unit
+	 */
+	public static boolean lacksUnit(String text) {
+		return text.matches("[-+\\d\\s]*");
+	}
+
+	/**
+	 * Resolves placeholders as for {@code @Value}.
+	 * @param attribute the name of the attribute
+	 * @param declared its value
+	 * @param declaration where it is declared
+	 * @return the value without placeholders
+	 */
+	public String resolve(String attribute, String declared, DeclarationSite declaration) {
 		try {
-			return this.properties.resolveRequiredPlaceholders(declared);
+			String resolved = (this.beans instanceof ConfigurableBeanFactory factory)
+					? Objects.toString(factory.resolveEmbeddedValue(declared), "") : declared;
+			// Spring's default resolver ignores unknown placeholders.
+			return resolved.contains("${") ? this.properties.resolveRequiredPlaceholders(declared) : resolved;
 		}
 		catch (IllegalArgumentException ex) {
 			throw declaration.invalid(attribute, declared,

@@ -31,6 +31,7 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException.Mistake;
 import dev.distributedlock.interceptor.TypeHierarchy;
+import dev.distributedlock.internal.Guides;
 
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.core.annotation.AnnotationConfigurationException;
@@ -111,7 +112,7 @@ public final class LockAnnotations {
 							"has an annotation whose attribute '" + attribute.getName() + "' has no effect on its lock",
 							"Declare it with @AliasFor(annotation = DistributedLock.class) and the type that it has there, "
 									+ "such as String for a duration. Rename it only if it is not meant for the lock. "
-									+ "See docs/migration.md.");
+									+ "See " + Guides.URL + "migration.md.");
 				}
 			}
 		}

@@ -28,7 +28,6 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.KotlinFunctions;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.env.PropertyResolver;
 
 /**
  * Creates a {@link LockedMethod} from the annotations of a method and rejects
@@ -40,8 +39,8 @@ final class LockedMethodParser {
 
 	private final DeclaredLockParser locks;
 
-	LockedMethodParser(PropertyResolver properties, BeanFactory beans) {
-		this.text = new DeclaredStrings(properties);
+	LockedMethodParser(DeclaredStrings text, BeanFactory beans) {
+		this.text = text;
 		this.locks = new DeclaredLockParser(this.text, beans);
 	}
 

@@ -49,6 +49,8 @@ import org.springframework.util.ClassUtils;
  */
 public final class LockedMethodSource implements LockDefinitions {
 
+	private final DeclaredStrings strings;
+
 	private final LockedMethodParser parser;
 
 	private final LockAnnotations annotations = new LockAnnotations();
@@ -63,7 +65,16 @@ public final class LockedMethodSource implements LockDefinitions {
 	 * @param beans provides the beans used in expressions; accessed when a call needs one
 	 */
 	public LockedMethodSource(PropertyResolver properties, BeanFactory beans) {
-		this.parser = new LockedMethodParser(properties, beans);
+		this.strings = new DeclaredStrings(properties, beans);
+		this.parser = new LockedMethodParser(this.strings, beans);
+	}
+
+	/**
+	 * Returns the parser for attributes, which composed annotations use for their own.
+	 * @return the parser
+	 */
+	public DeclaredStrings strings() {
+		return this.strings;
 	}
 
 	@Override

@@ -16,9 +16,11 @@
 package dev.distributedlock.interceptor.validation;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockOptions;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -43,6 +45,14 @@ record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> sett
 
 	private void check(DeclaredLock lock, LockSettings settings) {
 		String name = lock.definition().name();
+		if (Objects.requireNonNullElse(settings.permits(name), 1) > 1 && this.operations.locks()
+			.noneMatch((other) -> other.definition().name().equals(name) && other.maxHolders() > 1
+					&& other.maxHolders() != LockRequest.SHARED)) {
+			logger.warn(
+					"distributed-lock.locks.{}.permits does not apply to {}, which does not declare a semaphore. If "
+							+ "it may run concurrently, give its annotation permits = 2 or more",
+					name, lock.definition().location());
+		}
 		try {
 			LockOptions options = settings.resolve(name, lock.definition().options());
 			Duration leaseTime = options.leaseTime();

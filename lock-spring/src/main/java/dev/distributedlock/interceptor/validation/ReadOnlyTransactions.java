@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import dev.distributedlock.interceptor.KotlinFunctions;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.Guides;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ final class ReadOnlyTransactions {
 					+ "JPA entities are NOT saved, and there is no error. If a method writes, annotate it with "
 					+ "@Transactional, which overrides readOnly = true on its class. If it only reads, use mode = "
 					+ "SHARED, or put @Transactional(readOnly = true) on the method itself and return a result. "
-					+ "See docs/transactions.md", methods);
+					+ "See " + Guides.URL + "transactions.md", methods);
 		}
 	}
 

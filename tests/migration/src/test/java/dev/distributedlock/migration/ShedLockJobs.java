@@ -158,11 +158,10 @@ final class ShedLockJobs {
 		// tag::executor[]
 		public void run(String name, Runnable task) {
 			Duration atLeast = Duration.ofMinutes(5);
-			this.locks.tryExecute(LockRequest.of(name).waitTime(Duration.ZERO).holdAtLeast(atLeast), (lease) -> {
-				// In release 2, replace this statement with task.run()
-				this.executor.executeWithLock(task,
-						new LockConfiguration(Instant.now(), name, Duration.ofHours(1), atLeast));
-				return true;
+			this.locks.tryRun(LockRequest.of(name).waitTime(Duration.ZERO).holdAtLeast(atLeast), (lease) -> {
+				// In release 2, replace these statements with task.run()
+				LockConfiguration old = new LockConfiguration(Instant.now(), name, Duration.ofHours(1), atLeast);
+				this.executor.executeWithLock(task, old);
 			});
 		}
 		// end::executor[]
@@ -192,11 +191,8 @@ final class ShedLockJobs {
 
 		@Override
 		public void run(String name, Runnable task) {
-			this.locks.tryExecute(LockRequest.of(name).waitTime(Duration.ZERO).holdAtLeast(Duration.ofMinutes(5)),
-					(lease) -> {
-						task.run();
-						return true;
-					});
+			this.locks.tryRun(LockRequest.of(name).waitTime(Duration.ZERO).holdAtLeast(Duration.ofMinutes(5)),
+					(lease) -> task.run());
 		}
 
 	}

@@ -77,11 +77,8 @@ class SpringIntegrationTests {
 			try {
 				// tag::both[]
 				LockRequest request = LockRequest.of("coupon", id).waitTime(Duration.ofSeconds(30));
-				this.locks.execute(request, (lease) -> {
-					this.registry.executeLocked(String.valueOf(id), Duration.ofSeconds(30),
-							() -> this.coupons.issue(id));
-					return null;
-				});
+				this.locks.run(request, (lease) -> this.registry.executeLocked(String.valueOf(id),
+						Duration.ofSeconds(30), () -> this.coupons.issue(id)));
 				// end::both[]
 			}
 			catch (Exception ex) {
@@ -92,10 +89,7 @@ class SpringIntegrationTests {
 		void after(long id) {
 			// tag::after[]
 			LockRequest request = LockRequest.of("coupon", id).waitTime(Duration.ofSeconds(30));
-			this.locks.execute(request, (lease) -> {
-				this.coupons.issue(id);
-				return null;
-			});
+			this.locks.run(request, (lease) -> this.coupons.issue(id));
 			// end::after[]
 		}
 

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
+import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
@@ -58,6 +59,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.retry.annotation.EnableRetry;
+import org.springframework.retry.annotation.Recover;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -146,14 +148,23 @@ class AdviceChainTests {
 
 	@ParameterizedTest
 	@MethodSource("retries")
-	void workThatWasRolledBackIsRepeatedUnderANewLock(BiConsumer<Orders, Runnable> call) {
+	void workOutsideTheTransactionThatWasRolledBackIsNotRepeated(BiConsumer<Orders, Runnable> call) {
+		assertThatExceptionOfType(LockLostException.class).isThrownBy(() -> call.accept(this.orders, () -> {
+			this.runs.incrementAndGet();
+			context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> lose());
+		}));
+		assertThat(this.runs).hasValue(1);
+	}
+
+	@Test
+	void methodThatWasRolledBackIsRepeatedUnderANewLock() {
 		List<Long> tokens = new ArrayList<>();
-		call.accept(this.orders, () -> context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+		this.orders.inTransaction(() -> {
 			tokens.add(LockContext.current().token());
 			if (tokens.size() == 1) {
 				lose();
 			}
-		}));
+		});
 		assertThat(tokens).hasSize(2).doesNotHaveDuplicates();
 	}
 
@@ -224,8 +235,25 @@ class AdviceChainTests {
 			work.run();
 		}
 
+		@Retry(name = "orders")
+		@DistributedLock(name = "orders")
+		@Transactional
+		public void inTransaction(Runnable work) {
+			work.run();
+		}
+
+		@Retryable(retryFor = IllegalStateException.class)
 		@DistributedLock(name = "stock")
 		public void reserve() {
+		}
+
+		@Recover
+		public void rethrow(DistributedLockException failure) {
+			throw failure;
+		}
+
+		@Recover
+		public void recover(IllegalStateException failure) {
 		}
 
 		@CircuitBreaker(name = "orders", fallbackMethod = "fallback")

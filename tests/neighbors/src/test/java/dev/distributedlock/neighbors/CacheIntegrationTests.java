@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import javax.cache.Caching;
+
 import dev.distributedlock.LockOperations;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
@@ -67,6 +69,13 @@ class CacheIntegrationTests {
 			assertThat(context.getBean(CacheManager.class).getCache("balance").getNativeCache())
 				.isInstanceOf(JCache.class);
 		}
+	}
+
+	@Test
+	void cachesThatCodeCreatesInRedissonNeverBecomeLocal() {
+		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> start(ByName.class).run())
+			.withMessageContaining("spring.cache.type=jcache");
+		Caching.getCachingProvider().close();
 	}
 
 	@Test
@@ -165,6 +174,15 @@ class CacheIntegrationTests {
 			Config config = new Config();
 			config.useSingleServer().setAddress(RedisServer.shared().url());
 			return (caches) -> caches.createCache("balance", RedissonConfiguration.fromConfig(config));
+		}
+
+	}
+
+	static class ByName {
+
+		ByName() {
+			new InRedisson().balanceCache()
+				.customize(Caching.getCachingProvider("org.redisson.jcache.JCachingProvider").getCacheManager());
 		}
 
 	}

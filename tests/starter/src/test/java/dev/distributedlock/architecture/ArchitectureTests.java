@@ -18,6 +18,7 @@ package dev.distributedlock.architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -60,13 +61,20 @@ class ArchitectureTests {
 
 	/** A package that is left unmarked becomes part of the API. */
 	@Test
-	void guideListsTheApiPackages() throws IOException {
-		String page = Files.readString(Path.of("../../docs/compatibility.md"));
-		assertThat(LIBRARY.stream()
-			.filter(ArchitectureRules::isApi)
-			.map((type) -> type.getPackageName().substring(ROOT.length()))
-			.map((name) -> name.replaceFirst("^\\.store\\.\\w+$", ".store.<store>"))
-			.filter((name) -> !name.isEmpty())).allSatisfy((name) -> assertThat(page).contains("`" + name + "`"));
+	void signatureFileCoversTheApi() throws IOException {
+		String signatures = Files.readString(Path.of("../api/api.sig"));
+		assertThat(LIBRARY).filteredOn(ArchitectureRules::isApi)
+			.allMatch((type) -> signatures.contains(" " + type.getName()));
+	}
+
+	@Test
+	void guideForStoreAuthorsNamesOnlyApi() throws IOException {
+		List<String> words = List.of(Files.readString(Path.of("../../docs/writing-a-store.md")).split("\\W+"));
+		assertThat(LIBRARY)
+			.filteredOn((type) -> type.isTopLevelClass() && type.getSimpleName().matches("([A-Z][a-z]+){2,}")
+					&& words.contains(type.getSimpleName()))
+			.isNotEmpty()
+			.allMatch(ArchitectureRules::isApi);
 	}
 
 	@TestFactory

@@ -31,6 +31,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
@@ -75,7 +76,9 @@ public final class JdbcFencingGuardAutoConfiguration {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
 		PlatformPlaceholderDatabaseDriverResolver platforms = new PlatformPlaceholderDatabaseDriverResolver();
 		DatabaseInitializationSettings settings = new DatabaseInitializationSettings();
-		if (StartupDatabase.probe(dataSource, "fencing", environment) != StartupDatabase.AVAILABLE) {
+		if ((properties.initializeSchema() == DatabaseInitializationMode.EMBEDDED
+				&& !EmbeddedDatabaseConnection.isEmbedded(dataSource))
+				|| StartupDatabase.probe(dataSource, "fencing", environment) != StartupDatabase.AVAILABLE) {
 			settings.setMode(DatabaseInitializationMode.NEVER);
 			return new DataSourceScriptDatabaseInitializer(dataSource, settings);
 		}

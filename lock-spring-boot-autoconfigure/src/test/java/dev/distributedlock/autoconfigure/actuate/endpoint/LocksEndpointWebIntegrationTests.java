@@ -26,13 +26,13 @@ import java.util.Map;
 
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.definition.LockDefinition;
 import dev.distributedlock.definition.LockDefinitions;
+import dev.distributedlock.internal.Sha256;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -118,14 +118,14 @@ class LocksEndpointWebIntegrationTests {
 
 	@Test
 	void secretFingerprintsCannotBeProbedWithGuessedKeys() throws Exception {
-		LockKeyDisplay.useSecret("known to few");
+		Sha256.useSecret("known to few");
 		try {
 			assertThat(get("/actuator/locks/orders?key=alice").statusCode()).isEqualTo(403);
 			assertThat(get("/actuator/locks?cluster=true&name=alice").statusCode()).isEqualTo(400);
 			assertThat(get("/actuator/locks?name=orders").statusCode()).isEqualTo(200);
 		}
 		finally {
-			LockKeyDisplay.useSecret(null);
+			Sha256.useSecret(null);
 		}
 	}
 

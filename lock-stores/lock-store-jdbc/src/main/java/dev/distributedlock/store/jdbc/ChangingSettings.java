@@ -24,6 +24,8 @@ import dev.distributedlock.internal.Internal;
 /**
  * A data source whose address or credentials can change while the application runs.
  * {@link JdbcLockStore} replaces its connections when they do.
+ *
+ * @hidden
  */
 @Internal
 public interface ChangingSettings {

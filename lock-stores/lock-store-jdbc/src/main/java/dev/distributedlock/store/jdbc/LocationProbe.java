@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param locks where the row was written
  * @param application where it was looked for
  * @param outcome what was found
+ * @hidden
  */
 @Internal
 public record LocationProbe(Location locks, Location application, Outcome outcome) {

@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.Ticker;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +48,8 @@ import org.slf4j.LoggerFactory;
  * share a row, and then exclude each other.
  * <p>
  * Thread-safe. Acquiring a lock again in the transaction that holds it has no effect.
+ *
+ * @hidden
  */
 @Internal
 public final class TransactionLocks {
@@ -330,7 +333,8 @@ public final class TransactionLocks {
 			case READ_ONLY -> ". Next step: run the method in a read-write transaction on the primary (remove "
 					+ "readOnly = true from its @Transactional, or from that of its caller), or remove "
 					+ "inTransaction = true to use a lock in the store";
-			case NO_TABLE -> ". Next step: create the table in this database, as docs/transactions.md shows";
+			case NO_TABLE ->
+				". Next step: create the table in this database, as " + Guides.URL + "transactions.md shows";
 			default -> "";
 		};
 		return LockStoreException.nonRetryable(

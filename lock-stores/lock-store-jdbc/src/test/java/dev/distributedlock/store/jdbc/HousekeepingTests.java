@@ -27,11 +27,13 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("merge")
 class HousekeepingTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -124,6 +124,7 @@ public final class LettuceLockStore extends RedisLockStore {
 	 * @param keyPrefix the prefix of all keys and channels
 	 * @param recovery how locks are kept across a failover or a restart
 	 * @return the store
+	 * @hidden
 	 */
 	@Internal
 	public static ManagedStore managed(Supplier<AbstractRedisClient> clients, Consumer<AbstractRedisClient> shutdown,

@@ -24,6 +24,8 @@ import dev.distributedlock.internal.Internal;
 
 /**
  * A store that owns its client, with the operations that the auto-configuration needs.
+ *
+ * @hidden
  */
 @Internal
 public final class ManagedStore {

@@ -416,7 +416,8 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 		long heldForMicros = Math.max(0, (Long) reply.get(from + 2));
 		long remainingMillis = Math.max(0, (Long) reply.get(from + 3));
 		return new LockHolder(instance, token, Duration.ofNanos(TimeUnit.MICROSECONDS.toNanos(heldForMicros)),
-				Duration.ofMillis(remainingMillis), Math.toIntExact((Long) reply.get(from + 4)));
+				Duration.ofMillis(remainingMillis))
+			.withOthers(Math.toIntExact((Long) reply.get(from + 4)));
 	}
 
 	/** Returns a grant as the scripts expect it. */

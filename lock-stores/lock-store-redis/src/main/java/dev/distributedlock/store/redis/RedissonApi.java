@@ -38,6 +38,8 @@ import org.redisson.config.CredentialsResolver;
  * <p>
  * An instance writes the settings that Redisson 4 has moved from the server configuration
  * to {@link Config}. Redisson 4 still has the old setters, but they log a warning.
+ *
+ * @hidden
  */
 @Internal
 public final class RedissonApi {

@@ -18,6 +18,7 @@ package dev.distributedlock.store.redis;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.internal.Safeguard;
 import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.client.RedisConnection;
@@ -37,6 +38,9 @@ final class RedissonDemotedMaster {
 
 	private static final Logger logger = LoggerFactory.getLogger(RedissonDemotedMaster.class);
 
+	private static final Safeguard internals = new Safeguard(
+			"The internals of Redisson have changed: locks may fail after a failover until the connections are replaced, and a burst of commands may overflow the stack");
+
 	private RedissonDemotedMaster() {
 	}
 
@@ -52,7 +56,7 @@ final class RedissonDemotedMaster {
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.debug("Connections to a demoted master are not replaced", ex);
+			report("Connections to a demoted master are not replaced", ex);
 		}
 	}
 
@@ -69,7 +73,7 @@ final class RedissonDemotedMaster {
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.debug("The master of a key is unknown", ex);
+			report("The master of a key is unknown", ex);
 		}
 		return client;
 	}
@@ -86,7 +90,7 @@ final class RedissonDemotedMaster {
 					&& node.getEntry().getConnectionsHolder().getFreeConnectionsCounter().queueSize() > 0;
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.debug("The state of the connection pool is unknown", ex);
+			report("The state of the connection pool is unknown", ex);
 			return false;
 		}
 	}
@@ -116,6 +120,15 @@ final class RedissonDemotedMaster {
 				CompletionStage<String> last = connection.async(RedisCommands.PING);
 				CompletionStage<?> ignored = last.handle((response, failure) -> connection.closeIdleAsync());
 			}
+		}
+	}
+
+	/** Other failures occur while the client is reconnecting or shutting down. */
+	private static void report(String consequence, Throwable failure) {
+		logger.debug(consequence, failure);
+		if (failure instanceof LinkageError || failure instanceof ClassCastException
+				|| failure instanceof UnsupportedOperationException) {
+			internals.failed(failure);
 		}
 	}
 

@@ -27,6 +27,8 @@ import org.redisson.config.Config;
  * thread-local values. Redisson calls a mapper on the thread that sends a command, which
  * for one lock may be the caller's, the heartbeat's or Netty's. A mapper that reads a
  * tenant from the thread would give that lock several keys, and thus several holders.
+ *
+ * @hidden
  */
 @Internal
 public final class RedissonFrozenNameMapper {

@@ -98,6 +98,7 @@ public final class RedissonLockStore extends RedisLockStore {
 	 * @param replicas how many replicas must have a grant
 	 * @param recovery how locks are kept across a failover or a restart
 	 * @return the store
+	 * @hidden
 	 */
 	@Internal
 	public static ManagedStore managed(Supplier<RedissonClient> clients, Consumer<RedissonClient> shutdown,

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The version of Redisson on the class path, and the advice if the store cannot work with
  * it. This class uses no Redisson types, so it loads with every version.
+ *
+ * @hidden
  */
 @Internal
 public final class RedissonVersion {

@@ -27,6 +27,7 @@ import io.lettuce.core.cluster.api.async.RedisClusterAsyncCommands;
 import io.lettuce.core.protocol.AsyncCommand;
 import io.lettuce.core.protocol.Command;
 import io.lettuce.core.protocol.CommandType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +60,7 @@ class LettuceTransportTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("merge")
 	void connectionIsClosedAfterATimeoutOnlyIfItStaysSilent(boolean responds) {
 		StatefulRedisConnection<String, String> open = mock();
 		given(open.isOpen()).willReturn(true);

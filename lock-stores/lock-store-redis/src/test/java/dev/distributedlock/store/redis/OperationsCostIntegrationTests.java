@@ -70,7 +70,7 @@ class OperationsCostIntegrationTests {
 		// The server must know the script.
 		this.registry.stored(null, 1);
 		this.server.send("CONFIG", "RESETSTAT");
-		assertThat(this.registry.stored(null, 100).values().iterator().next()).hasSize(100);
+		assertThat(this.registry.stored(null, 100)).hasSize(100);
 		assertThat(scripts(this.server)).as("one for each lock").isBetween(100L, 110L);
 		held.forEach(LockLease::close);
 	}

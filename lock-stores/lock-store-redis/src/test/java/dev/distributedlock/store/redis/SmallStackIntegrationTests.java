@@ -28,6 +28,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.RedisServer;
 import io.netty.util.concurrent.EventExecutor;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.redisson.Redisson;
@@ -40,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A burst of commands while Redisson opens its connections, in a JVM with small stacks.
  */
+@Tag("merge")
 class SmallStackIntegrationTests {
 
 	@Test

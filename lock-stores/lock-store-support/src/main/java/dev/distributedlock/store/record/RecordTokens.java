@@ -82,7 +82,9 @@ record RecordTokens(long offset) {
 		LockHolder holder = denied.holder();
 		if (holder != null) {
 			holder = new LockHolder(holder.instance(), resolve(holder.token(), version), holder.heldFor(),
-					holder.remaining(), holder.others(), holder.maxHolders());
+					holder.remaining())
+				.withOthers(holder.others())
+				.withMaxHolders(holder.maxHolders());
 		}
 		return new Denied(holder, resolve(denied.lastToken(), version));
 	}

@@ -24,6 +24,8 @@ import dev.distributedlock.internal.Internal;
 /**
  * Escapes keys and owners so that they contain no characters with a special meaning in a
  * store.
+ *
+ * @hidden
  */
 @Internal
 public final class StoredNames {

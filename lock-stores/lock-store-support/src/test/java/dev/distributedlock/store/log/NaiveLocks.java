@@ -266,7 +266,9 @@ final class NaiveLocks {
 		}
 		return (first != null)
 				? new LockHolder(first.attempt.instance(), first.token, Duration.ofMillis(this.now - first.since),
-						Duration.ofMillis(first.end - this.now), holders.size() - 1, limit)
+						Duration.ofMillis(first.end - this.now))
+					.withOthers(holders.size() - 1)
+					.withMaxHolders(limit)
 				: null;
 	}
 

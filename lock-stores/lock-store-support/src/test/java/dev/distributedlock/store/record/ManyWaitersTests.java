@@ -36,6 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for the cost and the order of many waiters of one record, with a round trip of 10
  * ms.
  */
+@Tag("merge")
 class ManyWaitersTests {
 
 	private static final Duration WORK = Duration.ofMillis(5);

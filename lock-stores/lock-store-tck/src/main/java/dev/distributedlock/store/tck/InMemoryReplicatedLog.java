@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * An in-memory {@link ReplicatedLog}. One thread is the leader, and passes each record to
  * all {@linkplain #instance() instances}. The log also keeps snapshots, and can restart
  * instances from them.
+ *
+ * @hidden
  */
 @Internal
 public final class InMemoryReplicatedLog implements AutoCloseable {

@@ -40,6 +40,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The contract for lock stores on a replicated log. The log cannot be inspected without
  * an instance, so the state is read through another instance, which reads the whole log
  * itself.
+ *
+ * @hidden
  */
 @Internal
 public abstract class LogLockStoreContract extends LockStoreContract implements SharedQueueContract,

@@ -42,6 +42,7 @@ import dev.distributedlock.testsupport.StartupFailure;
 import dev.distributedlock.testsupport.StoreMatrix;
 import org.awaitility.Awaitility;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -297,6 +298,7 @@ class JdbcLockStoreAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("merge")
 	void exhaustedApplicationPoolBlocksNeitherRenewalNorRelease() {
 		this.runner
 			.withPropertyValues("spring.datasource.hikari.maximum-pool-size=4",
@@ -401,6 +403,7 @@ class JdbcLockStoreAutoConfigurationTests {
 
 	/** Such as one that has to wake up. */
 	@Test
+	@Tag("merge")
 	void databaseThatTakesSecondsForEachConnectionIsNoProblem() {
 		DatabaseServer.POSTGRESQL.assumePresent();
 		this.plain

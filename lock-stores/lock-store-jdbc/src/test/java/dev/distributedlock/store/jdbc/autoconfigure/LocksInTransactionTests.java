@@ -42,6 +42,7 @@ import dev.distributedlock.store.LockStore;
 import jakarta.persistence.EntityManagerFactory;
 import org.awaitility.Awaitility;
 import org.h2.jdbc.JdbcConnection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -225,6 +226,7 @@ class LocksInTransactionTests {
 	}
 
 	@Test
+	@Tag("merge")
 	void transactionOfJpaIsAcceptedEvenIfThePoolHasAutoCommitOff() {
 		this.runner.withPropertyValues("spring.datasource.hikari.auto-commit=false")
 			.withUserConfiguration(Jpa.class)

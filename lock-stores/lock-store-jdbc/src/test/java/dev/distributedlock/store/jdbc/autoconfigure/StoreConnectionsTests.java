@@ -53,6 +53,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for when the store opens and closes its connections.
  */
+@Tag("merge")
 class StoreConnectionsTests {
 
 	private static final LockRequest ONCE = LockRequest.of("nightly job").waitTime(Duration.ZERO);

@@ -28,6 +28,7 @@ import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.kubernetes.KubernetesLockStore;
 import dev.distributedlock.store.kubernetes.KubernetesLockStoreOptions;
 
@@ -93,7 +94,7 @@ public final class KubernetesLockStoreAutoConfiguration {
 		if (StoreProbe.mentions(failure, "lacks the verbs")) {
 			return "Add these verbs to a Role in that namespace (apiGroups: [coordination.k8s.io], resources: [leases], "
 					+ "without resourceNames), and bind it to the service account of the pod with a RoleBinding. "
-					+ "docs/stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
+					+ Guides.URL + "stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
 		}
 		if (StoreProbe.find(failure, SSLException.class) != null) {
 			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "

@@ -24,12 +24,15 @@ import javax.cache.Caching;
 import javax.cache.spi.CachingProvider;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Safeguard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -75,6 +78,7 @@ final class RedissonCachingProviderInitializer
 	private static void hide(ConfigurableApplicationContext context) {
 		// This is the registry itself, which all contexts of the class loader share.
 		if (!(Caching.getCachingProviders() instanceof Collection<CachingProvider> providers)) {
+			new Safeguard("Redisson's JCache provider cannot be hidden, and may replace the caches").failed(null);
 			return;
 		}
 		if (providers.stream().anyMatch((provider) -> !isRedisson(provider))) {
@@ -89,7 +93,7 @@ final class RedissonCachingProviderInitializer
 		}
 		else {
 			providers.clear();
-			context.addBeanFactoryPostProcessor(RedissonCachingProviderInitializer::afterDetection);
+			context.addBeanFactoryPostProcessor((beans) -> afterDetection(context, beans));
 		}
 	}
 
@@ -97,7 +101,7 @@ final class RedissonCachingProviderInitializer
 		return provider.getClass().getName().equals(PROVIDER);
 	}
 
-	private static void afterDetection(ConfigurableListableBeanFactory beans) {
+	private static void afterDetection(ConfigurableApplicationContext context, ConfigurableListableBeanFactory beans) {
 		boolean detected = names(beans, "org.springframework.cache.CacheManager").filter(beans::containsBeanDefinition)
 			.map((name) -> String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName()))
 			.anyMatch((origin) -> origin.startsWith("org.springframework.boot."));
@@ -106,15 +110,26 @@ final class RedissonCachingProviderInitializer
 			Caching.getCachingProvider(PROVIDER);
 			return;
 		}
-		List<String> unused = JCACHE_BEANS.stream().flatMap((type) -> names(beans, type)).toList();
-		if (!unused.isEmpty()) {
+		rejectAny("beans", JCACHE_BEANS.stream().flatMap((type) -> names(beans, type)).toList());
+		// Code that requests the provider by name adds it to the registry again.
+		context.addApplicationListener(new ApplicationListener<ContextRefreshedEvent>() {
+			@Override
+			public void onApplicationEvent(ContextRefreshedEvent event) {
+				Caching.getCachingProviders()
+					.forEach((provider) -> rejectAny("caches", provider.getCacheManager().getCacheNames()));
+			}
+		});
+		logger.info("Redisson's JCache provider is hidden, so that it does not replace the application's caches. {}",
+				REMEDY);
+	}
+
+	private static void rejectAny(String kind, Iterable<String> names) {
+		if (names.iterator().hasNext()) {
 			throw new StoreStartupException(
-					"The beans " + unused + " configure JCache, but Redisson's provider is not used "
+					"The application has the JCache " + kind + " " + names + ", but Redisson's provider is not used "
 							+ "without spring.cache.type=jcache, so each instance could have its own caches.",
 					REMEDY, null);
 		}
-		logger.info("Redisson's JCache provider is hidden, so that it does not replace the application's caches. {}",
-				REMEDY);
 	}
 
 	private static Stream<String> names(ConfigurableListableBeanFactory beans, String type) {

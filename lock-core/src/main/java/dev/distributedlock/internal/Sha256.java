@@ -13,7 +13,7 @@
  * See the License for the specific language governing permissions and
  * limitations under the License.
  */
-package dev.distributedlock;
+package dev.distributedlock.internal;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -23,12 +23,18 @@ import java.security.NoSuchAlgorithmException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
+import org.jspecify.annotations.Nullable;
+
 /** Computes SHA-256 hashes and HMACs of strings. */
-final class Sha256 {
+public final class Sha256 {
 
 	// Cloned for each hash. If memory or stack space runs out during the first lookup of
 	// the algorithm, all later lookups in the JVM fail.
 	private static final MessageDigest FRESH = fresh();
+
+	// Static, because fingerprints must be equal wherever they are shown, even by code
+	// that no application configures.
+	private static volatile @Nullable Mac secret;
 
 	private Sha256() {
 	}
@@ -42,8 +48,12 @@ final class Sha256 {
 		}
 	}
 
-	/** Returns the SHA-256 hash of the UTF-8 bytes. */
-	static byte[] of(String text) {
+	/**
+	 * Hashes a string.
+	 * @param text the string
+	 * @return the SHA-256 hash of its UTF-8 bytes
+	 */
+	public static byte[] of(String text) {
 		MessageDigest digest;
 		try {
 			digest = (MessageDigest) FRESH.clone();
@@ -54,18 +64,42 @@ final class Sha256 {
 		return digest.digest(text.getBytes(StandardCharsets.UTF_8));
 	}
 
-	/** Returns the HMAC-SHA-256 of the UTF-8 bytes. */
-	static byte[] of(String text, Mac secret) {
+	/**
+	 * Hashes a key for display.
+	 * @param text the key
+	 * @return its HMAC if there is a secret, and otherwise its hash
+	 */
+	public static byte[] fingerprint(String text) {
+		Mac keyed = secret;
 		try {
-			return ((Mac) secret.clone()).doFinal(text.getBytes(StandardCharsets.UTF_8));
+			return (keyed != null) ? ((Mac) keyed.clone()).doFinal(text.getBytes(StandardCharsets.UTF_8)) : of(text);
 		}
 		catch (CloneNotSupportedException ex) {
 			throw new IllegalStateException("The HMAC of the JDK can be cloned", ex);
 		}
 	}
 
-	/** Returns an HMAC that is initialized with the given secret. */
-	static Mac keyed(String secret) {
+	/**
+	 * Sets a secret for fingerprints, so that only those who know it can check guesses.
+	 * Fingerprints of all locks in this JVM are then the first bytes of an HMAC-SHA-256.
+	 * @param value the secret, the same for all instances; {@code null} for none
+	 */
+	public static void useSecret(@Nullable String value) {
+		if (value != null && value.isBlank()) {
+			throw new IllegalArgumentException("The fingerprint secret must not be blank");
+		}
+		secret = (value != null) ? keyed(value) : null;
+	}
+
+	/**
+	 * Returns whether fingerprints are computed with a secret (HMAC).
+	 * @return {@code true} if a secret is set
+	 */
+	public static boolean hasSecret() {
+		return secret != null;
+	}
+
+	private static Mac keyed(String secret) {
 		try {
 			Mac mac = Mac.getInstance("HmacSHA256");
 			mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
