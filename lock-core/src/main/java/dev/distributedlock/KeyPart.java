@@ -85,7 +85,7 @@ final class KeyPart {
 	}
 
 	private static String composite(Object value, Position position, int depth) {
-		List<@Nullable Object> components = KeyPartType.of(value.getClass()).components(value);
+		List<@Nullable Object> components = components(value);
 		if (components != null && components.size() == 1) {
 			// One method may receive OrderId(42), and another one 42.
 			return text(components.get(0), (position == Position.ALONE) ? Position.WRAPPED : position, depth);
@@ -93,17 +93,30 @@ final class KeyPart {
 		if (components != null) {
 			return nested(components, depth).collect(Collectors.joining(",", "(", ")"));
 		}
-		if (value instanceof Map.Entry<?, ?> entry) {
-			return nested(Arrays.asList(entry.getKey(), entry.getValue()), depth).collect(Collectors.joining("="));
-		}
 		Collection<?> elements = (position != Position.ALONE) ? elements(value) : null;
 		if (elements == null) {
 			return position.quote(stringOf(value));
 		}
 		// The order of other collections differs between equal values.
-		Stream<String> texts = nested(elements, depth);
+		Stream<String> texts = (value instanceof Map<?, ?> map) ? map.entrySet()
+			.stream()
+			.map((entry) -> text(entry.getKey(), Position.NESTED, depth) + "="
+					+ text(entry.getValue(), Position.NESTED, depth))
+				: nested(elements, depth);
 		return ((elements instanceof List || elements instanceof Deque) ? texts : texts.sorted())
 			.collect(Collectors.joining(",", "[", "]"));
+	}
+
+	private static @Nullable List<@Nullable Object> components(Object value) {
+		return (value instanceof Map.Entry<?, ?> entry) ? Arrays.asList(entry.getKey(), entry.getValue())
+				: KeyPartType.of(value.getClass()).components(value);
+	}
+
+	/** Returns whether a valid part is a key, or a wrapper with only a key in it. */
+	static boolean isKey(@Nullable Object part) {
+		List<?> content = (part instanceof Optional<?> optional) ? optional.stream().toList()
+				: (part != null) ? components(part) : null;
+		return part instanceof LockKey || (content != null && content.size() == 1 && isKey(content.get(0)));
 	}
 
 	private static Stream<String> nested(Collection<?> values, int depth) {

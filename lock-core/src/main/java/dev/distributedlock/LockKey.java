@@ -158,7 +158,8 @@ public final class LockKey {
 	}
 
 	private static String escaped(Object part) {
-		return (part instanceof LockKey key) ? key.value : escape(KeyPart.text(part));
+		String text = (part instanceof LockKey key) ? key.value : KeyPart.text(part);
+		return (!(part instanceof String) && KeyPart.isKey(part)) ? text : escape(text);
 	}
 
 	// Before JIT warm-up, copying the characters is faster than one call per character.

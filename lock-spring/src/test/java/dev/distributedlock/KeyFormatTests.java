@@ -47,6 +47,8 @@ class KeyFormatTests {
 
 	static Stream<Arguments> keys() {
 		return Stream.of(Arguments.of(new Card("1234"), "1234"),
+				Arguments.of(new One(Optional.of(LockKey.of("a", "b:c"))), "a:b%3Ac"),
+				Arguments.of(new One("a:b"), "a%3Ab"), Arguments.of(Map.entry(Map.entry(1, 2), 3), "((1,2),3)"),
 				Arguments.of(new One(new ArrayDeque<>(List.of(2, 1))), "[2,1]"),
 				Arguments.of("a:b{c}%", "a%3Ab%7Bc%7D%25"), Arguments.of(new BigDecimal("1.50"), "1.5"),
 				Arguments.of(DayOfWeek.MONDAY, "MONDAY"), Arguments.of(new byte[] { 1, -1 }, "01ff"),

@@ -15,11 +15,8 @@
  */
 package dev.distributedlock.interceptor.expression;
 
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
-import java.util.stream.Collectors;
 
 import dev.distributedlock.LockKey;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +24,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.convert.TypeDescriptor;
 import org.springframework.expression.TypeConverter;
 import org.springframework.expression.spel.support.StandardTypeConverter;
-import org.springframework.util.ObjectUtils;
 
 /**
  * Converts values to strings within an expression, as in {@code 'order-' + #id}. The
  * string is the same as for a key that consists of the value alone. Lists, sorted sets
- * and arrays are joined with commas, as SpEL does. Other values that cannot be a key are
- * rejected.
+ * and arrays are written as in a record, {@code [1,2]}. Other values that cannot be a key
+ * are rejected.
  */
-// SpEL would also join other sets and maps, whose order differs between instances.
 final class KeyStrings implements TypeConverter {
 
 	private final TypeConverter others = new StandardTypeConverter();
@@ -56,27 +51,14 @@ final class KeyStrings implements TypeConverter {
 		return type.getType() == String.class;
 	}
 
-	private static String text(@Nullable Object value) {
-		if (value == null || value instanceof CharSequence) {
-			return String.valueOf(value);
-		}
-		if (value instanceof Collection<?> several && isJoined(several.getClass())) {
-			return joined(several.toArray());
-		}
-		return (LockKeyConversion.isSeveral(value.getClass())) ? joined(ObjectUtils.toObjectArray(value))
-				: LockKey.stringOf(value);
+	private static String text(Object value) {
+		boolean several = value instanceof List || value instanceof SortedSet
+				|| LockKeyConversion.isSeveral(value.getClass());
+		return (value instanceof CharSequence) ? value.toString()
+				: LockKey.stringOf(several ? new Elements(value) : value);
 	}
 
-	/**
-	 * Returns whether collections of a type have a defined order in which they can be
-	 * joined.
-	 */
-	static boolean isJoined(Class<?> type) {
-		return List.class.isAssignableFrom(type) || SortedSet.class.isAssignableFrom(type);
-	}
-
-	private static String joined(@Nullable Object[] elements) {
-		return Arrays.stream(elements).map(KeyStrings::text).collect(Collectors.joining(","));
+	private record Elements(Object all) {
 	}
 
 }

@@ -189,7 +189,7 @@ public final class LockKeyExpression implements LockKeys {
 				// The application's code has failed, perhaps temporarily.
 				throw (cause instanceof RuntimeException failure) ? failure : ex;
 			}
-			String reason = (ex instanceof InvalidLockKeyException) ? ex.getMessage()
+			String reason = (cause instanceof InvalidLockKeyException) ? cause.getMessage()
 					: (ex instanceof SpelEvaluationException spel)
 							? spel.getMessageCode() + " at position " + spel.getPosition() : ex.getClass().getName();
 			throw new InvalidLockKeyException(this.conversion.subject() + " could not be evaluated: " + reason, ex);

@@ -182,11 +182,11 @@ class LockKeyExpressionTests {
 				assertThat(locks.keys().get(locks.keys().size() - 2)).isEqualTo(locks.last().key());
 			}
 			keys.sum(List.of(1, 2));
-			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-1,2"));
+			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-[1,2]"));
 			keys.sum(List.of(new BigDecimal("7.00"), Kind.BIG));
-			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-7,BIG"));
+			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-[7,BIG]"));
 			keys.sum(new TreeSet<>(List.of(3, 1, 2)));
-			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-1,2,3"));
+			assertThat(locks.last().key()).isEqualTo(LockKey.of("part-[1,2,3]"));
 			keys.length(new BigDecimal("7.00"));
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("true"));
 			refuses(() -> keys.sum(new Date()), "'part-' + #part", "Keys.sum(", "toInstant()");
