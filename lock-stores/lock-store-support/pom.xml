@@ -13,6 +13,7 @@
 
 	<properties>
 		<module.name>dev.distributedlock.store.support</module.name>
+		<maven.test.skip>${test.skipOtherStores}</maven.test.skip>
 	</properties>
 
 	<dependencies>
