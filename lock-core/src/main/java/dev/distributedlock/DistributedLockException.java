@@ -15,10 +15,9 @@
  */
 package dev.distributedlock;
 
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
+import dev.distributedlock.internal.Causes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,13 +96,8 @@ public abstract class DistributedLockException extends RuntimeException {
 	 * @return {@code false} if there is no lock exception in its chain of causes
 	 */
 	public static boolean hasTemporaryCause(Throwable failure) {
-		Set<Throwable> seen = new HashSet<>();
-		for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
-			if (cause instanceof DistributedLockException lock) {
-				return lock.isTemporary();
-			}
-		}
-		return false;
+		DistributedLockException lock = Causes.find(failure, DistributedLockException.class);
+		return lock != null && lock.isTemporary();
 	}
 
 }

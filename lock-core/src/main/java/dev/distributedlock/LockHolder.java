@@ -16,8 +16,6 @@
 package dev.distributedlock;
 
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
 
 import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
@@ -29,26 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockHolder {
 
-	private final String instance;
+	private final Values values;
 
-	private final long token;
-
-	private final @Nullable Duration heldFor;
-
-	private final @Nullable Duration remaining;
-
-	private final int others;
-
-	private final int maxHolders;
-
-	private LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
-			int others, int maxHolders) {
-		this.instance = instance;
-		this.token = token;
-		this.heldFor = heldFor;
-		this.remaining = remaining;
-		this.others = others;
-		this.maxHolders = maxHolders;
+	private LockHolder(Values values) {
+		this.values = values;
 	}
 
 	/**
@@ -59,7 +41,7 @@ public final class LockHolder {
 	 * @param remaining how long the store keeps the lock
 	 */
 	public LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining) {
-		this(instance, token, heldFor, remaining, 0, 0);
+		this(new Values(instance, token, heldFor, remaining, 0, 0));
 	}
 
 	/**
@@ -68,7 +50,7 @@ public final class LockHolder {
 	 * @return the copy
 	 */
 	public LockHolder withOthers(int others) {
-		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, others, this.maxHolders);
+		return new LockHolder(new Values(instance(), token(), heldFor(), remaining(), others, maxHolders()));
 	}
 
 	/**
@@ -77,7 +59,7 @@ public final class LockHolder {
 	 * @return the copy
 	 */
 	public LockHolder withMaxHolders(int maxHolders) {
-		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, this.others, maxHolders);
+		return new LockHolder(new Values(instance(), token(), heldFor(), remaining(), others(), maxHolders));
 	}
 
 	/**
@@ -85,7 +67,7 @@ public final class LockHolder {
 	 * @return {@code exclusive}, {@code shared}, {@code permits=3}, or {@code unknown}
 	 */
 	public String mode() {
-		return LockModes.name(this.maxHolders);
+		return LockModes.name(maxHolders());
 	}
 
 	/**
@@ -93,7 +75,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public String instance() {
-		return this.instance;
+		return this.values.instance;
 	}
 
 	/**
@@ -101,7 +83,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public long token() {
-		return this.token;
+		return this.values.token;
 	}
 
 	/**
@@ -109,7 +91,7 @@ public final class LockHolder {
 	 * @return the value, {@code null} if it is not set
 	 */
 	public @Nullable Duration heldFor() {
-		return this.heldFor;
+		return this.values.heldFor;
 	}
 
 	/**
@@ -118,7 +100,7 @@ public final class LockHolder {
 	 * @return the value, {@code null} if it is not set
 	 */
 	public @Nullable Duration remaining() {
-		return this.remaining;
+		return this.values.remaining;
 	}
 
 	/**
@@ -126,7 +108,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public int others() {
-		return this.others;
+		return this.values.others;
 	}
 
 	/**
@@ -135,27 +117,27 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public int maxHolders() {
-		return this.maxHolders;
-	}
-
-	private List<?> values() {
-		return Arrays.asList(this.instance, this.token, this.heldFor, this.remaining, this.others, this.maxHolders);
+		return this.values.maxHolders;
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return other instanceof LockHolder that && values().equals(that.values());
+		return other instanceof LockHolder that && this.values.equals(that.values);
 	}
 
 	@Override
 	public int hashCode() {
-		return values().hashCode();
+		return this.values.hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return "LockHolder[instance=%s, token=%s, heldFor=%s, remaining=%s, others=%s, maxHolders=%s]"
-			.formatted(values().toArray());
+		return this.values.toString().replaceFirst("Values", "LockHolder");
+	}
+
+	/** Private, so that it can gain components. */
+	private record Values(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
+			int others, int maxHolders) {
 	}
 
 }

@@ -17,6 +17,7 @@ package dev.distributedlock;
 
 import java.util.stream.Stream;
 
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.support.LockRetryPredicate;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,15 @@ class DistributedLockExceptionTests {
 	void cycleOfOtherCausesIsNotTemporary() {
 		Exception first = new Exception();
 		assertThat(DistributedLockException.hasTemporaryCause(first.initCause(new Exception(first)))).isFalse();
+	}
+
+	@Test
+	void circularCausesAreSearchedOnce() {
+		Exception inner = new Exception();
+		Exception outer = new Exception(inner);
+		inner.initCause(outer);
+		assertThat(DistributedLockException.hasTemporaryCause(outer)).isFalse();
+		assertThat(Causes.root(outer)).isSameAs(inner);
 	}
 
 }

@@ -278,6 +278,7 @@ final class DefaultLockLease implements LockLease, LeaseHooks {
 	public void holdAtLeast(Duration time) {
 		boolean longer = remaining().compareTo(time) < 0;
 		if (longer) {
+			LockOptions.builder().holdAtLeast(time).build();
 			checkExtension(time);
 		}
 		synchronized (this.lock) {

@@ -39,7 +39,11 @@ public final class Sha256 {
 	private Sha256() {
 	}
 
-	private static MessageDigest fresh() {
+	/**
+	 * Creates a digest, for input that has several parts.
+	 * @return a new instance
+	 */
+	public static MessageDigest fresh() {
 		try {
 			return MessageDigest.getInstance("SHA-256");
 		}

@@ -36,27 +36,12 @@ import org.springframework.beans.factory.ObjectProvider;
  * Logs one line at startup with the store, its address, the name of this instance and the
  * declared locks. Does not wait for the store.
  */
-final class StartupLine {
+record StartupLine(String instance, Set<String> configured, ObjectProvider<StoreAddress> address,
+		ObjectProvider<LockDefinitions> definitions) {
 
 	private static final Logger logger = LoggerFactory.getLogger("dev.distributedlock.locks");
 
 	private static final int NAMES = 10;
-
-	private final String instance;
-
-	private final ObjectProvider<StoreAddress> address;
-
-	private final ObjectProvider<LockDefinitions> definitions;
-
-	private final Set<String> configured;
-
-	StartupLine(String instance, Set<String> configured, ObjectProvider<StoreAddress> address,
-			ObjectProvider<LockDefinitions> definitions) {
-		this.instance = instance;
-		this.configured = configured;
-		this.address = address;
-		this.definitions = definitions;
-	}
 
 	void write(LockStore store) {
 		String rest = this.address.stream().findFirst().map((address) -> " at " + address.describe()).orElse("")

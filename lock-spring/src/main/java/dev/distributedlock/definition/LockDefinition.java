@@ -31,18 +31,6 @@ import dev.distributedlock.LockRequest;
 public record LockDefinition(String name, String location, String key, LockOptions options, Behavior behavior) {
 
 	/**
-	 * Creates a definition of an exclusive lock that is always acquired, from the default
-	 * store.
-	 * @param name the name of the lock
-	 * @param location where it is declared
-	 * @param key the expression for its key, empty if the name identifies a single lock
-	 * @param options the options specified in the declaration
-	 */
-	public LockDefinition(String name, String location, String key, LockOptions options) {
-		this(name, location, key, options, Behavior.PLAIN);
-	}
-
-	/**
 	 * How a declared lock is acquired, and how to handle calls that do not acquire it.
 	 *
 	 * @param maxHolders how many may hold the lock at the same time, as in a
@@ -51,9 +39,6 @@ public record LockDefinition(String name, String location, String key, LockOptio
 	 * @param whenBusy how to handle a call that does not acquire the lock
 	 */
 	public record Behavior(int maxHolders, boolean fair, String whenBusy) {
-
-		/** An exclusive lock that is always acquired. */
-		public static final Behavior PLAIN = new Behavior(1, false, "THROW");
 
 	}
 

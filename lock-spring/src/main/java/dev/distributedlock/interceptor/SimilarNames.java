@@ -16,8 +16,10 @@
 package dev.distributedlock.interceptor;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Suggests the intended name for a misspelled one.
@@ -47,16 +49,9 @@ public final class SimilarNames {
 	 * @return the name with the fewest edits, or empty if all names differ too much
 	 */
 	public static Optional<String> find(String name, Collection<String> known) {
-		String closest = null;
-		int fewest = MAX_EDITS + 1;
-		for (String other : known) {
-			int edits = edits(name, other);
-			if (edits < fewest) {
-				closest = other;
-				fewest = edits;
-			}
-		}
-		return Optional.ofNullable(closest);
+		return known.stream()
+			.filter((other) -> edits(name, other) <= MAX_EDITS)
+			.min(Comparator.comparingInt((other) -> edits(name, other)));
 	}
 
 	private static int edits(String name, String other) {
@@ -77,10 +72,7 @@ public final class SimilarNames {
 	 * Returns the edit distance between two strings, using the Wagner-Fischer algorithm.
 	 */
 	private static int distance(String one, String two) {
-		int[] costs = new int[two.length() + 1];
-		for (int j = 0; j <= two.length(); j++) {
-			costs[j] = j;
-		}
+		int[] costs = IntStream.rangeClosed(0, two.length()).toArray();
 		for (int i = 1; i <= one.length(); i++) {
 			int diagonal = costs[0];
 			costs[0] = i;

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.util.ClassUtils;
-
 /**
  * Warns, once per method, that a lock is acquired after entities were read: they are
  * either arguments or in the thread's persistence context, as with Boot's open session in
@@ -43,16 +41,9 @@ final class EarlyEntitiesNotice {
 	// Bounds memory use if the application generates lock names dynamically.
 	private static final int LIMIT = 1_000;
 
-	private static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
-			&& isPresent("org.hibernate.Session");
-
 	private final Safeguard inspection = new Safeguard("Entities that were read before a lock may not be reported");
 
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
-
-	private static boolean isPresent(String type) {
-		return ClassUtils.isPresent(type, EarlyEntitiesNotice.class.getClassLoader());
-	}
 
 	/**
 	 * Reports a call before it waits for its locks.
@@ -62,7 +53,7 @@ final class EarlyEntitiesNotice {
 	 * @param sameContext whether the call uses the caller's persistence context
 	 */
 	void report(String call, List<LockRequest> requests, @Nullable Object[] arguments, boolean sameContext) {
-		if (!JPA || this.reported.contains(call) || this.reported.size() >= LIMIT) {
+		if (!HeldConnections.JPA || this.reported.contains(call) || this.reported.size() >= LIMIT) {
 			return;
 		}
 		List<String> locks = ActiveTransactionNotice.notHeld(requests, CallContext::leasesOf);

@@ -28,13 +28,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 /**
  * Releases the locks that a reactive transaction keeps, when the transaction ends.
  */
-final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
-
-	private final KeptLocks locks;
-
-	private ReactiveKeptLocks(KeptLocks locks) {
-		this.locks = locks;
-	}
+record ReactiveKeptLocks(KeptLocks locks) implements TransactionSynchronization, Ordered {
 
 	/**
 	 * Returns the locks that a transaction keeps, and registers their release if

@@ -39,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseGroup implements LockLeases {
 
-	private static final LeaseGroup NONE = new LeaseGroup(List.of());
-
 	private final List<LockLease> leases;
 
 	private final LockTransactions.Release release;
@@ -56,14 +54,6 @@ public final class LeaseGroup implements LockLeases {
 	private LeaseGroup(List<LockLease> leases, LockTransactions.Release release) {
 		this.leases = leases;
 		this.release = release;
-	}
-
-	/**
-	 * Returns an empty instance for a call that needs no locks.
-	 * @return no leases
-	 */
-	public static LeaseGroup none() {
-		return NONE;
 	}
 
 	@Override

@@ -66,9 +66,6 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 
 	/** Returns a locked method, empty if it is not idempotent. */
 	static Optional<IdempotentMethod> of(LockedMethod operation, DeclaredStrings strings) {
-		if (operation.locks().isEmpty()) {
-			return Optional.empty();
-		}
 		DeclarationSite site = operation.locks().get(0).declaration();
 		return CalledMethod.overriddenBy(site.method(), site.type())
 			.flatMap(

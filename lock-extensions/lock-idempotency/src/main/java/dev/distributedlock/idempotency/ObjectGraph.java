@@ -22,7 +22,6 @@ import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -39,6 +38,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
+import dev.distributedlock.interceptor.TypeHierarchy;
+import dev.distributedlock.internal.Sha256;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Id;
 import org.hibernate.collection.spi.PersistentCollection;
@@ -259,7 +260,7 @@ final class ObjectGraph {
 	}
 
 	private void addObject(String path, ResolvableType declared, Object value) throws ReflectiveOperationException {
-		for (Class<?> type : supertypes(value.getClass())) {
+		for (Class<?> type : TypeHierarchy.of(value.getClass())) {
 			String accessor = ACCESSORS.get(type.getName());
 			if (accessor != null) {
 				writeClass(path, declared, value.getClass());
@@ -272,15 +273,6 @@ final class ObjectGraph {
 			}
 		}
 		addFields(path, declared, value);
-	}
-
-	private static List<Class<?>> supertypes(Class<?> type) {
-		List<Class<?>> all = new ArrayList<>(List.of(type));
-		for (int i = 0; i < all.size(); i++) {
-			Collections.addAll(all, all.get(i).getInterfaces());
-			Optional.ofNullable(all.get(i).getSuperclass()).ifPresent(all::add);
-		}
-		return all;
 	}
 
 	private static boolean hasState(Class<?> type) {
@@ -316,16 +308,7 @@ final class ObjectGraph {
 	private void write(String path, String token) {
 		ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + Character.BYTES * token.length());
 		bytes.putInt(token.length()).asCharBuffer().put(token);
-		this.digests.computeIfAbsent(path, (first) -> sha256()).update(bytes.array());
-	}
-
-	private static MessageDigest sha256() {
-		try {
-			return MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
+		this.digests.computeIfAbsent(path, (first) -> Sha256.fresh()).update(bytes.array());
 	}
 
 	private static UnreadableException unreadable(String path, Object value, @Nullable Throwable cause) {

@@ -18,10 +18,10 @@ package dev.distributedlock.live;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.stream.Collectors;
+
+import dev.distributedlock.internal.Sha256;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -88,13 +88,7 @@ final class LocksPageEndpoint {
 	private static String hash(String page, String element) {
 		String start = "<" + element + ">";
 		String content = page.substring(page.indexOf(start) + start.length(), page.indexOf("</" + element + ">"));
-		try {
-			byte[] hash = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));
-			return "sha256-" + Base64.getEncoder().encodeToString(hash);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
-		}
+		return "sha256-" + Base64.getEncoder().encodeToString(Sha256.of(content));
 	}
 
 }

@@ -37,8 +37,13 @@ import org.springframework.boot.actuate.audit.AuditEvent;
 /**
  * Revokes grants on behalf of operators. Each revocation is logged and reported as an
  * {@link AuditEvent}, even if the store did not confirm it.
+ *
+ * @param enabled whether grants may be revoked
+ * @param monitor performs the revocation
+ * @param keys how keys are shown in the log and in audit events
+ * @param audit receives the audit events
  */
-public final class LockRevocation {
+public record LockRevocation(boolean enabled, LockMonitor monitor, LockKeyDisplay keys, Consumer<AuditEvent> audit) {
 
 	/** The type of the audit events. */
 	public static final String AUDIT_TYPE = "DISTRIBUTED_LOCK_REVOKED";
@@ -55,32 +60,6 @@ public final class LockRevocation {
 	 */
 	private static final int SEARCHED = 1000;
 
-	private final boolean enabled;
-
-	private final LockMonitor monitor;
-
-	private final LockKeyDisplay keys;
-
-	private final Consumer<AuditEvent> audit;
-
-	/**
-	 * Creates an instance.
-	 * @param enabled whether grants may be revoked
-	 * @param monitor performs the revocation
-	 * @param keys how keys are shown in the log and in audit events
-	 * @param audit receives the audit events
-	 */
-	public LockRevocation(boolean enabled, LockMonitor monitor, LockKeyDisplay keys, Consumer<AuditEvent> audit) {
-		this.enabled = enabled;
-		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
-		this.keys = Objects.requireNonNull(keys, "'keys' must not be null");
-		this.audit = Objects.requireNonNull(audit, "'audit' must not be null");
-	}
-
-	boolean isEnabled() {
-		return this.enabled;
-	}
-
 	/**
 	 * Revokes a grant.
 	 * @param key the identity of the lock
@@ -92,7 +71,6 @@ public final class LockRevocation {
 	 */
 	Optional<String> revoke(LockKey key, KnownNames names, long token, @Nullable String principal) {
 		String shown = names.identity(key, this.keys);
-		String operator = Objects.requireNonNullElse(principal, UNKNOWN);
 		String holder = findHolder(key, token);
 		try {
 			if (!this.monitor.revokeGrant(key, token)) {
@@ -100,19 +78,19 @@ public final class LockRevocation {
 			}
 		}
 		catch (LockStoreException ex) {
-			logger.warn(REVOKED, "Lock {} may have been revoked: the store did not confirm it "
-					+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 			publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ false);
 			throw ex;
 		}
-		logger.warn(REVOKED, "Lock {} was revoked, but its holder may still be working "
-				+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 		publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ true);
 		return Optional.of(holder);
 	}
 
 	private void publish(@Nullable String principal, @Nullable String name, String key, long token, String holder,
 			boolean confirmed) {
+		logger.warn(REVOKED, "Lock {} {} (holder '{}', token {}, requested by '{}')", key,
+				confirmed ? "was revoked, but its holder may still be working"
+						: "may have been revoked: the store did not confirm it",
+				holder, token, Objects.requireNonNullElse(principal, UNKNOWN));
 		String known = Objects.requireNonNullElse(name, UNKNOWN);
 		this.audit.accept(new AuditEvent(principal, AUDIT_TYPE,
 				Map.of("name", known, "key", key, "token", token, "holder", holder, "confirmed", confirmed)));

@@ -183,7 +183,7 @@ public final class LocksEndpoint {
 	}
 
 	boolean revokes() {
-		return this.revocation.isEnabled();
+		return this.revocation.enabled();
 	}
 
 	RevocationDescriptor revoke(String name, long token, @Nullable String key, @Nullable String identity,

@@ -43,7 +43,7 @@ public final class LockSettingsMapper {
 	 * @return the settings
 	 */
 	public static LockSettings map(DistributedLockProperties properties) {
-		@Nullable Duration commandTimeout = properties.commandTimeout();
+		Duration commandTimeout = properties.commandTimeout();
 		if (commandTimeout != null && (commandTimeout.isZero() || commandTimeout.isNegative())) {
 			throw invalid("command-timeout", commandTimeout, "It must be positive");
 		}

@@ -21,6 +21,7 @@ import java.util.Locale;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.internal.Causes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,7 +84,7 @@ public enum StartupDatabase {
 
 	/** Drivers set an SQLSTATE, and pools use a subclass for their timeouts. */
 	private static boolean isOfDatabase(Exception failure) {
-		SQLException sql = StoreProbe.find(failure, SQLException.class);
+		SQLException sql = Causes.find(failure, SQLException.class);
 		return sql != null
 				&& (sql.getSQLState() != null || sql.getCause() != null || sql.getClass() != SQLException.class);
 	}

@@ -143,38 +143,6 @@ public final class StoreProbe {
 		return failure instanceof LockStoreException rejection && !rejection.isRetryable();
 	}
 
-	/**
-	 * Finds an exception among the causes of a failure.
-	 * @param <T> the type of the exception
-	 * @param failure the failure, which is itself included in the search
-	 * @param type the type
-	 * @return the first match, {@code null} if there is none
-	 */
-	public static <T extends Throwable> @Nullable T find(Throwable failure, Class<T> type) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (type.isInstance(t)) {
-				return type.cast(t);
-			}
-		}
-		return null;
-	}
-
-	/**
-	 * Returns whether a failure or one of its causes has a message that contains the
-	 * given string.
-	 * @param failure the failure
-	 * @param text the string to search for
-	 * @return {@code true} if the string was found
-	 */
-	public static boolean mentions(Throwable failure, String text) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t.getMessage() != null && t.getMessage().contains(text)) {
-				return true;
-			}
-		}
-		return false;
-	}
-
 	private static CompletionStage<Map<String, Object>> probe(LockStore store) {
 		try {
 			return store.probe();

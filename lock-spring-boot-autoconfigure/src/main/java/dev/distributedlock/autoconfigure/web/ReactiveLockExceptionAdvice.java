@@ -16,10 +16,10 @@
 package dev.distributedlock.autoconfigure.web;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.distributedlock.DistributedLockException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.web.LockExceptionHandler;
 import reactor.core.publisher.Mono;
 
@@ -61,26 +61,11 @@ import org.springframework.web.server.ServerWebExchange;
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
-final class ReactiveLockExceptionAdvice {
+record ReactiveLockExceptionAdvice(LockExceptionHandler handler, ApplicationHandlers application,
+		ObjectProvider<DispatchExceptionHandler> others, ObjectProvider<HandlerResultHandler> results) {
 
 	private static final MethodParameter RESPONSE = new MethodParameter(
 			ClassUtils.getMethod(LockExceptionHandler.class, "respond", DistributedLockException.class), -1);
-
-	private final LockExceptionHandler handler;
-
-	private final ApplicationHandlers application;
-
-	private final ObjectProvider<DispatchExceptionHandler> others;
-
-	private final ObjectProvider<HandlerResultHandler> results;
-
-	ReactiveLockExceptionAdvice(LockExceptionHandler handler, ApplicationHandlers application,
-			ObjectProvider<DispatchExceptionHandler> others, ObjectProvider<HandlerResultHandler> results) {
-		this.handler = handler;
-		this.application = application;
-		this.others = others;
-		this.results = results;
-	}
 
 	@ExceptionHandler(DistributedLockException.class)
 	Mono<Void> respond(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {
@@ -126,8 +111,8 @@ final class ReactiveLockExceptionAdvice {
 				new PathVariableMethodArgumentResolver(null, adapters),
 				new ServerWebExchangeMethodArgumentResolver(adapters), new WebSessionMethodArgumentResolver(adapters),
 				new PrincipalMethodArgumentResolver(adapters), new ModelMethodArgumentResolver(adapters)));
-		Stream<Throwable> causes = Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause);
-		return method.invoke(exchange, new BindingContext(), Stream.concat(causes, Stream.of(controller)).toArray());
+		return method.invoke(exchange, new BindingContext(),
+				Stream.concat(Causes.of(thrown).stream(), Stream.of(controller)).toArray());
 	}
 
 }

@@ -371,8 +371,9 @@ class LocksEndpointTests {
 
 	private LocksEndpoint endpoint(LockMonitor monitor, boolean revocation) {
 		return new LocksEndpoint(this.store, monitor, new LockSettings(LockOptions.NONE, Map.of()),
-				() -> List.of(new LockDefinition("orders", "OrderService.pay", "#id", LockOptions.NONE)), List::of,
-				"shop-1", Show.NEVER,
+				() -> List.of(new LockDefinition("orders", "OrderService.pay", "#id", LockOptions.NONE,
+						new LockDefinition.Behavior(1, false, "THROW"))),
+				List::of, "shop-1", Show.NEVER,
 				new LockRevocation(revocation, monitor, LockKeyDisplay.FINGERPRINT, this.published::add));
 	}
 

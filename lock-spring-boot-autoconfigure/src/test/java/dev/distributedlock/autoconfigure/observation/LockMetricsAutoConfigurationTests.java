@@ -57,7 +57,8 @@ class LockMetricsAutoConfigurationTests {
 	void declaredAndConfiguredLocksHaveMetersAtStartup() {
 		this.withLocks
 			.withBean(LockDefinitions.class,
-					() -> () -> List.of(new LockDefinition("orders", "OrderService.pay", "#id", LockOptions.NONE)))
+					() -> () -> List.of(new LockDefinition("orders", "OrderService.pay", "#id", LockOptions.NONE,
+							new LockDefinition.Behavior(1, false, "THROW"))))
 			.withBean(LockSettings.class, () -> new LockSettings(LockOptions.NONE, Map.of("stock", LockOptions.NONE)))
 			.run((context) -> {
 				assertThat(context).hasSingleBean(LockMetrics.class).hasBean("dev.distributedlock.metrics");
@@ -139,7 +140,8 @@ class LockMetricsAutoConfigurationTests {
 		@Override
 		public List<LockDefinition> all() {
 			this.asked++;
-			return List.of(new LockDefinition("late-" + this.asked, "LateService.run", "", LockOptions.NONE));
+			return List.of(new LockDefinition("late-" + this.asked, "LateService.run", "", LockOptions.NONE,
+					new LockDefinition.Behavior(1, false, "THROW")));
 		}
 
 	}

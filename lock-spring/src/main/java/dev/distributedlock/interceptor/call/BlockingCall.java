@@ -42,9 +42,6 @@ final class BlockingCall {
 	static @Nullable Object run(Supplier<LockTemplate> template, Supplier<LockTransactions> transactions,
 			LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		List<LockRequest> requests = operation.requestsFor(invocation);
-		if (requests.isEmpty()) {
-			return invocation.proceed();
-		}
 		LeaseGroup held;
 		try {
 			held = template.get().acquire(operation.location(), requests, invocation.getArguments());

@@ -84,9 +84,6 @@ final class LocksOfSubscription {
 	}
 
 	private boolean areNested(LeaseGroup held) {
-		if (this.outer.isEmpty()) {
-			return false;
-		}
 		Set<Map.Entry<LockKey, Long>> grants = this.outer.stream()
 			.map(LocksOfSubscription::grant)
 			.collect(Collectors.toSet());

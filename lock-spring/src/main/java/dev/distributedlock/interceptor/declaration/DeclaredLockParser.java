@@ -35,16 +35,7 @@ import org.springframework.beans.factory.BeanFactory;
 /**
  * Creates a {@link DeclaredLock} from one annotation.
  */
-final class DeclaredLockParser {
-
-	private final DeclaredStrings text;
-
-	private final BeanFactory beans;
-
-	DeclaredLockParser(DeclaredStrings text, BeanFactory beans) {
-		this.text = text;
-		this.beans = beans;
-	}
+record DeclaredLockParser(DeclaredStrings text, BeanFactory beans) {
 
 	DeclaredLock parse(DistributedLock lock, DeclarationSite declaration) {
 		String name = this.text.name(lock.name(), declaration);

@@ -35,19 +35,10 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 /**
  * Reads the string attributes of an annotation and resolves their placeholders.
  */
-public final class DeclaredStrings {
+public record DeclaredStrings(PropertyResolver properties, BeanFactory beans) {
 
 	/** A template such as {@code #{#id}}, or a variable such as {@code #id}. */
 	private static final Pattern EXPRESSION = Pattern.compile("#\\{|(?<!\\w)#[a-zA-Z_]");
-
-	private final PropertyResolver properties;
-
-	private final BeanFactory beans;
-
-	DeclaredStrings(PropertyResolver properties, BeanFactory beans) {
-		this.beans = beans;
-		this.properties = properties;
-	}
 
 	@Nullable String name(String declared, DeclarationSite declaration) {
 		if (declared.isEmpty()) {

@@ -15,19 +15,15 @@
  */
 package dev.distributedlock.interceptor.declaration;
 
-import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Set;
 
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.interceptor.DeclarationSite;
 
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.annotation.Schedules;
 
 /**
  * Determines which methods are scheduled jobs, and rejects invalid ones.
@@ -39,9 +35,8 @@ final class JobCheck {
 
 	/** Returns whether a method's lock is a job lock. */
 	static boolean isJob(DeclarationSite declaration, List<DistributedLock> annotations, ReturnStyle style) {
-		Method method = declaration.method();
-		boolean job = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
-		if (!job) {
+		MergedAnnotations all = MergedAnnotations.from(declaration.method(), SearchStrategy.TYPE_HIERARCHY);
+		if (!all.isPresent(ScheduledLock.class)) {
 			return false;
 		}
 		if (annotations.size() > 1) {
@@ -53,16 +48,12 @@ final class JobCheck {
 			throw declaration.invalid("does not end when it returns, which a job must",
 					"Wait for the result in the method, with join() or block(), and return void.");
 		}
-		if (schedules(method).isEmpty() && annotations.get(0).holdAtLeast().isEmpty()) {
+		if (!all.isPresent(Scheduled.class) && annotations.get(0).holdAtLeast().isEmpty()) {
 			throw declaration.invalid("has no @Scheduled, so the time of its next run is not known",
 					"Add @Scheduled, or specify a holdAtLeast that is shorter than the interval between runs. If "
 							+ "it is not a job, use @DistributedLock(waitTime = \"0\", whenBusy = WhenBusy.SKIP).");
 		}
 		return true;
-	}
-
-	private static Set<Scheduled> schedules(Method method) {
-		return AnnotatedElementUtils.findMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
 	}
 
 }

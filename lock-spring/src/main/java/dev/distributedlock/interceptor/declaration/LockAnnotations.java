@@ -165,10 +165,6 @@ public final class LockAnnotations {
 			.findFirst();
 	}
 
-	static boolean areOn(Method method, Class<?> type) {
-		return !find(method, type).isEmpty();
-	}
-
 	private static List<MergedAnnotation<DistributedLock>> nearest(MergedAnnotations annotations) {
 		MergedAnnotation<DistributedLock> nearest = annotations.get(DistributedLock.class);
 		return annotations.stream(DistributedLock.class)

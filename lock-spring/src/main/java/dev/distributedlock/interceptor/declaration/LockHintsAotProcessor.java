@@ -62,7 +62,10 @@ final class LockHintsAotProcessor implements BeanRegistrationAotProcessor {
 
 	private List<Method> locked(Class<?> type) {
 		return (!this.annotations.areAnywhereIn(type)) ? List.of()
-				: CalledMethod.allOf(type).stream().filter((method) -> LockAnnotations.areOn(method, type)).toList();
+				: CalledMethod.allOf(type)
+					.stream()
+					.filter((method) -> !LockAnnotations.find(method, type).isEmpty())
+					.toList();
 	}
 
 }

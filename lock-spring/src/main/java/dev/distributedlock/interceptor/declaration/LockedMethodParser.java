@@ -35,13 +35,10 @@ import org.springframework.beans.factory.BeanFactory;
  */
 final class LockedMethodParser {
 
-	private final DeclaredStrings text;
-
 	private final DeclaredLockParser locks;
 
 	LockedMethodParser(DeclaredStrings text, BeanFactory beans) {
-		this.text = text;
-		this.locks = new DeclaredLockParser(this.text, beans);
+		this.locks = new DeclaredLockParser(text, beans);
 	}
 
 	LockedMethod parse(List<DistributedLock> annotations, Method method, Class<?> type) {

@@ -15,7 +15,7 @@
  */
 package dev.distributedlock.interceptor.expression;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -41,9 +41,6 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 	 */
 	List<LockKey> keysOf(@Nullable Object value) {
 		Object given = present(value);
-		if (given instanceof CharSequence) {
-			return List.of(keyOf(given));
-		}
 		if (given instanceof Collection<?> values) {
 			return keysOfAll(values.toArray());
 		}
@@ -64,11 +61,7 @@ record LockKeyConversion(String subject, @Nullable LockKey name) {
 					+ "identify a lock. The method was not called: the caller should skip the call when there is "
 					+ "nothing to process.");
 		}
-		List<LockKey> keys = new ArrayList<>(values.length);
-		for (Object value : values) {
-			keys.add(keyOf(present(value)));
-		}
-		return keys;
+		return Arrays.stream(values).map(this::present).map(this::keyOf).toList();
 	}
 
 	private LockKey keyOf(Object value) {

@@ -230,20 +230,12 @@ final class InterceptionCheck implements StartupCheck {
 
 	private static boolean isReached(Method method, Class<?> type, Object proxy) {
 		if (AopUtils.isCglibProxy(proxy)) {
-			return isDeclared(method, proxy.getClass());
+			Method found = ReflectionUtils.findMethod(proxy.getClass(), method.getName(), method.getParameterTypes());
+			return found != null && found.getDeclaringClass() == proxy.getClass();
 		}
 		return (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0
 				&& CalledMethod.overriddenBy(method, type)
 					.anyMatch((other) -> other.getDeclaringClass().isInstance(proxy));
-	}
-
-	private static boolean isDeclared(Method method, Class<?> proxy) {
-		try {
-			return proxy.getDeclaredMethod(method.getName(), method.getParameterTypes()) != null;
-		}
-		catch (NoSuchMethodException ex) {
-			return false;
-		}
 	}
 
 	private static InvalidLockDeclarationException withoutProxy(Method method, Class<?> type, String name) {

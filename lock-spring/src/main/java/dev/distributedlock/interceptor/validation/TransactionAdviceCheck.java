@@ -26,9 +26,8 @@ import org.springframework.core.Ordered;
 
 /**
  * Rejects locks with {@code inTransaction} on methods whose transaction would begin after
- * the lock is needed. Without this check, each call would fail. Warns about names that
- * are transaction-scoped on some methods only, because transaction-scoped and lease-based
- * locks are stored in different places.
+ * the lock is needed. Without this check, each call would fail. Also reports read-only
+ * transactions.
  */
 // The two advisors have the same order, and Spring lists a context's advisors before
 // those of its parent. Boot does not configure transactions again in a child context.

@@ -231,7 +231,7 @@ class LockSequenceTests {
 		AtomicReference<CompletableFuture<LeaseGroup>> result = new AtomicReference<>();
 		CompletableFuture<LockLease> late = new CompletableFuture<>();
 		result.set(new LockSequence(new Registry((request) -> late), List.of(A)).acquireForCall((task) -> {
-			result.get().complete(LeaseGroup.none());
+			result.get().complete(new LeaseGroup(List.of()));
 			throw new RejectedExecutionException("planned by test");
 		}));
 		late.complete(this.locks.acquire(A));

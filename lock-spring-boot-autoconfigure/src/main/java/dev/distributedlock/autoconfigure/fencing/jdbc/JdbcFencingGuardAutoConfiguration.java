@@ -26,10 +26,9 @@ import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
@@ -37,7 +36,6 @@ import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResol
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -55,8 +53,6 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(JdbcFencingGuardProperties.class)
 public final class JdbcFencingGuardAutoConfiguration {
 
-	private static final String INITIALIZE_SCHEMA = "distributed-lock.fencing.jdbc.initialize-schema";
-
 	@Bean("dev.distributedlock.jdbcFencingGuard")
 	@ConditionalOnMissingBean
 	JdbcFencingGuard distributedLockJdbcFencingGuard(DataSource dataSource, JdbcFencingGuardProperties properties,
@@ -68,9 +64,9 @@ public final class JdbcFencingGuardAutoConfiguration {
 		return DatabaseSchema.qualify(environment.getProperty(DatabaseSchema.PROPERTY), table);
 	}
 
+	// Even in mode "never", an initializer would query the database for its type.
 	@Bean("dev.distributedlock.fencingSchemaInitializer")
-	@ConditionalOnProperty(INITIALIZE_SCHEMA)
-	@Conditional(UnlessNever.class)
+	@ConditionalOnExpression("!'${distributed-lock.fencing.jdbc.initialize-schema:never}'.equalsIgnoreCase('never')")
 	DataSourceScriptDatabaseInitializer distributedLockFencingSchemaInitializer(DataSource dataSource,
 			JdbcFencingGuardProperties properties, Environment environment) {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
@@ -102,23 +98,6 @@ public final class JdbcFencingGuardAutoConfiguration {
 			}
 
 		};
-	}
-
-	/**
-	 * Does not match {@code never}, as the initializer would query the database for its
-	 * type.
-	 */
-	static final class UnlessNever extends NoneNestedConditions {
-
-		UnlessNever() {
-			super(ConfigurationPhase.REGISTER_BEAN);
-		}
-
-		@ConditionalOnProperty(name = INITIALIZE_SCHEMA, havingValue = "never")
-		static final class Never {
-
-		}
-
 	}
 
 }

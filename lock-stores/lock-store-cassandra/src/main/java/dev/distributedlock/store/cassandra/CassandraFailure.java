@@ -27,6 +27,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.WriteFailureException;
 import com.datastax.oss.driver.api.core.servererrors.WriteTimeoutException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.concurrent.Futures;
 import dev.distributedlock.store.cassandra.CassandraLockStore.Problem;
 
@@ -55,7 +56,7 @@ final class CassandraFailure {
 	}
 
 	static Problem problem(Throwable failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
+		for (Throwable t : Causes.of(failure)) {
 			if (t instanceof UnsupportedOperationException) {
 				return Problem.UNFIT_SERVER;
 			}

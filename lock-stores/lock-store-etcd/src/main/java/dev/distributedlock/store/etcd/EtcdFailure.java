@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Set;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.concurrent.Futures;
 import io.etcd.jetcd.common.exception.EtcdException;
 import io.etcd.jetcd.common.exception.EtcdExceptionFactory;
@@ -55,7 +56,7 @@ final class EtcdFailure {
 	 * Finds the server or connection error. The client may propagate raw gRPC exceptions.
 	 */
 	private static @Nullable EtcdException find(Throwable failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
+		for (Throwable t : Causes.of(failure)) {
 			if (t instanceof EtcdException reported) {
 				return reported;
 			}
@@ -80,12 +81,8 @@ final class EtcdFailure {
 	 * The client reports every such failure as invalid credentials.
 	 */
 	private static boolean isInterrupted(EtcdException login) {
-		for (Throwable t = login; t != null; t = t.getCause()) {
-			if (t instanceof StatusRuntimeException failed && LOST.contains(failed.getStatus().getCode())) {
-				return true;
-			}
-		}
-		return false;
+		return Causes.anyMatch(login,
+				(t) -> t instanceof StatusRuntimeException failed && LOST.contains(failed.getStatus().getCode()));
 	}
 
 	private static boolean isFull(EtcdException reported) {
@@ -105,10 +102,7 @@ final class EtcdFailure {
 
 	/** The client reports a lost connection in general terms; its cause says why. */
 	private static String root(Throwable failure) {
-		Throwable root = failure;
-		while (root.getCause() != null) {
-			root = root.getCause();
-		}
+		Throwable root = Causes.root(failure);
 		return " (" + ((root.getMessage() != null) ? root.getMessage() : root.getClass().getSimpleName()) + ')';
 	}
 

@@ -16,12 +16,11 @@
 package dev.distributedlock.store.jdbc;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Sha256;
 
 /**
  * Encodes stored strings in printable ASCII, so that no database character set, collation
@@ -42,13 +41,7 @@ final class NameCodec {
 
 	/** Returns the identity of a lock: the SHA-256 of its key. */
 	static String id(LockKey key) {
-		try {
-			return HexFormat.of()
-				.formatHex(MessageDigest.getInstance("SHA-256").digest(key.value().getBytes(StandardCharsets.UTF_8)));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
-		}
+		return HexFormat.of().formatHex(Sha256.of(key.value()));
 	}
 
 	/**

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link BatchStatements} for PostgreSQL. Each parameter is an array with one column.
  */
-final class PostgresBatch implements BatchStatements {
+record PostgresBatch(LockTable table) implements BatchStatements {
 
 	private static final String READ = "select {columns},{now},id from {table} where id=any(?)";
 
@@ -59,12 +59,6 @@ final class PostgresBatch implements BatchStatements {
 	private static final String DELETE = """
 			delete from {table} where id=any(array(
 			 select id from {table} where id>? and id<=? and {condition} for update skip locked))""";
-
-	private final LockTable table;
-
-	PostgresBatch(LockTable table) {
-		this.table = table;
-	}
 
 	@Override
 	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {

@@ -16,6 +16,7 @@
 package dev.distributedlock.store.kafka;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.concurrent.Futures;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -42,10 +43,7 @@ final class KafkaFailure {
 	 * The client wraps configuration errors, such as a wrong keystore password.
 	 */
 	private static String reason(Throwable cause) {
-		Throwable root = cause;
-		while (root.getCause() != null) {
-			root = root.getCause();
-		}
+		Throwable root = Causes.root(cause);
 		return (root != cause) ? text(cause) + " (" + text(root) + ')' : text(cause);
 	}
 

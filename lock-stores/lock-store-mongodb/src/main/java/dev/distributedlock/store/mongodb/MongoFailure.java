@@ -20,6 +20,7 @@ import java.util.Set;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 
 /**
  * Translates driver exceptions into this library's exceptions.
@@ -44,12 +45,8 @@ final class MongoFailure {
 	 * server.
 	 */
 	private static boolean isMistake(Exception failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t instanceof MongoCommandException rejection && MISTAKES.contains(rejection.getErrorCode())) {
-				return true;
-			}
-		}
-		return false;
+		return Causes.anyMatch(failure,
+				(t) -> t instanceof MongoCommandException rejection && MISTAKES.contains(rejection.getErrorCode()));
 	}
 
 	private static String describe(Exception failure) {

@@ -23,6 +23,7 @@ import com.rabbitmq.stream.Constants;
 import com.rabbitmq.stream.StreamDoesNotExistException;
 import com.rabbitmq.stream.StreamException;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 
 /**
  * Translates stream client exceptions into this library's exceptions.
@@ -48,12 +49,8 @@ final class StreamFailure {
 	}
 
 	private static boolean needsAHuman(Exception thrown) {
-		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-			if (cause instanceof CertificateException) {
-				return true;
-			}
-		}
-		return thrown instanceof AuthenticationFailureException || thrown instanceof StreamDoesNotExistException
+		return Causes.find(thrown, CertificateException.class) != null
+				|| thrown instanceof AuthenticationFailureException || thrown instanceof StreamDoesNotExistException
 				|| (thrown instanceof StreamException response && NON_RETRYABLE.contains(response.getCode()));
 	}
 

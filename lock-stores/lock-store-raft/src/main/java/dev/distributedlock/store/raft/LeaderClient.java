@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.concurrent.DaemonThreads;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.protocol.Message;
@@ -135,8 +136,8 @@ final class LeaderClient implements AutoCloseable {
 	private void replaceAfter(Throwable failure, RaftClient failed) {
 		// The window is still open if the leader has rejected the entry, or if it was not
 		// sent because its caller was interrupted just now.
-		if (RaftFailure.find(failure, StateMachineException.class) != null
-				|| RaftFailure.find(failure, InterruptedIOException.class) != null) {
+		if (Causes.find(failure, StateMachineException.class) != null
+				|| Causes.find(failure, InterruptedIOException.class) != null) {
 			return;
 		}
 		synchronized (this.guard) {

@@ -16,8 +16,8 @@
 package dev.distributedlock.store.raft;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import org.apache.ratis.protocol.exceptions.GroupMismatchException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Translates Ratis exceptions into this library's exceptions.
@@ -29,7 +29,7 @@ final class RaftFailure {
 
 	/** Returns the exception for an entry that was not confirmed. */
 	static LockStoreException of(RaftLockStoreOptions options, Throwable thrown) {
-		if (find(thrown, GroupMismatchException.class) != null) {
+		if (Causes.find(thrown, GroupMismatchException.class) != null) {
 			return LockStoreException.nonRetryable("This instance is configured for the peers " + options.group()
 					+ ", but another one has a different list. Configure the same list everywhere", thrown);
 		}
@@ -48,19 +48,10 @@ final class RaftFailure {
 
 	private static String reason(Throwable thrown) {
 		String reason = thrown.toString();
-		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+		for (Throwable cause : Causes.of(thrown)) {
 			reason = (cause.getMessage() != null) ? cause.getMessage() : reason;
 		}
 		return reason;
-	}
-
-	static <T extends Throwable> @Nullable T find(Throwable thrown, Class<T> type) {
-		for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
-			if (type.isInstance(cause)) {
-				return type.cast(cause);
-			}
-		}
-		return null;
 	}
 
 }

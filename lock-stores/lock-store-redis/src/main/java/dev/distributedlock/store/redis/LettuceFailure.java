@@ -19,9 +19,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisCommandTimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts Lettuce exceptions to {@link LockStoreException}. The server's
@@ -45,7 +45,7 @@ final class LettuceFailure {
 			return known;
 		}
 		String what = "Redis could not " + action + ": ";
-		RedisCommandExecutionException response = errorReply(cause);
+		RedisCommandExecutionException response = Causes.find(cause, RedisCommandExecutionException.class);
 		if (response != null) {
 			// Redis echoes the arguments of unknown commands, which include keys.
 			String text = String.valueOf(response.getMessage()).replaceFirst("(?s),? with args beginning with.*", "");
@@ -62,7 +62,7 @@ final class LettuceFailure {
 
 	/** Returns whether a server rejected a write because it is a replica. */
 	static boolean isReadOnly(Throwable failure) {
-		RedisCommandExecutionException response = errorReply(failure);
+		RedisCommandExecutionException response = Causes.find(failure, RedisCommandExecutionException.class);
 		return response != null && RedisErrors.isReadOnly(String.valueOf(response.getMessage()));
 	}
 
@@ -72,23 +72,8 @@ final class LettuceFailure {
 		return cause instanceof RedisCommandTimeoutException || cause instanceof TimeoutException;
 	}
 
-	/**
-	 * Returns the server's error response, which may have been received while connecting.
-	 */
-	private static @Nullable RedisCommandExecutionException errorReply(Throwable failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t instanceof RedisCommandExecutionException response) {
-				return response;
-			}
-		}
-		return null;
-	}
-
 	private static String root(Throwable failure) {
-		Throwable root = failure;
-		while (root.getCause() != null && root.getCause() != root) {
-			root = root.getCause();
-		}
+		Throwable root = Causes.root(failure);
 		return (root.getMessage() != null) ? root.getMessage() : root.getClass().getSimpleName();
 	}
 

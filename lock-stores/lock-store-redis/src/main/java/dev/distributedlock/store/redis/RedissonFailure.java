@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.internal.Causes;
 import org.jspecify.annotations.Nullable;
 import org.redisson.RedissonShutdownException;
 import org.redisson.client.RedisAuthRequiredException;
@@ -100,7 +101,7 @@ final class RedissonFailure {
 
 	private static @Nullable String code(Throwable failure) {
 		// if connecting failed, the reason is in the cause
-		for (Throwable t = failure; t != null; t = t.getCause()) {
+		for (Throwable t : Causes.of(failure)) {
 			if (t instanceof RedisWrongPasswordException) {
 				return "WRONGPASS";
 			}
@@ -121,20 +122,16 @@ final class RedissonFailure {
 	}
 
 	private static boolean isTransport(Throwable cause) {
-		for (Throwable t = cause; t != null; t = t.getCause()) {
-			if (t instanceof RedisTimeoutException || t instanceof RedisConnectionException
-					|| t instanceof RedisNodeNotFoundException || t instanceof RedisReconnectedException
-					|| t instanceof RedissonShutdownException || t instanceof CancellationException
-					|| t instanceof TimeoutException || t instanceof IOException) {
-				return true;
-			}
-		}
-		return false;
+		return Causes.anyMatch(cause,
+				(t) -> t instanceof RedisTimeoutException || t instanceof RedisConnectionException
+						|| t instanceof RedisNodeNotFoundException || t instanceof RedisReconnectedException
+						|| t instanceof RedissonShutdownException || t instanceof CancellationException
+						|| t instanceof TimeoutException || t instanceof IOException);
 	}
 
 	private static String transport(Throwable cause) {
 		return (cause instanceof RedisTimeoutException || cause instanceof TimeoutException)
-				? "no response in time, the outcome is unknown" : "no connection (" + root(cause) + ")";
+				? "no response in time, the outcome is unknown" : "no connection (" + text(Causes.root(cause)) + ")";
 	}
 
 	/**
@@ -155,14 +152,6 @@ final class RedissonFailure {
 		copy.initCause(shown);
 		copy.setStackTrace(failure.getStackTrace());
 		return copy;
-	}
-
-	private static String root(Throwable failure) {
-		Throwable root = failure;
-		while (root.getCause() != null && root.getCause() != root) {
-			root = root.getCause();
-		}
-		return text(root);
 	}
 
 	private static String text(Throwable failure) {

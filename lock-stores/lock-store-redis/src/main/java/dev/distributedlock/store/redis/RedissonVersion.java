@@ -21,6 +21,7 @@ import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ public final class RedissonVersion {
 	 * @return the reason, {@code null} if the failure has another cause
 	 */
 	public static @Nullable String mismatch(Throwable failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
+		for (Throwable t : Causes.of(failure)) {
 			if (t instanceof Unsupported unsupported) {
 				return unsupported.reason;
 			}

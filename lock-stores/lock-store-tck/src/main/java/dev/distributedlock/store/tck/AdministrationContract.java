@@ -29,6 +29,7 @@ import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Subscription;
 import dev.distributedlock.store.StoreFeature;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,9 +68,7 @@ public interface AdministrationContract extends StoreSubject {
 
 	@Test
 	default void holdersOfASharedLockAreListedTogether() {
-		if (!store().traits().has(StoreFeature.SHARED)) {
-			return;
-		}
+		Assumptions.assumeTrue(store().traits().has(StoreFeature.SHARED), "the store lacks SHARED");
 		LockKey key = newKey();
 		List<String> owners = List.of(newOwner(), newOwner());
 		List<Long> tokens = new ArrayList<>();
@@ -86,9 +85,7 @@ public interface AdministrationContract extends StoreSubject {
 
 	@Test
 	default void waitersAreListedInTheOrderOfTheQueue() {
-		if (!store().traits().has(StoreFeature.QUEUE)) {
-			return;
-		}
+		Assumptions.assumeTrue(store().traits().has(StoreFeature.QUEUE), "the store lacks QUEUE");
 		LockKey key = newKey();
 		String holder = newOwner();
 		acquire(key, holder, LONG);
@@ -125,9 +122,7 @@ public interface AdministrationContract extends StoreSubject {
 
 	@Test
 	default void ownerIsNotifiedOfARevocation() {
-		if (!store().traits().has(StoreFeature.REVOCATION)) {
-			return;
-		}
+		Assumptions.assumeTrue(store().traits().has(StoreFeature.REVOCATION), "the store lacks REVOCATION");
 		LockKey key = newKey();
 		String owner = newOwner();
 		WaitQueueContract.Recorder recorder = new WaitQueueContract.Recorder();
@@ -143,9 +138,7 @@ public interface AdministrationContract extends StoreSubject {
 
 	@Test
 	default void revocationGrantsToTheQueue() {
-		if (!store().traits().has(StoreFeature.QUEUE)) {
-			return;
-		}
+		Assumptions.assumeTrue(store().traits().has(StoreFeature.QUEUE), "the store lacks QUEUE");
 		LockKey key = newKey();
 		String holder = newOwner();
 		long token = acquire(key, holder, LONG);

@@ -45,15 +45,9 @@ import org.jspecify.annotations.Nullable;
  * Runs client commands as completion stages, without Curator's retries. A command for a
  * node that does not exist completes with {@code null}.
  */
-final class ZooKeeperNodes {
+record ZooKeeperNodes(CuratorFramework curator) {
 
 	private static final Set<Code> REJECTIONS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
-
-	private final CuratorFramework curator;
-
-	ZooKeeperNodes(CuratorFramework curator) {
-		this.curator = curator;
-	}
 
 	/** Writes atomically. */
 	CompletionStage<Transaction> write(List<Op> operations) {

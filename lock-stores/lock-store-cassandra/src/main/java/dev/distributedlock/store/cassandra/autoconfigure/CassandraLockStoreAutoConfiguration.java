@@ -16,6 +16,7 @@
 package dev.distributedlock.store.cassandra.autoconfigure;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ConfiguredValues;
+import dev.distributedlock.autoconfigure.store.LockClient;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
@@ -31,7 +33,6 @@ import dev.distributedlock.store.cassandra.CassandraLockStore;
 import dev.distributedlock.store.cassandra.CassandraLockStoreOptions;
 
 import org.springframework.beans.factory.BeanCreationException;
-import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -73,14 +74,9 @@ public final class CassandraLockStoreAutoConfiguration {
 
 	private static CqlSession session(ObjectProvider<CqlSession> sessions) {
 		try {
-			CqlSession session = sessions.getIfAvailable();
-			if (session == null) {
-				throw CassandraDiagnosis.unconfigured();
-			}
-			return session;
-		}
-		catch (NoUniqueBeanDefinitionException ex) {
-			throw StoreStartupException.ambiguous(ex);
+			return Optional.ofNullable(LockClient.ofTheApplication(sessions, ""))
+				.orElseThrow(CassandraDiagnosis::unconfigured)
+				.client();
 		}
 		catch (BeanCreationException ex) {
 			throw CassandraDiagnosis.unreachable(ex);

@@ -28,6 +28,7 @@ import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.consul.ConsulLockStore;
 import dev.distributedlock.store.consul.ConsulLockStoreOptions;
 
@@ -120,7 +121,7 @@ public final class ConsulLockStoreAutoConfiguration {
 		String check = "Check that the agent is running and its cluster has a leader, and that "
 				+ "'distributed-lock.consul.url' is correct and uses 'https' if the agent requires TLS, with an SSL "
 				+ "bundle in 'distributed-lock.consul.ssl-bundle' that trusts the agent's certificate.";
-		if (StoreProbe.mentions(failure, "ACL")) {
+		if (Causes.mention(failure, "ACL")) {
 			check = "Check 'distributed-lock.consul.acl-token'. Its policy needs 'write' for the key_prefix in "
 					+ "'distributed-lock.consul.prefix'.";
 		}

@@ -19,6 +19,7 @@ import javax.net.ssl.SSLException;
 
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import io.grpc.Status;
 
 /**
@@ -36,7 +37,7 @@ final class EtcdDiagnosis {
 			return unavailable(target, failure, failure.getMessage() + ".",
 					check(Status.fromThrowable(failure).getCode()));
 		}
-		if (StoreProbe.find(failure, SSLException.class) != null) {
+		if (Causes.find(failure, SSLException.class) != null) {
 			return unavailable(target, failure, "the TLS handshake failed.",
 					"Check that the server's certificate names its host, and that the SSL bundle in "
 							+ "'distributed-lock.etcd.ssl-bundle' trusts the certificate's issuer.");

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 
@@ -34,8 +35,8 @@ final class KafkaDiagnosis {
 	}
 
 	static StoreStartupException unavailable(String target, Throwable failure) {
-		if (StoreProbe.find(failure, AuthenticationException.class) != null
-				|| StoreProbe.find(failure, AuthorizationException.class) != null) {
+		if (Causes.find(failure, AuthenticationException.class) != null
+				|| Causes.find(failure, AuthorizationException.class) != null) {
 			return unavailable(target, failure, "the brokers rejected the credentials or access to the topics.",
 					"Check 'spring.kafka.security' and 'spring.kafka.properties', and that the user can READ, WRITE, "
 							+ "DESCRIBE and DESCRIBE_CONFIGS the two lock topics, and DELETE records of the first.");

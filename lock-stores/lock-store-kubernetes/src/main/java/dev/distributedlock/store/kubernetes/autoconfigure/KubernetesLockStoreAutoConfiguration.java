@@ -28,6 +28,7 @@ import dev.distributedlock.autoconfigure.store.ConfiguredValues;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.kubernetes.KubernetesLockStore;
 import dev.distributedlock.store.kubernetes.KubernetesLockStoreOptions;
@@ -91,26 +92,26 @@ public final class KubernetesLockStoreAutoConfiguration {
 	}
 
 	private static String action(Throwable failure) {
-		if (StoreProbe.mentions(failure, "lacks the verbs")) {
+		if (Causes.mention(failure, "lacks the verbs")) {
 			return "Add these verbs to a Role in that namespace (apiGroups: [coordination.k8s.io], resources: [leases], "
 					+ "without resourceNames), and bind it to the service account of the pod with a RoleBinding. "
 					+ Guides.URL + "stores/kubernetes.md has both. Check that the pod sets 'serviceAccountName'.";
 		}
-		if (StoreProbe.find(failure, SSLException.class) != null) {
+		if (Causes.find(failure, SSLException.class) != null) {
 			return "Set 'distributed-lock.kubernetes.ssl-bundle' to an SSL bundle that trusts the CA of the cluster, "
 					+ "and use a host in 'distributed-lock.kubernetes.url' that the server's certificate names.";
 		}
-		if (StoreProbe.mentions(failure, "with 401") || StoreProbe.mentions(failure, "system:anonymous")
-				|| StoreProbe.mentions(failure, "token file") || StoreProbe.mentions(failure, "bearer token")) {
+		if (Causes.mention(failure, "with 401") || Causes.mention(failure, "system:anonymous")
+				|| Causes.mention(failure, "token file") || Causes.mention(failure, "bearer token")) {
 			return "The token is missing, has expired, or belongs to another cluster. In a pod, set "
 					+ "'automountServiceAccountToken: true'. Otherwise, check 'distributed-lock.kubernetes.token' or "
 					+ "'distributed-lock.kubernetes.token-file'.";
 		}
-		if (StoreProbe.mentions(failure, "with 403") || StoreProbe.mentions(failure, "namespaces \"")) {
+		if (Causes.mention(failure, "with 403") || Causes.mention(failure, "namespaces \"")) {
 			return "Check that the namespace ('distributed-lock.kubernetes.namespace') exists, and that its Roles, "
 					+ "quotas and admission policies allow the application to create Leases.";
 		}
-		if (StoreProbe.mentions(failure, "Retry-After")) {
+		if (Causes.mention(failure, "Retry-After")) {
 			return "Ask the cluster operators which FlowSchema applies to the service account.";
 		}
 		return "Check that the API server is running, that no NetworkPolicy blocks the connection to it, and that "

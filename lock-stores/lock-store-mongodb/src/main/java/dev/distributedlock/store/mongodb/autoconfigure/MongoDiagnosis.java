@@ -19,8 +19,8 @@ import java.util.List;
 
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoSecurityException;
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 
 /**
  * Describes why MongoDB cannot be used.
@@ -45,10 +45,10 @@ final class MongoDiagnosis {
 	}
 
 	private static String nextStep(Throwable failure) {
-		if (StoreProbe.find(failure, MongoSecurityException.class) != null) {
+		if (Causes.find(failure, MongoSecurityException.class) != null) {
 			return "Check the user and password in 'spring.mongodb.*', and 'spring.mongodb.authentication-database'.";
 		}
-		MongoCommandException rejection = StoreProbe.find(failure, MongoCommandException.class);
+		MongoCommandException rejection = Causes.find(failure, MongoCommandException.class);
 		if (rejection != null && rejection.getErrorCode() == UNAUTHORIZED) {
 			return "Grant the user the role readWrite on the database with the locks.";
 		}

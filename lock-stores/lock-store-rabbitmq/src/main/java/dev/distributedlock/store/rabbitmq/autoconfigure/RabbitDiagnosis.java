@@ -20,6 +20,7 @@ import java.security.cert.CertificateException;
 import com.rabbitmq.stream.AuthenticationFailureException;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 
 /**
  * Describes why RabbitMQ cannot be used.
@@ -57,7 +58,7 @@ final class RabbitDiagnosis {
 					+ "'spring.rabbitmq.username' and '.password'. The user 'guest' can log in only from the "
 					+ "server's own machine.";
 		}
-		if (StoreProbe.find(failure, CertificateException.class) != null) {
+		if (Causes.find(failure, CertificateException.class) != null) {
 			return "Set 'spring.rabbitmq.stream.ssl.bundle' to a bundle that trusts the server's certificate, and "
 					+ "use a host name that is in that certificate.";
 		}

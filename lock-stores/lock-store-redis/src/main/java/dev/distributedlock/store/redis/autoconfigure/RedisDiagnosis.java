@@ -21,8 +21,8 @@ import java.net.UnknownHostException;
 import javax.net.ssl.SSLException;
 
 import dev.distributedlock.LockStoreException;
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.redis.autoconfigure.LockRedisClient.Origin;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -150,36 +150,36 @@ final class RedisDiagnosis {
 	}
 
 	private static Finding finding(Throwable failure) {
-		if (StoreProbe.mentions(failure, "WRONGPASS")) {
+		if (Causes.mention(failure, "WRONGPASS")) {
 			return new Finding("the server rejected the user name or the password (WRONGPASS).",
 					"Check 'spring.data.redis.username' and 'spring.data.redis.password', or the user information "
 							+ "in 'spring.data.redis.url'.");
 		}
-		if (StoreProbe.mentions(failure, "NOAUTH")) {
+		if (Causes.mention(failure, "NOAUTH")) {
 			return new Finding("the server requires a password, and none is configured (NOAUTH).",
 					"Set 'spring.data.redis.password', and 'spring.data.redis.username' for a user other than "
 							+ "'default'.");
 		}
-		if (StoreProbe.mentions(failure, "without any password configured")) {
+		if (Causes.mention(failure, "without any password configured")) {
 			return new Finding("the server has no password, but one is configured.",
 					"Remove the password, or set 'spring.data.redis.username' to 'default': servers without a password "
 							+ "then accept any, and others check it.");
 		}
-		if (StoreProbe.mentions(failure, "DB index")) {
+		if (Causes.mention(failure, "DB index")) {
 			return new Finding("the server has no database with that number (ERR DB index is out of range).",
 					"Check 'spring.data.redis.database', or the number at the end of 'spring.data.redis.url': a server "
 							+ "has 16 databases (0 to 15) unless configured otherwise, a cluster only number 0.");
 		}
-		if (StoreProbe.mentions(failure, "MOVED")) {
+		if (Causes.mention(failure, "MOVED")) {
 			return new Finding("the server redirected the command to another node of its cluster (MOVED).",
 					"List the nodes of a cluster in 'spring.data.redis.cluster.nodes', not as a host or URL.");
 		}
-		if (StoreProbe.mentions(failure, "Can't decode replay") || StoreProbe.mentions(failure, "HTTP/1.")) {
+		if (Causes.mention(failure, "Can't decode replay") || Causes.mention(failure, "HTTP/1.")) {
 			return new Finding("the response did not come from a Redis server.",
 					"Check 'spring.data.redis.host' and 'spring.data.redis.port' (or 'spring.data.redis.url'): "
 							+ "something else, such as a web server, is listening there.");
 		}
-		Throwable handshake = StoreProbe.find(failure, SSLException.class);
+		Throwable handshake = Causes.find(failure, SSLException.class);
 		if (handshake != null) {
 			return new Finding("the TLS handshake failed: " + root(handshake) + ".",
 					"Check that the server uses TLS on this port, that its certificate names this host, and that "
@@ -187,17 +187,17 @@ final class RedisDiagnosis {
 							+ "certificate cannot name this host, define a RedissonClient bean with "
 							+ "'sslVerificationMode: CA_ONLY'.");
 		}
-		if (StoreProbe.find(failure, UnknownHostException.class) != null) {
+		if (Causes.find(failure, UnknownHostException.class) != null) {
 			return new Finding("the host name cannot be resolved.",
 					"Check 'spring.data.redis.host' or 'spring.data.redis.url', and the DNS.");
 		}
-		ConnectException connecting = StoreProbe.find(failure, ConnectException.class);
+		ConnectException connecting = Causes.find(failure, ConnectException.class);
 		if (connecting != null && !isTimeout(connecting)) {
 			return new Finding("the connection was refused.",
 					"Check that Redis is running and listening there, and that 'spring.data.redis.host' and "
 							+ "'spring.data.redis.port' (or 'spring.data.redis.url') are correct.");
 		}
-		if (StoreProbe.mentions(failure, "closed prematurely")) {
+		if (Causes.mention(failure, "closed prematurely")) {
 			return new Finding("the server closed the connection before the login was complete.",
 					"Check the user name and the password, whether the server requires TLS, and that it is a Redis "
 							+ "server.");
@@ -211,7 +211,7 @@ final class RedisDiagnosis {
 		if (failure instanceof LockStoreException rejected) {
 			return rejection(String.valueOf(rejected.getMessage()));
 		}
-		if (StoreProbe.mentions(failure, "Can't connect to servers")) {
+		if (Causes.mention(failure, "Can't connect to servers")) {
 			return new Finding("none of the servers could be used.",
 					"Check 'spring.data.redis.*'. A cluster with a single node must know its address: set "
 							+ "'cluster-announce-ip' on the server.");
@@ -234,12 +234,7 @@ final class RedisDiagnosis {
 
 	/** Also matches the exceptions of both clients, either of which may be absent. */
 	private static boolean isTimeout(Throwable failure) {
-		for (Throwable t = failure; t != null; t = t.getCause()) {
-			if (t.getClass().getName().endsWith("TimeoutException")) {
-				return true;
-			}
-		}
-		return false;
+		return Causes.anyMatch(failure, (t) -> t.getClass().getName().endsWith("TimeoutException"));
 	}
 
 	private static String root(Throwable failure) {

@@ -114,16 +114,11 @@ public record RedisLocation(Servers servers, RedisLogin login, @Nullable SslBund
 	 * A master that sentinels monitor.
 	 *
 	 * @param master the name of the master
-	 * @param sentinels the addresses of the sentinels
+	 * @param nodes the addresses of the sentinels
 	 * @param login the login to the sentinels
 	 * @param database the number of the database
 	 */
-	public record Sentinel(String master, List<Node> sentinels, RedisLogin login, int database) implements Servers {
-
-		@Override
-		public List<Node> nodes() {
-			return this.sentinels;
-		}
+	public record Sentinel(String master, List<Node> nodes, RedisLogin login, int database) implements Servers {
 
 		@Override
 		public String mode() {

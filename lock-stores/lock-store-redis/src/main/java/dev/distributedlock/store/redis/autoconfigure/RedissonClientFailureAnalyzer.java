@@ -16,6 +16,7 @@
 package dev.distributedlock.store.redis.autoconfigure;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.redis.RedissonVersion;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ final class RedissonClientFailureAnalyzer implements FailureAnalyzer {
 					failure);
 		}
 		boolean creation = false;
-		for (Throwable t = failure; t != null; t = t.getCause()) {
+		for (Throwable t : Causes.of(failure)) {
 			if (t instanceof StoreStartupException) {
 				return null;
 			}

@@ -73,7 +73,7 @@ final class RedissonTargetFactory {
 	}
 
 	private RedissonTarget sentinel(Config config, Sentinel sentinel) {
-		List<String> addresses = addresses(sentinel.sentinels());
+		List<String> addresses = addresses(sentinel.nodes());
 		SentinelServersConfig servers = config.useSentinelServers()
 			.setMasterName(sentinel.master())
 			.setDatabase(sentinel.database())
@@ -86,7 +86,7 @@ final class RedissonTargetFactory {
 		boolean onlySentinels = sentinel.login().password() != null && this.login.password() == null;
 		if (onlySentinels) {
 			new RedissonApi(config, servers)
-				.setCredentialsResolver(new RedissonSentinelCredentials(sentinel.sentinels(), sentinel.login()));
+				.setCredentialsResolver(new RedissonSentinelCredentials(sentinel.nodes(), sentinel.login()));
 			servers.setSentinelsDiscovery(false);
 		}
 		return target(config);

@@ -32,8 +32,8 @@ import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.redis.LettuceLockStore;
 import dev.distributedlock.store.redis.RedissonApi;
@@ -119,7 +119,7 @@ class ConnectionMatrixIntegrationTests {
 						.isInstanceOf(store(topology, way, client));
 				}
 				catch (RuntimeException ex) {
-					StoreStartupException refusal = StoreProbe.find(ex, StoreStartupException.class);
+					StoreStartupException refusal = Causes.find(ex, StoreStartupException.class);
 					if (advice == null || refusal == null) {
 						throw new AssertionError(name + " does not start", ex);
 					}

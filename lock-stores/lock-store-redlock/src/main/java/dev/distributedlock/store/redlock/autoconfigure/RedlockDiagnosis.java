@@ -17,8 +17,8 @@ package dev.distributedlock.store.redlock.autoconfigure;
 
 import javax.net.ssl.SSLException;
 
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 
 /**
  * Describes why no majority of the servers can vote.
@@ -40,19 +40,19 @@ final class RedlockDiagnosis {
 	}
 
 	private static String check(RedlockProperties properties, Throwable failure) {
-		if (StoreProbe.mentions(failure, "WRONGPASS") || StoreProbe.mentions(failure, "NOAUTH")) {
+		if (Causes.mention(failure, "WRONGPASS") || Causes.mention(failure, "NOAUTH")) {
 			return "Check 'distributed-lock.redlock.username' and 'distributed-lock.redlock.password', which must be the "
 					+ "same on all servers.";
 		}
-		if (StoreProbe.mentions(failure, "NOPERM")) {
+		if (Causes.mention(failure, "NOPERM")) {
 			return "Grant the user 'distributed-lock.redlock.username' the commands, keys and channels that locks need, "
 					+ "and INFO.";
 		}
-		if (StoreProbe.find(failure, SSLException.class) != null) {
+		if (Causes.find(failure, SSLException.class) != null) {
 			return "Check that the servers use TLS on these ports, that their certificates name these hosts, and "
 					+ "that the SSL bundle in 'distributed-lock.redlock.ssl-bundle' trusts them.";
 		}
-		if (failure.getCause() == null && StoreProbe.mentions(failure, "can vote")) {
+		if (failure.getCause() == null && Causes.mention(failure, "can vote")) {
 			return "Wait until a majority has been up for 'distributed-lock.redlock.restart-delay' ("
 					+ properties.restartDelay().toSeconds()
 					+ "s), because a server may have lost its locks when it restarted. If the servers have been up for "

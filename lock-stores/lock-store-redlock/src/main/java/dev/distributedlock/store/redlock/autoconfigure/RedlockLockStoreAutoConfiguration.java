@@ -27,6 +27,7 @@ import dev.distributedlock.autoconfigure.store.ConditionalOnLockStore;
 import dev.distributedlock.autoconfigure.store.ExitWatcher;
 import dev.distributedlock.autoconfigure.store.StoreAddress;
 import dev.distributedlock.autoconfigure.store.StoreProbe;
+import dev.distributedlock.internal.Causes;
 import dev.distributedlock.store.redis.RedissonApi;
 import dev.distributedlock.store.redis.RedissonLockStore;
 import dev.distributedlock.store.redlock.RedlockLockStore;
@@ -118,7 +119,7 @@ public final class RedlockLockStoreAutoConfiguration {
 
 	private static boolean isSilence(Throwable problem) {
 		return Stream.of(TimeoutException.class, RedisTimeoutException.class, ConnectTimeoutException.class)
-			.anyMatch((type) -> StoreProbe.find(problem, type) != null);
+			.anyMatch((type) -> Causes.find(problem, type) != null);
 	}
 
 	@Bean("dev.distributedlock.exitWatcher")

@@ -17,8 +17,8 @@ package dev.distributedlock.store.zookeeper.autoconfigure;
 
 import java.util.concurrent.TimeoutException;
 
-import dev.distributedlock.autoconfigure.store.StoreProbe;
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
+import dev.distributedlock.internal.Causes;
 import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.zookeeper.KeeperException;
 
@@ -33,20 +33,20 @@ final class ZooKeeperDiagnosis {
 	}
 
 	static StoreStartupException unavailable(String target, Throwable failure) {
-		if (StoreProbe.find(failure, KeeperException.NoAuthException.class) != null
-				|| StoreProbe.find(failure, KeeperException.AuthFailedException.class) != null
-				|| StoreProbe.find(failure, KeeperException.SessionClosedRequireAuthException.class) != null) {
+		if (Causes.find(failure, KeeperException.NoAuthException.class) != null
+				|| Causes.find(failure, KeeperException.AuthFailedException.class) != null
+				|| Causes.find(failure, KeeperException.SessionClosedRequireAuthException.class) != null) {
 			return unavailable(target, failure,
 					"the server rejected the credentials, or the lock nodes belong to another user.",
 					"Check 'distributed-lock.zookeeper.username' and 'distributed-lock.zookeeper.password', and the "
 							+ "ACL of the nodes under 'distributed-lock.zookeeper.root'.");
 		}
-		if (StoreProbe.find(failure, KeeperException.NoNodeException.class) != null) {
+		if (Causes.find(failure, KeeperException.NoNodeException.class) != null) {
 			return unavailable(target, failure, "a node is missing and cannot be created.",
 					"Check that the path at the end of 'distributed-lock.zookeeper.connect-string' exists.");
 		}
-		if (StoreProbe.find(failure, KeeperException.ConnectionLossException.class) != null
-				|| StoreProbe.find(failure, TimeoutException.class) != null) {
+		if (Causes.find(failure, KeeperException.ConnectionLossException.class) != null
+				|| Causes.find(failure, TimeoutException.class) != null) {
 			return unavailable(target, failure, "there is no connection.",
 					"Check that a majority of the ZooKeeper servers is running, that "
 							+ "'distributed-lock.zookeeper.connect-string' is correct, and that firewalls allow the "
