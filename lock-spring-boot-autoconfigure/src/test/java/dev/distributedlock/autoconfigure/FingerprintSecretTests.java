@@ -15,9 +15,17 @@
  */
 package dev.distributedlock.autoconfigure;
 
+import java.util.List;
+
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
+import dev.distributedlock.LockOptions;
+import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
+import dev.distributedlock.autoconfigure.actuate.endpoint.LocksEndpointAutoConfiguration;
+import dev.distributedlock.autoconfigure.settings.DistributedLockProperties;
 import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.definition.LockDefinition;
+import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.internal.Sha256;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.autoconfigure.context.properties.ConfigurationPropertiesReportEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.env.EnvironmentEndpointAutoConfiguration;
 import org.springframework.boot.actuate.context.properties.ConfigurationPropertiesReportEndpoint;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.env.EnvironmentEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -79,6 +88,25 @@ class FingerprintSecretTests {
 	void blankSecretIsRejected() {
 		this.application.withPropertyValues(PROPERTY + "=")
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining(PROPERTY));
+	}
+
+	@Test
+	void anonymousCallerCannotAskForTheFingerprintOfAGuessedKey() {
+		this.application.withConfiguration(AutoConfigurations.of(LocksEndpointAutoConfiguration.class))
+			.withBean(LockDefinitions.class,
+					() -> () -> List.of(new LockDefinition("orders", "Orders.pay", "#id", LockOptions.NONE,
+							new LockDefinition.Behavior(1, false, "THROW"))))
+			.withPropertyValues(PROPERTY + "=planned by test")
+			.run((context) -> {
+				LocksEndpointWebExtension endpoint = context.getBean(LocksEndpointWebExtension.class);
+				SecurityContext anonymous = SecurityContext.NONE;
+				assertThat(endpoint.holder(anonymous, "orders", "42", null).getStatus()).isEqualTo(403);
+				assertThat(endpoint.locks(anonymous, true, "42", null, null, null).getStatus()).isEqualTo(400);
+				assertThat(endpoint.locks(anonymous, true, "orders", null, null, null).getStatus()).isEqualTo(200);
+				assertThat(context.getBean(DistributedLockProperties.class)).asString()
+					.contains("distributed-lock.logging")
+					.doesNotContain("planned by test");
+			});
 	}
 
 }

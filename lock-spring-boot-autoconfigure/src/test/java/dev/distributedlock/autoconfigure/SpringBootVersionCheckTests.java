@@ -15,12 +15,21 @@
  */
 package dev.distributedlock.autoconfigure;
 
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -87,6 +96,18 @@ class SpringBootVersionCheckTests {
 					List.of(SHARED, ADAPTER, store("redis"), "com.example.store.s3.S3AutoConfiguration"));
 			SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, store("mongodb"), IDEMPOTENCY));
 		});
+	}
+
+	@Test
+	void modulesOnTheClassPathAreChecked(@TempDir Path directory) throws IOException {
+		Files.writeString(Files.createDirectories(directory.resolve("META-INF/spring"))
+			.resolve(AutoConfiguration.class.getName() + ".imports"), ADAPTER + "\n" + IDEMPOTENCY);
+		try (URLClassLoader classes = new URLClassLoader(new URL[] { directory.toUri().toURL() });
+				GenericApplicationContext context = new GenericApplicationContext()) {
+			context.setClassLoader(classes);
+			assertThatExceptionOfType(StoreStartupException.class)
+				.isThrownBy(() -> new SpringBootVersionCheck().initialize(context));
+		}
 	}
 
 	private static String store(String name) {

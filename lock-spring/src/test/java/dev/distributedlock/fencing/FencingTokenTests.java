@@ -15,8 +15,12 @@
  */
 package dev.distributedlock.fencing;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.StaleTokenException;
 import dev.distributedlock.testsupport.FixedLease;
 import org.junit.jupiter.api.Test;
@@ -79,6 +83,28 @@ class FencingTokenTests {
 	void tokensArePositive() {
 		assertThatIllegalArgumentException().isThrownBy(() -> new FencingToken("stock", LockKey.of("stock", "tea"), 0))
 			.withMessageContaining("'value' must be positive but was 0");
+	}
+
+	@Test
+	void guardChecksAPresentedTokenUnlessNoStoreCouldHaveIssuedIt() {
+		List<FencingToken> checked = new ArrayList<>();
+		FencingGuard guard = checked::add;
+		guard.check(LockRequest.of("stock", "tea"), 7);
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> guard.check(LockRequest.of("stock", "tea"), Long.MAX_VALUE));
+		assertThat(checked).containsExactly(this.token);
+	}
+
+	@Test
+	void guardChecksAllTokensOfTheThread() {
+		List<FencingToken> checked = new ArrayList<>();
+		FencingGuard guard = checked::add;
+		assertThatIllegalStateException().isThrownBy(guard::checkAll);
+		try (var outer = LockContext.attach(FixedLease.of("stock", "tea", 7));
+				var inner = LockContext.attach(FixedLease.of("ledger", "2026", 3))) {
+			guard.checkAll();
+		}
+		assertThat(checked).extracting(FencingToken::value).containsExactly(3L, 7L);
 	}
 
 }

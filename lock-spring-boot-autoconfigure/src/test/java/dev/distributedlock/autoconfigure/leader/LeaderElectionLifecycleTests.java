@@ -31,6 +31,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -99,6 +100,14 @@ class LeaderElectionLifecycleTests {
 			Awaitility.await("events").until(() -> events.size() == 9);
 		});
 		assertThat(this.store.size()).isZero();
+	}
+
+	@Test
+	void electionIsInjectedByItsName() {
+		this.runner.withPropertyValues("distributed-lock.leader.elections=reports,mail")
+			.run((context) -> assertThat(BeanFactoryAnnotationUtils
+				.qualifiedBeanOfType(context.getBeanFactory(), LeaderElection.class, "mail")
+				.name()).isEqualTo("mail"));
 	}
 
 	private static void awaitLeader(LeaderElection election) {

@@ -17,9 +17,16 @@ package dev.distributedlock.autoconfigure.store;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.distributedlock.LockLease;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,6 +43,32 @@ class LockClientTests {
 		assertThat(CompletableFuture.runAsync(() -> LockClient.closeInTime(never::join)))
 			.succeedsWithin(Duration.ofSeconds(60));
 		never.complete(null);
+	}
+
+	@Test
+	void clientIsClosedBeforeTheCallReturns() {
+		AtomicBoolean closed = new AtomicBoolean();
+		new LockClient<>("client", "", () -> LockClient.closeInTime(() -> closed.set(true))).close();
+		assertThat(closed).isTrue();
+	}
+
+	@Test
+	void clientStaysOpenUntilTheClosingThreadHasReleasedItsLocks() {
+		CompletableFuture<Void> closed = new CompletableFuture<>();
+		try (DefaultLockRegistry locks = DefaultLockRegistry.builder(new InMemoryLockStore()).build();
+				LockLease lease = locks.acquire(LockRequest.of("orders"))) {
+			LockClient.closeInTime(() -> closed.complete(null));
+			assertThat(closed).failsWithin(Duration.ofMillis(200));
+		}
+		assertThat(closed).succeedsWithin(Duration.ofSeconds(30));
+	}
+
+	@Test
+	void clientOfTheApplicationIsUsedIfThereIsOne() {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		assertThat(LockClient.ofTheApplication(beans.getBeanProvider(String.class), "")).isNull();
+		beans.registerSingleton("client", "own");
+		assertThat(LockClient.ofTheApplication(beans.getBeanProvider(String.class), "").client()).isEqualTo("own");
 	}
 
 }

@@ -20,12 +20,14 @@ import java.util.Arrays;
 import java.util.concurrent.FutureTask;
 
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.TooManyWaitersException;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
 import dev.distributedlock.internal.hook.RequestThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link TransactionLine}.
@@ -49,6 +51,22 @@ class TransactionLineTests {
 		assertThat(both).isNotDone();
 		this.line.leave(second);
 		assertThat(both).succeedsWithin(PATIENCE);
+	}
+
+	@Test
+	void waitingCallOccupiesARequestThreadOnlyUntilItsWaitEnds() throws InterruptedException {
+		RequestThreads server = new RequestThreads(4);
+		TransactionLine line = new TransactionLine(() -> (thread) -> server);
+		Call holder = call("a");
+		line.enter(holder);
+		Call impatient = new Call(holder.requests(), Duration.ofNanos(1), null, () -> 0);
+		for (int i = 0; i < 10; i++) {
+			line.enter(impatient);
+		}
+		for (int i = 0; i < 4; i++) {
+			server.enter("stock", holder.keys().get(0), false);
+		}
+		assertThatExceptionOfType(TooManyWaitersException.class).isThrownBy(() -> line.enter(impatient));
 	}
 
 	private static Call call(String... keys) {

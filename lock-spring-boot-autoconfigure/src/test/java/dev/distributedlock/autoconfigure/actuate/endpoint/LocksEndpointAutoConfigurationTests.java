@@ -15,21 +15,31 @@
  */
 package dev.distributedlock.autoconfigure.actuate.endpoint;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockSettings;
 import dev.distributedlock.actuate.endpoint.LockRevocation;
 import dev.distributedlock.actuate.endpoint.LocksEndpoint;
 import dev.distributedlock.actuate.endpoint.LocksEndpointWebExtension;
+import dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration;
+import dev.distributedlock.autoconfigure.store.InMemoryLockStoreAutoConfiguration;
+import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FixedLocks;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Show;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,6 +88,29 @@ class LocksEndpointAutoConfigurationTests {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LocksEndpointAutoConfiguration.class))
 			.withPropertyValues("management.endpoints.web.exposure.include=locks")
 			.run((context) -> assertThat(context).doesNotHaveBean(LocksEndpoint.class));
+	}
+
+	@Test
+	void revocationIsAuditedWithoutTheKeyOfAnUnnamedLock() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(InMemoryLockStoreAutoConfiguration.class,
+					DistributedLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class))
+			.withPropertyValues("management.endpoints.web.exposure.include=locks", "distributed-lock.store=in-memory",
+					"distributed-lock.revocation.enabled=true")
+			.run((context) -> {
+				List<ApplicationEvent> events = new ArrayList<>();
+				context.addApplicationListener(events::add);
+				AcquireResult.Acquired grant = (AcquireResult.Acquired) context.getBean(LockStore.class)
+					.acquire(new AcquireCommand(LockKey.of("alice"), "owner", "shop-2", Duration.ofMinutes(1), false))
+					.toCompletableFuture()
+					.join();
+				context.getBean(LocksEndpoint.class).revoke("alice", grant.token(), null, null);
+				assertThat(events).singleElement()
+					.isInstanceOfSatisfying(AuditApplicationEvent.class,
+							(event) -> assertThat(event.getAuditEvent()).asString()
+								.contains("shop-2")
+								.doesNotContain("alice"));
+			});
 	}
 
 }

@@ -15,12 +15,17 @@
  */
 package dev.distributedlock.autoconfigure.fencing.jdbc;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 import javax.sql.DataSource;
 
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.testsupport.FixedLease;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -32,6 +37,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -113,6 +119,34 @@ class JdbcFencingGuardAutoConfigurationTests {
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(JdbcFencingGuard.class));
 		this.contexts.withClassLoader(new FilteredClassLoader(JdbcTemplate.class))
 			.run((context) -> assertThat(context).doesNotHaveBean("dev.distributedlock.jdbcFencingGuard"));
+	}
+
+	@Test
+	void scriptOfTheApplicationIsRun(@TempDir Path directory) throws IOException {
+		Path script = Files.writeString(directory.resolve("fences.sql"),
+				"create table lock_fence (lock_key varchar(512) primary key, fence bigint, written_at timestamp)");
+		this.contexts
+			.withPropertyValues(INITIALIZE + "always", "distributed-lock.fencing.jdbc.schema=" + script.toUri())
+			.run(JdbcFencingGuardAutoConfigurationTests::check);
+	}
+
+	@Test
+	void onlyAlwaysCreatesTheTableInADatabaseThatIsNotEmbedded(@TempDir Path directory) {
+		ApplicationContextRunner onDisk = this.contexts
+			.withPropertyValues("spring.datasource.url=jdbc:h2:file:" + directory.resolve("shop"));
+		onDisk.withPropertyValues(INITIALIZE + "embedded")
+			.run((context) -> assertThatIllegalStateException().isThrownBy(() -> check(context))
+				.withMessageContaining("'lock_fence'"));
+		onDisk.withPropertyValues(INITIALIZE + "always").run(JdbcFencingGuardAutoConfigurationTests::check);
+	}
+
+	@Test
+	void unavailableDatabaseFailsStartupOnlyWithFailFast() {
+		ApplicationContextRunner down = this.contexts.withPropertyValues(INITIALIZE + "always")
+			.withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:missing;IFEXISTS=TRUE"));
+		down.run((context) -> assertThat(context).getFailure().hasMessageContaining("is unavailable"));
+		down.withPropertyValues("distributed-lock.jdbc.fail-fast=false")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	private static void check(ApplicationContext context) {

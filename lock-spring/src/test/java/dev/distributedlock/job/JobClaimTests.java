@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.job;
+
+import java.time.Duration;
+
+import dev.distributedlock.LockKey;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests the claims with which instances agree on who runs a job.
+ */
+class JobClaimTests {
+
+	/** If a row changes, instances of two versions both run the job. */
+	@ParameterizedTest
+	@CsvSource({ "0 * * * * *, 0/600", "rate PT1H, rate=PT1H", "delay PT1H, delay=PT1H" })
+	void keysDoNotChange(String schedule, String id) {
+		JobCluster cluster = new JobCluster(schedule, Duration.ofSeconds(11));
+		cluster.start(Duration.ZERO, (it) -> {
+		});
+		cluster.time.run();
+		assertThat(cluster.store.keys()).extracting(LockKey::value)
+			.containsExactlyInAnyOrder("report", "report:@ScheduledLock:" + id,
+					"report:@ScheduledLock:java.lang.Runnable.run:" + id);
+	}
+
+	@Test
+	void instanceWhoseAttemptHasFailedAcceptsTheConfirmedClaimOfAnother() {
+		JobCluster cluster = new JobCluster("0 0 * * * *", Duration.ofMinutes(1));
+		cluster.start(Duration.ZERO, (it) -> cluster.store.disconnect(Duration.ofSeconds(10)));
+		JobCluster.Instance late = cluster.start(Duration.ofSeconds(2), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(late.runs).isEmpty();
+		assertThat(late.count(JobOutcome.ELSEWHERE)).isOne();
+	}
+
+}

@@ -1,0 +1,128 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.interceptor;
+
+import dev.distributedlock.annotation.DistributedLock;
+import dev.distributedlock.annotation.LockMode;
+import dev.distributedlock.annotation.ScheduledLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Declarations whose attributes would be ignored, or whose locks would exclude nothing.
+ */
+class RejectedDeclarationsTests {
+
+	@Test
+	void sharedLockNeedsANameOrAKey() {
+		LockedBeans.startFails(LockedBeans.context(), LonelyReader.class, "neither a name nor a key");
+	}
+
+	@Test
+	void transactionScopedLockHasNoLeaseAttributes() {
+		LockedBeans.startFails(LockedBeans.context(), LeaseInTransaction.class,
+				"[mode, permits, fair, leaseTime, maxHold, holdAtLeast] cannot apply");
+	}
+
+	@Test
+	void transactionScopedLockNeedsADatabase() {
+		LockedBeans.startFails(LockedBeans.context(), InTransaction.class, "inTransaction = true", "lock-store-jdbc");
+	}
+
+	@Test
+	void leaseNeedsAStore() {
+		LockedBeans.startFails(LockedBeans.engine().withPropertyValues("distributed-lock.store=none"), Later.class,
+				"is 'none'");
+	}
+
+	@Test
+	void wovenAsyncAspectWouldRunTheMethodAfterTheRelease() {
+		LockedBeans.startFails(
+				LockedBeans.context()
+					.withBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME, Object.class),
+				Later.class, "ASPECTJ");
+	}
+
+	@Test
+	void beansCannotShareAJob() {
+		LockedBeans.startFails(LockedBeans.engine().withBean("other", Report.class), Report.class,
+				"skip each other's runs");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void permitsForAnExclusiveLockCauseAWarning(CapturedOutput output) {
+		LockedBeans.engine()
+			.withPropertyValues("distributed-lock.locks.mail.permits=3", "distributed-lock.locks.print.permits=3")
+			.withBean(Later.class)
+			.run((context) -> assertThat(output).contains("mail.permits does not apply")
+				.doesNotContain("print.permits"));
+	}
+
+	static class LonelyReader {
+
+		@DistributedLock(mode = LockMode.SHARED)
+		void read() {
+		}
+
+	}
+
+	static class LeaseInTransaction {
+
+		@DistributedLock(name = "a", inTransaction = true, mode = LockMode.SHARED, permits = 2, fair = true,
+				leaseTime = "1s", maxHold = "1s", holdAtLeast = "1s")
+		void pay() {
+		}
+
+	}
+
+	static class InTransaction {
+
+		@DistributedLock(inTransaction = true)
+		void pay() {
+		}
+
+	}
+
+	static class Later {
+
+		@Async
+		@DistributedLock(name = "mail")
+		void send() {
+		}
+
+		@DistributedLock(name = "print", permits = 2)
+		void print() {
+		}
+
+	}
+
+	static class Report {
+
+		@ScheduledLock(holdAtLeast = "1m")
+		void write() {
+		}
+
+	}
+
+}
