@@ -60,7 +60,7 @@ final class LockRuntimeHints implements RuntimeHintsRegistrar {
 			"org.apache.tomcat.jdbc.pool.PoolProperties#getPassword",
 			"org.hibernate.engine.spi.EntityKey#getEntityName", "org.mybatis.spring.SqlSessionHolder#sqlSession",
 			"org.springframework.amqp.rabbit.connection.AbstractConnectionFactory#addresses",
-			"org.springframework.context.event.AbstractApplicationEventMulticaster#getApplicationListeners",
+			"org.springframework.context.event.SimpleApplicationEventMulticaster#getApplicationListeners",
 			"org.springframework.data.redis.cache.DefaultRedisCacheWriter#writeAsynchronously",
 			"org.springframework.data.redis.cache.RedisCacheManager#getCacheWriter",
 			"org.springframework.jdbc.datasource.DataSourceTransactionManager#getDataSource",
