@@ -224,6 +224,7 @@ class JobSchedulesTests {
 							.remaining()).isGreaterThan(Duration.ofHours(20));
 						return null;
 					}, null));
+			assertThat(registry.held()).as("the unconfirmed claim").isEmpty();
 		}
 	}
 

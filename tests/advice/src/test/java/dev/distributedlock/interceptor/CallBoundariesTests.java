@@ -17,6 +17,8 @@ package dev.distributedlock.interceptor;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockContext;
@@ -30,11 +32,13 @@ import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.job.JobLocks;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -46,13 +50,7 @@ class CallBoundariesTests {
 
 	@Test
 	void otherAdviceWithTheSameOrderRunsInsideTheLock() {
-		DefaultPointcutAdvisor other = new DefaultPointcutAdvisor(
-				AnnotationMatchingPointcut.forMethodAnnotation(DistributedLock.class),
-				(MethodInterceptor) (call) -> call.proceed() + " under " + LockContext.current().name());
-		other.setOrder(DistributedLockProperties.DEFAULT_ORDER);
-		LockedBeans.engine()
-			.withBean(Advisor.class, () -> other, (bean) -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
-			.withBean(Orders.class)
+		withAdvice((call) -> call.proceed() + " under " + LockContext.current().name()).withBean(Orders.class)
 			.run((context) -> assertThat(context.getBean(Orders.class).pay()).isEqualTo("paid under orders"));
 	}
 
@@ -97,6 +95,46 @@ class CallBoundariesTests {
 			.withBean(Report.class)
 			.run((context) -> assertThat(context.getBean(Report.class).write())
 				.isEqualTo(context.getBean(JobLocks.class).all().get(0).key()));
+	}
+
+	@Test
+	void eachSubscriptionPassesTheInnerAdviceWithTheClassLoaderOfTheCaller() {
+		List<ClassLoader> seen = new CopyOnWriteArrayList<>();
+		ClassLoader application = new ClassLoader(getClass().getClassLoader()) {
+		};
+		withAdvice((call) -> {
+			seen.add(Thread.currentThread().getContextClassLoader());
+			return call.proceed();
+		}).withClassLoader(application).run((context) -> context.getBean(Quotes.class).quote().repeat(1).blockLast());
+		assertThat(seen).containsExactly(application, application);
+	}
+
+	@Test
+	void resultThatCausesAWarningIsStillReturned() {
+		LockedBeans.with(Quotes.class, (quotes, locks) -> assertThat(quotes.lazily()).isInstanceOf(Stream.class));
+	}
+
+	private static ApplicationContextRunner withAdvice(MethodInterceptor advice) {
+		DefaultPointcutAdvisor other = new DefaultPointcutAdvisor(
+				AnnotationMatchingPointcut.forMethodAnnotation(DistributedLock.class), advice);
+		other.setOrder(DistributedLockProperties.DEFAULT_ORDER);
+		return LockedBeans.engine()
+			.withBean(Advisor.class, () -> other, (bean) -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
+			.withBean(Quotes.class);
+	}
+
+	public static class Quotes {
+
+		@DistributedLock(name = "quotes")
+		public Mono<String> quote() {
+			return Mono.just("quoted");
+		}
+
+		@DistributedLock(name = "quotes")
+		public Object lazily() {
+			return Stream.of("quoted");
+		}
+
 	}
 
 	static class Orders {
