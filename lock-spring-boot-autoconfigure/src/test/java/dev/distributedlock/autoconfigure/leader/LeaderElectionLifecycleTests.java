@@ -93,6 +93,9 @@ class LeaderElectionLifecycleTests {
 			Awaitility.await("events").until(() -> events.size() == 3);
 			context.stop();
 			assertThat(elections).noneMatch(LeaderElection::isLeader);
+			assertThat(elections).as("only a shutdown keeps the lock for unfinished calls")
+				.extracting("lingering")
+				.containsOnly(false);
 			assertThat(this.store.size()).isZero();
 			context.getBean(LockRegistry.class).acquire(LockRequest.of("orders", 42)).close();
 			context.start();

@@ -39,9 +39,11 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests which advice, threads and declarations belong to a locked call.
@@ -105,13 +107,27 @@ class CallBoundariesTests {
 		withAdvice((call) -> {
 			seen.add(Thread.currentThread().getContextClassLoader());
 			return call.proceed();
-		}).withClassLoader(application).run((context) -> context.getBean(Quotes.class).quote().repeat(1).blockLast());
+		}).run((context) -> {
+			ClassLoader before = ClassUtils.overrideThreadContextClassLoader(application);
+			Mono<String> quote = context.getBean(Quotes.class).quote();
+			ClassUtils.overrideThreadContextClassLoader(before);
+			quote.repeat(1).blockLast();
+		});
 		assertThat(seen).containsExactly(application, application);
 	}
 
 	@Test
 	void resultThatCausesAWarningIsStillReturned() {
 		LockedBeans.with(Quotes.class, (quotes, locks) -> assertThat(quotes.lazily()).isInstanceOf(Stream.class));
+	}
+
+	@Test
+	void failedSubscriptionKeepsItsMinimumHoldTime() {
+		LockedBeans.engine().withBean(Quotes.class).run((context) -> {
+			Mono<String> throttled = context.getBean(Quotes.class).throttled();
+			assertThatIllegalStateException().isThrownBy(throttled::block);
+			assertThatExceptionOfType(LockBusyException.class).isThrownBy(throttled::block);
+		});
 	}
 
 	private static ApplicationContextRunner withAdvice(MethodInterceptor advice) {
@@ -124,6 +140,11 @@ class CallBoundariesTests {
 	}
 
 	public static class Quotes {
+
+		@DistributedLock(name = "quotes", holdAtLeast = "1m", waitTime = "0")
+		public Mono<String> throttled() {
+			return Mono.error(new IllegalStateException("planned by test"));
+		}
 
 		@DistributedLock(name = "quotes")
 		public Mono<String> quote() {

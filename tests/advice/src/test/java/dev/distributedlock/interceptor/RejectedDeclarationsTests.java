@@ -21,6 +21,7 @@ import dev.distributedlock.annotation.ScheduledLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Async;
@@ -77,6 +78,32 @@ class RejectedDeclarationsTests {
 			.withBean(Later.class)
 			.run((context) -> assertThat(output).contains("mail.permits does not apply")
 				.doesNotContain("print.permits"));
+	}
+
+	@Test
+	void interfaceProxyMustExposeTheLockedMethod() {
+		LockedBeans.startFails(LockedBeans.interfaceProxies(), Task.class, "proxy cannot intercept it");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void proxyWithoutTheLockAdviceCausesAWarning(CapturedOutput output) {
+		LockedBeans.context()
+			.withInitializer((context) -> context.getBeanFactory()
+				.registerSingleton("later", new ProxyFactory(new Later()).getProxy()))
+			.run((context) -> assertThat(output).contains("Bean 'later'", "WITHOUT the lock"));
+	}
+
+	static class Task implements Runnable {
+
+		@Override
+		public void run() {
+		}
+
+		@DistributedLock
+		public void pay() {
+		}
+
 	}
 
 	static class LonelyReader {

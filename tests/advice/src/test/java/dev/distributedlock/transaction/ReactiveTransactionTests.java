@@ -198,10 +198,17 @@ class ReactiveTransactionTests {
 	void callsOfOneTransactionAreReentrant() {
 		with((transaction, payments) -> {
 			ReactiveDatabase database = payments.database();
-			payments.pay("a").then(payments.pay("a")).thenMany(payments.several("a")).then(Mono.fromRunnable(() -> {
-				assertThat(database.locked("payments", "a")).isTrue();
-				assertThat(database.held()).isEqualTo(1);
-			})).as(transaction::transactional).block(SOON);
+			// The thread of the first call would still have its lease.
+			payments.pay("a")
+				.publishOn(Schedulers.boundedElastic())
+				.then(payments.pay("a"))
+				.thenMany(payments.several("a"))
+				.then(Mono.fromRunnable(() -> {
+					assertThat(database.locked("payments", "a")).isTrue();
+					assertThat(database.held()).isEqualTo(1);
+				}))
+				.as(transaction::transactional)
+				.block(SOON);
 			assertThat(database.payers()).containsExactly("a", "a");
 			assertThat(database.held()).isZero();
 		});
