@@ -10,6 +10,11 @@
 	<name>Distributed Lock: annotation tests</name>
 	<description>The annotations in application contexts: proxies, keys, transactions, Reactor and coroutines</description>
 
+	<properties>
+		<!-- With a single fork, this module would finish long after the others. -->
+		<test.forks>2</test.forks>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>

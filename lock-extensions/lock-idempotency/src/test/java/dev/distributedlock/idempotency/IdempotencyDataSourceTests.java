@@ -58,6 +58,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for idempotent calls, and the locks in their transactions, with tenants and
  * schemas.
  */
+@Tag("merge")
 class IdempotencyDataSourceTests {
 
 	private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
@@ -133,7 +134,6 @@ class IdempotencyDataSourceTests {
 	}
 
 	@Test
-	@Tag("merge")
 	void tenantWhoseRowsCannotBeLockedCommitsNothing() {
 		DriverManagerDataSource tenant = source(DatabaseServer.MARIADB);
 		new JdbcTemplate(tenant).execute("create or replace database tenant");
@@ -156,7 +156,6 @@ class IdempotencyDataSourceTests {
 	}
 
 	@Test
-	@Tag("merge")
 	void allTablesAreInTheConfiguredSchemaOfAServer() {
 		assertTablesAreInSchema(source(DatabaseServer.POSTGRESQL), "distributed_lock", "idempotent_answer");
 		assertTablesAreInSchema(source(DatabaseServer.MARIADB), "distributed_lock", "distributed_lock_slot",

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Node;
 import dev.distributedlock.store.redis.autoconfigure.RedisLocation.Standalone;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that {@link RedisLocationProperties} have the same meaning as in Spring Boot's
  * Redis module.
  */
+@Tag("merge")
 class RedisLocationPropertiesTests {
 
 	private final SslBundles bundles = new DefaultSslBundleRegistry("locks", SslBundle.systemDefault());
