@@ -109,14 +109,16 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 			release(context, LockKey.of("a"));
 			Set<Thread> added = threads();
 			added.removeAll(before);
-			// Five of Redisson, the heartbeat, and three of the application's client.
-			assertThat(added).hasSizeBetween(1, 9);
+			// The application's client starts a varying number of threads.
+			added.removeIf((thread) -> thread.getName().startsWith("lettuce-"));
+			// Five of Redisson, the heartbeat, and the exit watcher.
+			assertThat(added).hasSizeBetween(1, 7);
 			subscription.close();
 		});
 		Awaitility.await("threads end after the context was closed").atMost(Duration.ofSeconds(20)).until(() -> {
 			Set<Thread> left = threads();
 			left.removeAll(before);
-			left.removeIf((thread) -> !thread.getName().contains("redisson"));
+			left.removeIf((thread) -> !thread.getName().matches("(redisson|distributed-lock)-.*"));
 			return left.isEmpty();
 		});
 	}
@@ -220,7 +222,7 @@ class RedisLockStoreAutoConfigurationIntegrationTests {
 		Awaitility.await("threads end after the failure").atMost(Duration.ofSeconds(20)).until(() -> {
 			Set<Thread> left = threads();
 			left.removeAll(before);
-			left.removeIf((thread) -> !thread.getName().contains("redisson"));
+			left.removeIf((thread) -> !thread.getName().matches("(redisson|distributed-lock)-.*"));
 			return left.isEmpty();
 		});
 	}
