@@ -119,7 +119,7 @@ final class Reentry {
 		CriticalSection section = held.section();
 		if (!section.isValid(this.time.nanos())) {
 			held.expire();
-			if (section.loss != null && section.leases().stream().anyMatch(CallContext::inSection)) {
+			if (section.loss != null && CallContext.anyInSection(request.key(), section.leases())) {
 				throw LockMessages.notReentered(section, this.time.nanos());
 			}
 			// The lock was released, or it was acquired manually, lost and perhaps

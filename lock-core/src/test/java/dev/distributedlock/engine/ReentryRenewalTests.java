@@ -15,8 +15,12 @@
  */
 package dev.distributedlock.engine;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
+import com.sun.management.ThreadMXBean;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
@@ -53,6 +57,21 @@ class ReentryRenewalTests {
 			}
 			assertThat(this.line.count(Operation.RENEW)).isEqualTo(12);
 		}
+	}
+
+	/** Allocation stands for the time, which depends on the machine. */
+	@Test
+	void acquisitionAfterALossIsLinearInTheNestingDepth() {
+		int depth = 3000;
+		LockRequest request = ORDER.renew(false);
+		List<LockLease> nested = Stream.generate(() -> this.registry.acquire(request)).limit(depth).toList();
+		this.time.advance(Duration.ofSeconds(31));
+		ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+		long before = threads.getCurrentThreadAllocatedBytes();
+		this.registry.acquire(request).close();
+		long bytes = threads.getCurrentThreadAllocatedBytes() - before;
+		nested.forEach(LockLease::closeAsync);
+		assertThat(bytes / depth).isLessThan(1000);
 	}
 
 	@Test

@@ -208,8 +208,19 @@ public final class CallContext {
 	 * @return {@code true} if the lease belongs to a section
 	 */
 	public static boolean inSection(LockLease lease) {
+		return anyInSection(lease.key(), List.of(lease));
+	}
+
+	/**
+	 * Does the same as {@link #inSection(LockLease)} for the nested leases of one key,
+	 * with a single lookup.
+	 * @param key the key
+	 * @param leases the leases
+	 * @return {@code true} if any of the leases belongs to a section
+	 */
+	public static boolean anyInSection(LockKey key, List<? extends LockLease> leases) {
 		// The same lease may have been attached again, without a section.
-		return entriesOf(lease).anyMatch((entry) -> entry.section);
+		return ThreadLeases.withKey(key).stream().anyMatch((entry) -> entry.section && leases.contains(entry.lease));
 	}
 
 	/**
