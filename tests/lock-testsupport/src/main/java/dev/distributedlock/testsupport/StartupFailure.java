@@ -15,7 +15,7 @@
  */
 package dev.distributedlock.testsupport;
 
-import java.util.Objects;
+import java.util.stream.Stream;
 
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
@@ -45,10 +45,19 @@ public final class StartupFailure {
 			.load(FailureAnalyzer.class, FailureHandler.handleMessage((message, problem) -> {
 			}))
 			.stream()
-			.map((analyzer) -> analyzer.analyze(failure))
-			.filter(Objects::nonNull)
+			.flatMap((analyzer) -> analyze(analyzer, failure))
 			.findFirst()
 			.orElseThrow();
+	}
+
+	private static Stream<FailureAnalysis> analyze(FailureAnalyzer analyzer, Throwable failure) {
+		try {
+			return Stream.ofNullable(analyzer.analyze(failure));
+		}
+		// Spring Boot 3.5 also registers analyzers for libraries that are absent.
+		catch (NoClassDefFoundError | TypeNotPresentException ex) {
+			return Stream.empty();
+		}
 	}
 
 }
