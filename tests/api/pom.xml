@@ -8,162 +8,109 @@
 	</parent>
 	<artifactId>lock-api-tests</artifactId>
 	<name>Distributed Lock: API signatures</name>
-	<description>Fails if the API differs from api.sig, which -Pupdate-api writes</description>
+	<description>Fails if the API differs from api.sig, which -Dapi.update writes</description>
 
 	<properties>
 		<!-- No application has all of these modules. -->
 		<enforcer.skip>true</enforcer.skip>
-		<api.update>none</api.update>
 	</properties>
 
 	<dependencies>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-idempotency</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-kotlin</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-spring-boot-test</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-cassandra</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-consul</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-etcd</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-jdbc</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-kafka</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-kubernetes</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-mongodb</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-rabbitmq</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-raft</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-redis</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-redlock</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-support</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-tck</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-store-zookeeper</artifactId>
-			<scope>provided</scope>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-test</artifactId>
-			<scope>provided</scope>
-		</dependency>
-		<dependency>
-			<groupId>io.lettuce</groupId>
-			<artifactId>lettuce-core</artifactId>
-			<scope>provided</scope>
+			<groupId>com.tngtech.archunit</groupId>
+			<artifactId>archunit</artifactId>
+			<version>${archunit.version}</version>
+			<scope>test</scope>
 		</dependency>
 	</dependencies>
-
-	<build>
-		<plugins>
-			<plugin>
-				<groupId>jakarta.tck</groupId>
-				<artifactId>sigtest-maven-plugin</artifactId>
-				<version>2.6</version>
-				<configuration>
-					<sigfile>${project.basedir}/api.sig</sigfile>
-					<packages>dev.distributedlock,dev.distributedlock.annotation,dev.distributedlock.engine,dev.distributedlock.event,dev.distributedlock.fencing,dev.distributedlock.fencing.jdbc,dev.distributedlock.idempotency,dev.distributedlock.kotlin,dev.distributedlock.leader,dev.distributedlock.reactive,dev.distributedlock.store,dev.distributedlock.store.cassandra,dev.distributedlock.store.consul,dev.distributedlock.store.etcd,dev.distributedlock.store.jdbc,dev.distributedlock.store.kafka,dev.distributedlock.store.kubernetes,dev.distributedlock.store.memory,dev.distributedlock.store.mongodb,dev.distributedlock.store.rabbitmq,dev.distributedlock.store.raft,dev.distributedlock.store.record,dev.distributedlock.store.redis,dev.distributedlock.store.redlock,dev.distributedlock.store.tck,dev.distributedlock.store.zookeeper,dev.distributedlock.support,dev.distributedlock.test</packages>
-					<ignoreAllJdkClasses>true</ignoreAllJdkClasses>
-					<ignoreAllJDKClasses>true</ignoreAllJDKClasses>
-					<excludes>dev.distributedlock.event.LockEventPublisher,dev.distributedlock.idempotency.IdempotencyAutoConfiguration,dev.distributedlock.store.PrefixedLockStore,dev.distributedlock.store.StoreListeners,dev.distributedlock.store.jdbc.ChangingSettings,dev.distributedlock.store.jdbc.LocationProbe,dev.distributedlock.store.jdbc.TransactionLocks,dev.distributedlock.store.record.StoredNames,dev.distributedlock.store.redis.ManagedStore,dev.distributedlock.store.redis.RedissonApi,dev.distributedlock.store.redis.RedissonFrozenNameMapper,dev.distributedlock.store.redis.RedissonVersion,dev.distributedlock.store.tck.InMemoryReplicatedLog,dev.distributedlock.store.tck.LogLockStoreContract,dev.distributedlock.store.jdbc.LocationProbe$Outcome,dev.distributedlock.store.redis.ManagedStore$Marker,dev.distributedlock.kotlin.LeasesOfCoroutine,dev.distributedlock.kotlin.LeasesOfCoroutine$Key</excludes>
-				</configuration>
-				<executions>
-					<execution>
-						<id>update</id>
-						<phase>${api.update}</phase>
-						<goals>
-							<goal>generate</goal>
-						</goals>
-						<configuration>
-							<attach>false</attach>
-						</configuration>
-					</execution>
-					<execution>
-						<id>check</id>
-						<phase>verify</phase>
-						<goals>
-							<goal>check</goal>
-						</goals>
-						<configuration>
-							<action>strictcheck</action>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-		</plugins>
-	</build>
-
-	<profiles>
-		<profile>
-			<id>update-api</id>
-			<properties>
-				<api.update>package</api.update>
-			</properties>
-		</profile>
-	</profiles>
 </project>

@@ -61,7 +61,7 @@ class ArchitectureTests {
 		assertThat(LIBRARY).noneMatch((type) -> type.getPackageName().startsWith(ROOT + ".architecture"));
 	}
 
-	/** A package that is left unmarked becomes part of the API. */
+	/** Fails if {@code tests/api} lacks a module or leaves out a type. */
 	@Test
 	void signatureFileCoversTheApi() throws IOException {
 		String signatures = Files.readString(Path.of("../api/api.sig"));
