@@ -83,9 +83,11 @@ class ApiSignatureTests {
 	private static String describe(JavaClass type) {
 		StringWriter output = new StringWriter();
 		PrintWriter writer = new PrintWriter(output);
+		// With the default class path, each call would open all jars of the test.
 		int status = ToolProvider.findFirst("javap")
 			.orElseThrow()
-			.run(writer, writer, "-protected", "-constants", type.getSource().orElseThrow().getUri().toString());
+			.run(writer, writer, "-classpath", "target/classes", "-protected", "-constants",
+					type.getSource().orElseThrow().getUri().toString());
 		assertThat(status).as(output::toString).isZero();
 		List<String> lines = output.toString()
 			.lines()
