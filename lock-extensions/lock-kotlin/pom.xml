@@ -68,10 +68,6 @@
 				<artifactId>kotlin-maven-plugin</artifactId>
 				<configuration>
 					<jvmTarget>17</jvmTarget>
-					<args>
-						<arg>-Xexplicit-api=strict</arg>
-						<arg>-Werror</arg>
-					</args>
 				</configuration>
 				<executions>
 					<execution>
@@ -79,6 +75,11 @@
 						<goals>
 							<goal>compile</goal>
 						</goals>
+						<configuration>
+							<args combine.children="append">
+								<arg>-Xexplicit-api=strict</arg>
+							</args>
+						</configuration>
 					</execution>
 					<execution>
 						<id>test-compile</id>
@@ -87,9 +88,6 @@
 						</goals>
 						<configuration>
 							<javaParameters>true</javaParameters>
-							<args combine.self="override">
-								<arg>-Werror</arg>
-							</args>
 						</configuration>
 					</execution>
 				</executions>
@@ -123,4 +121,23 @@
 			</plugin>
 		</plugins>
 	</build>
+
+	<profiles>
+		<profile>
+			<id>merge</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.jetbrains.kotlin</groupId>
+						<artifactId>kotlin-maven-plugin</artifactId>
+						<configuration>
+							<args>
+								<arg>-Werror</arg>
+							</args>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+	</profiles>
 </project>
