@@ -61,7 +61,7 @@
 								<configuration>
 									<groups>interleavings</groups>
 									<excludedGroups>none()</excludedGroups>
-									<argLine>-Xmx1g -Djava.io.tmpdir=${project.build.directory} -XX:+EnableDynamicAgentLoading ${test.jvm.options}</argLine>
+									<argLine>-Xmx1g "-Djava.io.tmpdir=${project.build.directory}" -XX:+EnableDynamicAgentLoading ${test.jvm.options}</argLine>
 								</configuration>
 							</execution>
 						</executions>
