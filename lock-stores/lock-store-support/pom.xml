@@ -13,7 +13,6 @@
 
 	<properties>
 		<module.name>dev.distributedlock.store.support</module.name>
-		<maven.test.skip>${test.skipOtherStores}</maven.test.skip>
 	</properties>
 
 	<dependencies>

@@ -33,7 +33,6 @@ import dev.distributedlock.engine.FaultyStore.Operation;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -47,7 +46,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a shutdown completes, whatever listeners and holders do.
  */
 @ExtendWith(OutputCaptureExtension.class)
-@Tag("merge")
 class ShutdownBoundsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(20);

@@ -45,7 +45,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests that a long-running instance creates the same keys as one that has just started,
  * since expressions are always interpreted.
  */
-@Tag("merge")
 class LockKeyInterpretationTests {
 
 	private static final int HOT = 100_000;

@@ -31,7 +31,6 @@ import java.util.stream.IntStream;
 
 import dev.distributedlock.job.Schedule.Claim;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.scheduling.config.CronTask;
@@ -45,7 +44,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * shortly before a daylight saving time change. Set {@code test.cron.seeds} for more of
  * them.
  */
-@Tag("merge")
 class CronPropertyTests {
 
 	private static final int SEEDS = Integer.getInteger("test.cron.seeds", 1000);

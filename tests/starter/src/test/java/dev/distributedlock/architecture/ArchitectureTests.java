@@ -27,7 +27,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -37,7 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Checks the {@link ArchitectureRules} against this library, and against
  * {@code architecture.planted}, a small copy of its package tree that violates each rule.
  */
-@Tag("merge")
 class ArchitectureTests {
 
 	private static final String ROOT = "dev.distributedlock";
