@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
  */
 final class SchemaScript {
 
-	private static final Pattern COMMENT = Pattern.compile("(?m)^--.*\n");
+	private static final Pattern COMMENT = Pattern.compile("(?m)^--.*\\R");
 
 	private SchemaScript() {
 	}
