@@ -16,38 +16,47 @@
 package dev.distributedlock.sample.demo;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+
+import dev.distributedlock.sample.RejectedException;
+
+import org.springframework.http.HttpStatus;
 
 /** What can happen to an instance while it holds a lock. */
 enum Accident {
 
 	/** Nothing. */
-	NONE(""),
+	NONE,
 
 	/** The process is paused for longer than the lease of the lock. */
-	// The shell ignores Ctrl-C, because it has to resume this process.
-	PAUSE("trap '' INT HUP; kill -STOP $PPID; sleep 15; kill -CONT $PPID"),
+	PAUSE,
 
 	/** The process ends without cleaning up. */
-	KILL("kill -KILL $PPID");
+	KILL;
 
-	private final String script;
+	/** The exit status of a process that was ended with {@code kill -9}. */
+	private static final int KILLED = 137;
 
-	Accident(String script) {
-		this.script = script;
-	}
+	/** The shell ignores Ctrl-C, because it has to resume this process. */
+	private static final String PAUSE_SCRIPT = "trap '' INT HUP; kill -STOP $PPID; sleep 15; kill -CONT $PPID";
 
 	void happen() {
-		if (this == NONE) {
-			return;
+		if (this == PAUSE) {
+			pause();
 		}
+		else if (this == KILL) {
+			Runtime.getRuntime().halt(KILLED);
+		}
+	}
+
+	private static void pause() {
 		try {
-			new ProcessBuilder("/bin/sh", "-c", this.script).redirectErrorStream(true)
+			new ProcessBuilder("/bin/sh", "-c", PAUSE_SCRIPT).redirectErrorStream(true)
 				.redirectOutput(ProcessBuilder.Redirect.DISCARD)
 				.start();
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
+			throw new RejectedException(HttpStatus.CONFLICT, "Not possible here",
+					"Pausing an instance needs a POSIX shell. On Windows, run the shop in WSL", ex);
 		}
 	}
 

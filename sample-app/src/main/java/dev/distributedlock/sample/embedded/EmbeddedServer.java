@@ -20,7 +20,6 @@ import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -70,7 +69,6 @@ final class EmbeddedServer implements AutoCloseable {
 	private final CountDownLatch left = new CountDownLatch(1);
 
 	private EmbeddedServer(ServerProgram program, Path directory) throws IOException {
-		Files.createDirectories(directory);
 		this.program = program;
 		this.guard = new ServerGuard(program, directory);
 		this.startLock = directory.resolve(program.port() + ".lock");

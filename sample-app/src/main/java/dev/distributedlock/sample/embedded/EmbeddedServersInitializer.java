@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,8 @@ import org.springframework.core.env.MapPropertySource;
  * <p>
  * Only applies to servers on this machine. Does nothing if the configuration names
  * another host, a URL, a sentinel or a cluster, or with
- * {@code shop.embedded-servers=false}.
+ * {@code shop.embedded-servers=false}. A server that the user has started is used, but
+ * never stopped or replaced.
  */
 final class EmbeddedServersInitializer implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -47,8 +49,8 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 
 	private static final String REDIS = "spring.data.redis.";
 
-	private static final String WITHOUT_REDIS = "Redis is not installed: the locks are in the shop's own database (H2). "
-			+ "For Redis, install redis-server and restart all instances.";
+	private static final String WITHOUT_REDIS = "%s: the locks are in the shop's own database (H2). "
+			+ "For Redis, %s and restart all instances.";
 
 	private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1");
 
@@ -57,11 +59,18 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
-		useDatabaseWithoutRedis(context.getEnvironment());
-		Path directory = Path.of(context.getEnvironment().getProperty("shop.data-dir", "./data"), "servers");
+		ConfigurableEnvironment environment = context.getEnvironment();
+		Path directory = Path.of(environment.getProperty("shop.data-dir", "./data"), "servers")
+			.toAbsolutePath()
+			.normalize();
+		useDatabaseWithoutRedis(environment, directory);
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
-		for (ServerProgram program : programs(context.getEnvironment())) {
-			EmbeddedServer server = EmbeddedServer.join(program, directory.toAbsolutePath().normalize());
+		for (ServerProgram program : programs(environment)) {
+			if (program.responds() && new ServerGuard(program, directory).server().isEmpty()) {
+				logger.info("Using the server that is already running on port {}", program.port());
+				continue;
+			}
+			EmbeddedServer server = EmbeddedServer.join(program, directory);
 			String name = "embeddedServer-" + program.port();
 			beans.registerSingleton(name, server);
 			// Disposable beans are destroyed in reverse order of registration. This is
@@ -74,16 +83,38 @@ final class EmbeddedServersInitializer implements ApplicationContextInitializer<
 	/**
 	 * On a machine with nothing but a JDK, the shop keeps its locks in its own database.
 	 */
-	private static void useDatabaseWithoutRedis(ConfigurableEnvironment environment) {
-		boolean wanted = environment.getProperty("distributed-lock.store", "redis").equals("redis")
-				&& programs(environment).stream().anyMatch((redis) -> !redis.responds());
-		if (wanted && RedisProgram.find().isEmpty()) {
-			logger.info(WITHOUT_REDIS);
-			// The shop page also shows this message.
-			environment.getPropertySources()
-				.addFirst(new MapPropertySource("withoutRedis",
-						Map.of("distributed-lock.store", "jdbc", "info.shop.without-redis", WITHOUT_REDIS)));
+	private static void useDatabaseWithoutRedis(ConfigurableEnvironment environment, Path directory) {
+		if (!environment.getProperty("distributed-lock.store", "redis").equals("redis")) {
+			return;
 		}
+		for (ServerProgram redis : programs(environment)) {
+			String message = whyUnusable((RedisProgram) redis, environment, directory);
+			if (message != null) {
+				logger.info(message);
+				// The shop page also shows this message.
+				environment.getPropertySources()
+					.addFirst(new MapPropertySource("withoutRedis",
+							Map.of("distributed-lock.store", "jdbc", "info.shop.without-redis", message)));
+			}
+		}
+	}
+
+	private static @Nullable String whyUnusable(RedisProgram redis, Environment environment, Path directory) {
+		if (redis.requiresPassword() && !environment.containsProperty(REDIS + "password")) {
+			return WITHOUT_REDIS.formatted("The Redis on port " + redis.port() + " requires a password",
+					"set SPRING_DATA_REDIS_PASSWORD");
+		}
+		if (redis.responds()) {
+			return null;
+		}
+		if (!new ServerGuard(redis, directory).tryPrepare()) {
+			return WITHOUT_REDIS.formatted("The shop cannot start Redis without a POSIX shell and a named pipe",
+					"start it on port " + redis.port());
+		}
+		if (RedisProgram.find().isEmpty()) {
+			return WITHOUT_REDIS.formatted("Redis is not installed", "install redis-server");
+		}
+		return null;
 	}
 
 	/** Returns the servers that the configured store needs on this machine. */

@@ -15,9 +15,12 @@
  */
 package dev.distributedlock.sample.embedded;
 
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -91,15 +95,25 @@ record RedisProgram(int port, boolean durable) implements ServerProgram {
 	/** An authentication error also counts as a response. */
 	@Override
 	public boolean responds() {
+		String reply = ping();
+		return reply.startsWith("+") || reply.startsWith("-");
+	}
+
+	boolean requiresPassword() {
+		return ping().startsWith("-NOAUTH");
+	}
+
+	/** Returns the reply, or an empty string if there is none. */
+	private String ping() {
 		try (Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), this.port), TIMEOUT_MILLIS);
 			socket.setSoTimeout(TIMEOUT_MILLIS);
 			socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
-			int first = socket.getInputStream().read();
-			return first == '+' || first == '-';
+			Reader reply = new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII);
+			return Objects.requireNonNullElse(new BufferedReader(reply).readLine(), "");
 		}
 		catch (IOException ex) {
-			return false;
+			return "";
 		}
 	}
 

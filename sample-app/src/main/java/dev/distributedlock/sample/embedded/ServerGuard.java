@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Starts a server under a small shell script, which stops it once no instance holds the
@@ -45,6 +46,8 @@ final class ServerGuard {
 			kill "$reader" 2>/dev/null
 			""";
 
+	private static final String SHELL = "/bin/sh";
+
 	private final ServerProgram program;
 
 	private final Path directory;
@@ -61,11 +64,29 @@ final class ServerGuard {
 	}
 
 	/**
+	 * Creates the pipe if possible. It is not on Windows, or on its drives in WSL.
+	 * @return whether a server can be started
+	 */
+	boolean tryPrepare() {
+		try {
+			createPipe();
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	/**
 	 * Creates the pipe, unless it exists.
 	 * @return the pipe
 	 * @throws IOException if it cannot be created
 	 */
 	Path createPipe() throws IOException {
+		if (!Files.isExecutable(Path.of(SHELL))) {
+			throw new IOException("There is no " + SHELL + ". Start the server yourself");
+		}
+		Files.createDirectories(this.directory);
 		// Another instance may create it first; it only has to exist afterwards.
 		if (!Files.exists(this.pipe)) {
 			new ProcessBuilder("mkfifo", this.pipe.toString()).redirectErrorStream(true)
@@ -91,7 +112,7 @@ final class ServerGuard {
 		if (Files.isExecutable(Path.of("/usr/bin/setsid"))) {
 			command.add("/usr/bin/setsid");
 		}
-		command.addAll(List.of("/bin/sh", "-c", SCRIPT, "server-guard", this.pipe.toString(), this.pid.toString()));
+		command.addAll(List.of(SHELL, "-c", SCRIPT, name(), this.pipe.toString(), this.pid.toString()));
 		command.addAll(this.program.command(this.directory));
 		new ProcessBuilder(command).directory(this.directory.toFile())
 			.redirectErrorStream(true)
@@ -104,13 +125,34 @@ final class ServerGuard {
 	/**
 	 * Stops the server, regardless of which instance started it, and waits for it to
 	 * exit.
-	 * @throws IOException if it is not known
 	 */
-	void stop() throws IOException {
-		ProcessHandle.of(Long.parseLong(Files.readString(this.pid).strip())).ifPresent((server) -> {
+	void stop() {
+		server().ifPresent((server) -> {
 			server.destroy();
 			server.onExit().join();
 		});
+	}
+
+	/**
+	 * Finds the server, if an instance has started it.
+	 * @return its process
+	 */
+	Optional<ProcessHandle> server() {
+		try {
+			// The file outlives the server, whose id may now belong to any process.
+			return ProcessHandle.of(Long.parseLong(Files.readString(this.pid).strip())).filter(this::isGuarded);
+		}
+		catch (IOException | NumberFormatException ex) {
+			return Optional.empty();
+		}
+	}
+
+	private boolean isGuarded(ProcessHandle process) {
+		return process.parent().flatMap((parent) -> parent.info().commandLine()).orElse("").contains(name());
+	}
+
+	private String name() {
+		return "server-" + this.program.port() + "-guard";
 	}
 
 }

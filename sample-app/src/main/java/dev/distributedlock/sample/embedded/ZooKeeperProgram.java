@@ -42,13 +42,15 @@ record ZooKeeperProgram(int port) implements ServerProgram {
 
 	@Override
 	public List<String> command(Path directory) throws IOException {
+		// The data directory is relative, because ZooKeeper reads this file as ISO
+		// 8859-1.
 		Path configuration = Files.writeString(directory.resolve("zookeeper-" + this.port + ".cfg"), """
 				clientPortAddress=127.0.0.1
-				clientPort=%d
-				dataDir=%s
+				clientPort=%1$s
+				dataDir=./zookeeper-%1$s
 				tickTime=1000
 				admin.enableServer=false
-				""".formatted(this.port, directory.resolve("zookeeper-" + this.port)));
+				""".formatted(this.port));
 		boolean packaged = ClassUtils.isPresent(LAUNCHER, ClassLoader.getSystemClassLoader());
 		return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m",
 				"-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider", "-Dloader.main=" + MAIN, "-cp",
