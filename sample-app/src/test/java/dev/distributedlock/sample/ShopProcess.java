@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.sample;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -25,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import dev.distributedlock.testsupport.Platform;
 import org.awaitility.Awaitility;
 
 /** An instance of the shop in a JVM of its own. */
@@ -49,10 +49,7 @@ final class ShopProcess implements AutoCloseable {
 						"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 						SampleApplication.class.getName(), "--server.port=" + port, "--shop.data-dir=" + directory));
 		command.addAll(options);
-		Process process = new ProcessBuilder(command).redirectErrorStream(true)
-			.redirectInput(new File("/dev/null"))
-			.redirectOutput(log.toFile())
-			.start();
+		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
 		return new ShopProcess(process, URI.create("http://127.0.0.1:" + port), log);
 	}
 
@@ -84,8 +81,8 @@ final class ShopProcess implements AutoCloseable {
 	}
 
 	/** Send the process a signal such as {@code STOP} or {@code CONT}. */
-	void signal(String name) throws IOException {
-		new ProcessBuilder("kill", "-" + name, String.valueOf(this.process.pid())).start().onExit().join();
+	void signal(String name) {
+		Platform.signal("-" + name, this.process.pid());
 	}
 
 	@Override

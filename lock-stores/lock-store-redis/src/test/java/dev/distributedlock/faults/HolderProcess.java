@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.LockLostException;
 import dev.distributedlock.LockRequest;
+import dev.distributedlock.testsupport.Platform;
 
 /**
  * A lock holder in a separate JVM, which a test can kill and pause.
@@ -78,9 +79,8 @@ final class HolderProcess implements AutoCloseable {
 		return Objects.requireNonNullElse(this.lines.poll(60, TimeUnit.SECONDS), "nothing for 60 s");
 	}
 
-	void signal(String signal) throws IOException, InterruptedException {
-		int exit = new ProcessBuilder("kill", signal, Long.toString(this.process.pid())).start().waitFor();
-		if (exit != 0) {
+	void signal(String signal) {
+		if (!Platform.signal(signal, this.process.pid())) {
 			throw new IllegalStateException("kill " + signal + " failed");
 		}
 	}

@@ -123,7 +123,7 @@ public final class TestSummary {
 	private String format(String excluded) {
 		StringBuilder text = new StringBuilder("%nAll modules: %d tests passed, %d failed, %d were skipped.%n"
 			.formatted(this.passed, this.failed, total(this.missingServers) + total(this.notApplicable)));
-		list(text, "Skipped because they do not apply to this JDK, store or database:", this.notApplicable);
+		list(text, "Skipped because they do not apply to this system, JDK, store or database:", this.notApplicable);
 		list(text, "Skipped because a server is missing (see CONTRIBUTING.md):", this.missingServers);
 		return text + "Not run: %s%n%n".formatted(excluded);
 	}

@@ -44,7 +44,7 @@ class TestSummaryTests {
 		report("stores/redis", START, "<testcase/><testcase><failure/></testcase>" + NO_REDIS);
 		assertThat(TestSummary.of(this.project, START, "the proofs").strip().lines()).containsExactly(
 				"All modules: 2 tests passed, 1 failed, 3 were skipped.",
-				"Skipped because they do not apply to this JDK, store or database:", "     1  Needs JDK 21",
+				"Skipped because they do not apply to this system, JDK, store or database:", "     1  Needs JDK 21",
 				"Skipped because a server is missing (see CONTRIBUTING.md):",
 				"     2  No redis on this machine: install it", "Not run: the proofs");
 	}

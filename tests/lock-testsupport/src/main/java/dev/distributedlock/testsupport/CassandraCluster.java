@@ -53,16 +53,16 @@ public final class CassandraCluster implements AutoCloseable {
 			partitioner: org.apache.cassandra.dht.Murmur3Partitioner
 			endpoint_snitch: SimpleSnitch
 			num_tokens: 1
-			initial_token: %d
+			initial_token: %s
 			auto_bootstrap: false
 			seed_provider:
 			  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
 			    parameters:
 			      - seeds: "%s"
 			listen_address: 127.0.0.1
-			storage_port: %d
+			storage_port: %s
 			rpc_address: 127.0.0.1
-			native_transport_port: %d
+			native_transport_port: %s
 			commitlog_segment_size: 4MiB
 			tombstone_warn_threshold: 100000
 			%s

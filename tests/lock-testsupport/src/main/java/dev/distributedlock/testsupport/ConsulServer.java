@@ -115,7 +115,7 @@ public final class ConsulServer extends TestServer {
 				this.members.add(member);
 				this.urls.add("http://127.0.0.1:" + http);
 				this.addresses.add("127.0.0.1:" + server);
-				String ports = "ports { http = %d, server = %d, serf_lan = %d, serf_wan = -1, dns = -1, grpc = -1 }"
+				String ports = "ports { http = %s, server = %s, serf_lan = %s, serf_wan = -1, dns = -1, grpc = -1 }"
 					.formatted(http, server, (i == 0) ? gossip : RedisServer.freePort());
 				// Ignores the machine's environment variables.
 				List<String> command = new ArrayList<>(List.of("/usr/bin/env", "-i", SHARED.program().toString(),

@@ -295,7 +295,7 @@ public abstract class DatabaseServer extends TestServer {
 				run(List.of("chown", "-R", NOBODY, data.getParent().toString()));
 			}
 			run(concat(user, List.of(program.resolveSibling("initdb").toString(), "--no-sync", "--auth=trust",
-					"--username=postgres", "--encoding=UTF8", "--locale=C.UTF-8", "--pgdata=" + data)));
+					"--username=postgres", "--encoding=UTF8", "--locale=C", "--pgdata=" + data)));
 			// The benchmark with 32 instances needs more than the default 100
 			// connections.
 			return concat(user, List.of(program.toString(), "-D", data.toString(), "-p", Integer.toString(port), "-h",

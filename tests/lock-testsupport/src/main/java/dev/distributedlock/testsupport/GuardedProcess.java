@@ -68,6 +68,7 @@ final class GuardedProcess implements AutoCloseable {
 	}
 
 	GuardedProcess(Path parent, String kind) {
+		Platform.assumeShell();
 		try {
 			this.folder = Files.createTempDirectory(parent, kind + '-').toAbsolutePath();
 		}
@@ -86,7 +87,7 @@ final class GuardedProcess implements AutoCloseable {
 	 * @param command the program and its arguments
 	 */
 	void start(List<String> command) {
-		List<String> guarded = new ArrayList<>(List.of("/bin/sh", "-c", GUARD, "guard", this.folder.toString()));
+		List<String> guarded = new ArrayList<>(List.of(Platform.SHELL, "-c", GUARD, "guard", this.folder.toString()));
 		guarded.addAll(command);
 		try {
 			Files.deleteIfExists(this.folder.resolve("pid"));
@@ -108,35 +109,20 @@ final class GuardedProcess implements AutoCloseable {
 	 * started, such as those of PostgreSQL's connections.
 	 */
 	void signal(String signal) {
-		try {
-			long pid = pid();
-			List<Long> started = ProcessHandle.of(pid)
-				.stream()
-				.flatMap(ProcessHandle::descendants)
-				.map(ProcessHandle::pid)
-				.toList();
-			int exit = kill(signal, pid);
-			if (exit != 0) {
-				throw new IllegalStateException("kill " + signal + " " + pid + " failed: " + exit);
-			}
-			for (long child : started) {
-				// It may have ended by itself.
-				kill(signal, child);
-			}
+		long pid = pid();
+		List<ProcessHandle> started = ProcessHandle.of(pid).stream().flatMap(ProcessHandle::descendants).toList();
+		if (!Platform.signal(signal, pid)) {
+			throw new IllegalStateException("kill " + signal + " " + pid + " failed");
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IllegalStateException(ex);
-		}
+		// These may have ended by themselves.
+		started.forEach((child) -> Platform.signal(signal, child.pid()));
 	}
 
 	/**
 	 * Waits until the server has ended by itself or by a signal, and keeps its folder.
 	 */
 	void awaitEnd() {
+		Platform.assumeLinux("the state of a process in /proc");
 		Path state = Path.of("/proc", Long.toString(pid()), "stat");
 		// The shell still waits for this JVM, so the ended process remains as a zombie.
 		Awaitility.await("the end of the server")
@@ -153,10 +139,6 @@ final class GuardedProcess implements AutoCloseable {
 			.pollDelay(Duration.ZERO)
 			.ignoreExceptions()
 			.until(() -> Long.parseLong(Files.readString(this.folder.resolve("pid")).trim()), (pid) -> true);
-	}
-
-	private static int kill(String signal, long pid) throws IOException, InterruptedException {
-		return new ProcessBuilder("kill", signal, Long.toString(pid)).start().waitFor();
 	}
 
 	/** Returns the output of the server. */

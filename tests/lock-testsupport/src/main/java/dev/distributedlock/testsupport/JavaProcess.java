@@ -151,16 +151,7 @@ public final class JavaProcess implements AutoCloseable {
 	 * @param signal such as {@code -STOP}
 	 */
 	public void signal(String signal) {
-		try {
-			new ProcessBuilder("kill", signal, Long.toString(this.process.pid())).start().waitFor();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new IllegalStateException(ex);
-		}
+		Platform.signal(signal, this.process.pid());
 	}
 
 	/** Kills the process and waits for it to exit. */

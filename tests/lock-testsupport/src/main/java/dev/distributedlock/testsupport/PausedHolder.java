@@ -181,8 +181,8 @@ public final class PausedHolder implements AutoCloseable {
 		assertThat(waited).isLessThan(lease.plus(SLACK));
 	}
 
-	private void signal(String signal) throws IOException, InterruptedException {
-		new ProcessBuilder("kill", signal, Long.toString(this.process.pid())).start().waitFor();
+	private void signal(String signal) {
+		Platform.signal(signal, this.process.pid());
 	}
 
 	/** The resource: rejects a token that is smaller than an earlier one. */

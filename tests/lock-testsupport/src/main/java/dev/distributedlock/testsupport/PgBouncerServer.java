@@ -46,10 +46,10 @@ public final class PgBouncerServer extends TestServer {
 		Path users = Files.writeString(process.folder().resolve("users"), "\"postgres\" \"\"\n");
 		Path settings = Files.writeString(process.folder().resolve("settings"), """
 				[databases]
-				* = host=%s port=%d
+				* = host=%s port=%s
 				[pgbouncer]
 				listen_addr = 127.0.0.1
-				listen_port = %d
+				listen_port = %s
 				unix_socket_dir =
 				auth_type = trust
 				auth_file = %s

@@ -205,10 +205,10 @@ public final class RabbitServer extends TestServer {
 				.mapToObj((i) -> "cluster_formation.classic_config.nodes." + (i + 1) + " = " + cluster.get(i).name)
 				.collect(Collectors.joining("\n"));
 			Files.writeString(this.folder.resolve("rabbitmq.conf"), """
-					listeners.tcp.1 = 127.0.0.1:%d
-					stream.listeners.tcp.1 = 127.0.0.1:%d
+					listeners.tcp.1 = 127.0.0.1:%s
+					stream.listeners.tcp.1 = 127.0.0.1:%s
 					stream.advertised_host = 127.0.0.1
-					stream.advertised_port = %d
+					stream.advertised_port = %s
 					%s
 					""".formatted(this.amqp, this.streams, this.streams, (cluster.size() > 1) ? members : ""));
 			Files.writeString(this.folder.resolve("plugins"), "[rabbitmq_stream].");

@@ -32,32 +32,32 @@ import org.testcontainers.containers.GenericContainer;
  */
 enum ServerContainer {
 
-	REDIS("redis:7", 6379, "redis://127.0.0.1:%d"),
+	REDIS("redis:7", 6379, "redis://127.0.0.1:%s"),
 
-	POSTGRESQL("postgres:17", 5432, "jdbc:postgresql://127.0.0.1:%d/postgres", "POSTGRES_HOST_AUTH_METHOD=trust"),
+	POSTGRESQL("postgres:17", 5432, "jdbc:postgresql://127.0.0.1:%s/postgres", "POSTGRES_HOST_AUTH_METHOD=trust"),
 
-	MARIADB("mariadb:11.4", 3306, "jdbc:mariadb://127.0.0.1:%d/test", "MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1",
+	MARIADB("mariadb:11.4", 3306, "jdbc:mariadb://127.0.0.1:%s/test", "MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1",
 			"MARIADB_DATABASE=test"),
 
-	MYSQL("mysql:8.4", 3306, "jdbc:mysql://127.0.0.1:%d/test?user=root", "MYSQL_ALLOW_EMPTY_PASSWORD=1",
+	MYSQL("mysql:8.4", 3306, "jdbc:mysql://127.0.0.1:%s/test?user=root", "MYSQL_ALLOW_EMPTY_PASSWORD=1",
 			"MYSQL_DATABASE=test"),
 
 	SQLSERVER("mcr.microsoft.com/mssql/server:2022-latest", 1433,
-			"jdbc:sqlserver://127.0.0.1:%d;encrypt=false;user=sa;password=Locks-2022", "ACCEPT_EULA=Y",
+			"jdbc:sqlserver://127.0.0.1:%s;encrypt=false;user=sa;password=Locks-2022", "ACCEPT_EULA=Y",
 			"MSSQL_SA_PASSWORD=Locks-2022"),
 
-	ORACLE("gvenzl/oracle-free:23-slim-faststart", 1521, "jdbc:oracle:thin:locks/locks@//127.0.0.1:%d/FREEPDB1",
+	ORACLE("gvenzl/oracle-free:23-slim-faststart", 1521, "jdbc:oracle:thin:locks/locks@//127.0.0.1:%s/FREEPDB1",
 			"ORACLE_PASSWORD=locks", "APP_USER=locks", "APP_USER_PASSWORD=locks"),
 
-	ETCD("quay.io/coreos/etcd:v3.6.4", 2379, "http://127.0.0.1:%d", "ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379",
-			"ETCD_ADVERTISE_CLIENT_URLS=http://127.0.0.1:%d"),
+	ETCD("quay.io/coreos/etcd:v3.6.4", 2379, "http://127.0.0.1:%s", "ETCD_LISTEN_CLIENT_URLS=http://0.0.0.0:2379",
+			"ETCD_ADVERTISE_CLIENT_URLS=http://127.0.0.1:%s"),
 
-	RABBITMQ("rabbitmq:4.1-alpine", 5552, "rabbitmq-stream://127.0.0.1:%d", "RABBITMQ_ENABLED_PLUGINS=rabbitmq_stream",
-			"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-rabbitmq_stream advertised_host localhost advertised_port %d"),
+	RABBITMQ("rabbitmq:4.1-alpine", 5552, "rabbitmq-stream://127.0.0.1:%s", "RABBITMQ_ENABLED_PLUGINS=rabbitmq_stream",
+			"RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS=-rabbitmq_stream advertised_host localhost advertised_port %s"),
 
-	MONGODB("mongo:8.0", 27017, "mongodb://127.0.0.1:%d/?directConnection=true"),
+	MONGODB("mongo:8.0", 27017, "mongodb://127.0.0.1:%s/?directConnection=true"),
 
-	CASSANDRA("cassandra:5.0", 9042, "127.0.0.1:%d", "MAX_HEAP_SIZE=400M", "HEAP_NEWSIZE=100M");
+	CASSANDRA("cassandra:5.0", 9042, "127.0.0.1:%s", "MAX_HEAP_SIZE=400M", "HEAP_NEWSIZE=100M");
 
 	private static @Nullable Boolean engineUsable;
 
@@ -69,7 +69,7 @@ enum ServerContainer {
 
 	private final List<String> variables;
 
-	/** In the address and the variables, %d is the port on this machine. */
+	/** In the address and the variables, %s is the port on this machine. */
 	ServerContainer(String image, int port, String url, String... variables) {
 		this.image = image;
 		this.port = port;

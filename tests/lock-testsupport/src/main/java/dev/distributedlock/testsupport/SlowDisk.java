@@ -42,6 +42,7 @@ final class SlowDisk {
 
 	/** Compiles a library, and returns the start of a command that preloads it. */
 	static List<String> prefix(Path folder, Duration delay) throws IOException {
+		Platform.assumeLinux("LD_PRELOAD");
 		if (TestServer.installed("cc").isEmpty()) {
 			TestServer.missing("cc", "slow commits need a C compiler. apt-get install gcc libc6-dev");
 		}

@@ -195,9 +195,12 @@ public abstract class TestServer {
 	 * Finds a program that is installed on this machine.
 	 * @param places names of programs on the path, or absolute paths, in which {@code *}
 	 * stands for the name of one folder
-	 * @return the first that exists
+	 * @return the first that exists; none without a shell, which is needed to run it
 	 */
 	static Optional<Path> installed(String... places) {
+		if (!Platform.hasShell()) {
+			return Optional.empty();
+		}
 		return Stream.of(places).flatMap(TestServer::candidates).filter(Files::isExecutable).findFirst();
 	}
 
@@ -221,11 +224,13 @@ public abstract class TestServer {
 	 */
 	static Optional<Path> fetched(String kind, String name) {
 		Path script = fileOfBuild(".ci/servers");
-		if (script == null || installed("micromamba").isEmpty()) {
+		if (script == null || installed("micromamba").isEmpty() || installed("bash").isEmpty()) {
 			return Optional.empty();
 		}
 		try {
-			Process process = new ProcessBuilder(script.toString(), kind).redirectError(ProcessBuilder.Redirect.INHERIT)
+			// The script may have lost its permissions in a ZIP file.
+			Process process = new ProcessBuilder("bash", script.toString(), kind)
+				.redirectError(ProcessBuilder.Redirect.INHERIT)
 				.start();
 			String folder = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
 			return Optional.of(Path.of(folder, "bin", name)).filter(Files::isExecutable);

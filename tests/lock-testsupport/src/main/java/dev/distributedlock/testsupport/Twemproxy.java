@@ -55,13 +55,13 @@ public final class Twemproxy implements AutoCloseable {
 		try {
 			Path settings = Files.writeString(this.process.folder().resolve("settings.yml"), """
 					locks:
-					  listen: 127.0.0.1:%d
+					  listen: 127.0.0.1:%s
 					  redis: true
 					  hash: murmur
 					  distribution: modula
 					  servers:
-					   - 127.0.0.1:%d:1 one
-					   - 127.0.0.1:%d:1 other
+					   - 127.0.0.1:%s:1 one
+					   - 127.0.0.1:%s:1 other
 					""".formatted(this.port, this.one.port(), this.other.port())
 					+ (hashTags ? "  hash_tag: \"{}\"\n" : ""));
 			this.process.start(List.of(program.orElseThrow().toString(), "-c", settings.toString(), "-a", "127.0.0.1",

@@ -110,9 +110,10 @@ class TestServerTests {
 
 	@Test
 	void programIsSoughtOnThePathAndInFoldersWithAnyName() {
+		Platform.assumeShell();
 		assertThat(TestServer.installed("no-such-program", "sh"))
 			.hasValueSatisfying((program) -> assertThat(program).isExecutable().hasFileName("sh"));
-		assertThat(TestServer.installed("/no-such-folder/*/bin/sh", "/usr/*/sh")).isPresent();
+		assertThat(TestServer.installed("/no-such-folder/*/bin/sh", "/*/sh")).isPresent();
 		assertThat(TestServer.installed("no-such-program")).isEmpty();
 	}
 
@@ -133,7 +134,7 @@ class TestServerTests {
 		GuardedProcess process = new GuardedProcess("thing");
 		Path folder = process.folder();
 		for (int starts = 1; starts <= 2; starts++) {
-			process.start(List.of("/bin/sh", "-c", "echo ready >> " + folder + "/data; exec sleep 600"));
+			process.start(List.of(Platform.SHELL, "-c", "echo ready >> \"$0\"; exec sleep 600", folder + "/data"));
 			List<String> data = Collections.nCopies(starts, "ready");
 			// The server may write before its shell has stored the pid.
 			Awaitility.await()

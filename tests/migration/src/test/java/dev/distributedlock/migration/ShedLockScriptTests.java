@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs the script of the guide that adds {@code @ScheduledLock}, word for word.
  */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The migration script needs a POSIX shell")
 class ShedLockScriptTests {
 
 	private static final String IMPORT = "import net.javacrumbs.shedlock.spring.annotation.SchedulerLock";

@@ -38,6 +38,7 @@ import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult.Acquired;
 import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.testsupport.DatabaseServer;
+import dev.distributedlock.testsupport.Platform;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -117,7 +118,7 @@ class JdbcFaultsIntegrationTests {
 		// Otherwise, this process would write the log within 200 ms.
 		String writer = jdbc.queryForObject("select pid from pg_stat_activity where backend_type='walwriter'",
 				String.class);
-		assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + writer).start().waitFor()).isZero();
+		assertThat(Platform.signal("-STOP", Long.parseLong(writer))).isTrue();
 		Acquired held = (Acquired) Database.await(store.acquire(new AcquireCommand(key, "holder", "here",
 				Duration.ofMinutes(5), /* waiting= */ false)));
 		Database.await(store.acquire(waiter));

@@ -38,6 +38,7 @@ import com.mongodb.event.CommandStartedEvent;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.testsupport.FaultsContract;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.Platform;
 import dev.distributedlock.testsupport.TcpProxy;
 import org.bson.Document;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,7 @@ class MongoFaultsIntegrationTests extends FaultsContract {
 		List<Integer> servers = ports;
 		if (this.cluster != null && !ports.equals(ports())) {
 			servers = ports();
+			Platform.assumeLinux("a second loopback address");
 			InetAddress other = InetAddress.getByName(OTHER_LOOPBACK);
 			for (int i = 0; !this.proxied && i < ports.size(); i++) {
 				closing(new TcpProxy(ports.get(i), new Listeners(other, servers.get(i))));

@@ -33,6 +33,7 @@ import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockShutdownException;
 import dev.distributedlock.engine.DefaultLockRegistry;
+import dev.distributedlock.testsupport.Platform;
 
 /**
  * An instance in a separate process, which reports what it does with its locks. It ends
@@ -106,15 +107,7 @@ final class PeerProcess implements AutoCloseable {
 	}
 
 	void signal(String signal) {
-		try {
-			new ProcessBuilder("kill", signal, Long.toString(this.process.pid())).start().waitFor();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+		Platform.signal(signal, this.process.pid());
 	}
 
 	/** Waits for its end after a signal. */

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.testsupport.Platform;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +103,7 @@ class StorageTests {
 
 	@Test
 	void memoryIsRejectedUnlessItIsForTests() throws IOException {
+		Platform.assumeLinux("a tmpfs in /dev/shm");
 		Path memory = Path.of("/dev/shm");
 		assumeThat(memory).isDirectory();
 		assumeThat(Files.getFileStore(memory).type()).isEqualTo("tmpfs");
