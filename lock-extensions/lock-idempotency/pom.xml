@@ -13,6 +13,7 @@
 
 	<properties>
 		<module.name>dev.distributedlock.idempotency</module.name>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

@@ -13,6 +13,7 @@
 
 	<properties>
 		<module.name>dev.distributedlock.kotlin</module.name>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

@@ -13,6 +13,7 @@
 
 	<properties>
 		<module.name>dev.distributedlock.test</module.name>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

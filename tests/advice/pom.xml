@@ -13,6 +13,7 @@
 	<properties>
 		<!-- With a single fork, this module would finish long after the others. -->
 		<test.forks>2</test.forks>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

@@ -16,6 +16,7 @@
 		<!-- The main code consists of tests. -->
 		<error-prone.main>${error-prone.test}</error-prone.main>
 		<maven.deploy.skip>true</maven.deploy.skip>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

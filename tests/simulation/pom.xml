@@ -12,6 +12,7 @@
 
 	<properties>
 		<test.forks>2</test.forks>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 	</properties>
 
 	<dependencies>

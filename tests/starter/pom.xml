@@ -10,6 +10,10 @@
 	<name>Distributed Lock: starter tests</name>
 	<description>The starter with all stores: architecture, documentation, and application failures</description>
 
+	<properties>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>

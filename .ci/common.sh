@@ -1,0 +1,34 @@
+# shellcheck shell=bash
+# Functions for the scripts in this directory, which call them from the root of the project.
+
+# Copies the sources as a ZIP download has them: without .git, and without what a build has written.
+copy_project() { # copy_project DIRECTORY [TAR-OPTION...]
+  mkdir -p "$1"
+  tar --create --exclude=./.git --exclude=target --exclude=./sample-app/data "${@:2}" . | tar --extract --directory "$1"
+}
+
+# Creates a local Maven repository without the library, which links to the user's repository for all other artifacts.
+link_repository() { # link_repository DIRECTORY
+  local shared="${MAVEN_LOCAL_REPOSITORY:-$HOME/.m2/repository}" entry
+  rm -rf "$1"
+  mkdir -p "$shared" "$1/dev"
+  for entry in "$shared"/* "$shared"/dev/*; do
+    case "${entry#"$shared/"}" in
+      dev | dev/distributedlock | "*" | "dev/*") ;;
+      dev/*) ln -s "$entry" "$1/dev/" ;;
+      *) ln -s "$entry" "$1/" ;;
+    esac
+  done
+}
+
+# Ends the script if a port of the guides is taken: a contributor's own Redis must not be changed. In CI, this is a failure.
+exit_if_ports_are_taken() { # exit_if_ports_are_taken CONSEQUENCE
+  local port
+  for port in 6379 8080 8081; do
+    if (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+      echo "The port $port is taken, so $1" >&2
+      [ -z "${CI-}" ] || exit 1
+      exit 0
+    fi
+  done
+}
