@@ -53,9 +53,7 @@ import java.util.Set;
  * The notes are a hash that maps each channel to the time (µs) of the last attempt by one
  * of its places. A sharded channel has an exclamation mark before its name.
  * <p>
- * The format is 1. An instance that finds another format rejects the command. The scripts
- * of the first release are kept among the tests, which run the whole contract with old
- * and current scripts together.
+ * The format is 1. An instance that finds another format rejects the command.
  */
 enum LockScript {
 

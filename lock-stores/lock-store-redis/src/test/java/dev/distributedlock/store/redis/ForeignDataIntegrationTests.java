@@ -93,6 +93,13 @@ class ForeignDataIntegrationTests {
 		assertThat(server.send("TYPE", key)).isEqualTo(type);
 	}
 
+	@Test
+	void lockOfALaterFormatIsRejected() {
+		server.send("SET", this.keys.lock(REQUEST.key()), "owner\n1\n2\n3\n\ninstance\nmore\n2");
+		assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> this.registry.acquire(REQUEST))
+			.withMessageContainingAll("LOCKFORMAT 2", "upgrade this instance");
+	}
+
 	/** Tokens could not rise from there. */
 	@ParameterizedTest
 	@ValueSource(strings = { "abc", "inf", "nan", "1e300", "9223372036854775807", "99999999999999999999" })
