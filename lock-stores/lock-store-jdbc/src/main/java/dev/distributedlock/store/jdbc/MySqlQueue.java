@@ -19,7 +19,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.List;
 
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.state.LockRecord;
@@ -42,47 +41,70 @@ final class MySqlQueue {
 	 */
 
 	private static final String JOIN = """
-			update {table} set version=version+1,state=concat(coalesce(state,'1\n'),?,{now},'\n')
-			where id=? and owner<>? and held_until>{now}
-			 and (state is null or state like '1\nW%' and locate(?,state)=0)""";
+			update {table}
+			set version = version + 1,
+			    state = concat(coalesce(state, '1\n'), :line, {now}, '\n')
+			where id = :id and owner <> :owner and held_until > {now}
+			  -- A repeated attempt must not add a second line.
+			  and (state is null or {hasWaiters} and locate(:lineStart, state) = 0)""";
 
 	/*-
-	 * A number stands for that field of the first waiter's line, which is null if there is none.
+	 * If there is no waiter, its fields are null, and the lock becomes free.
 	 * MySQL assigns from left to right, so no column is read after it was set.
 	 */
 	private static final String PASS_ON = """
-			update {table} set version=version+1,owner={2},instance={3}
-			 ,first_token=if(state is null,first_token,last_insert_id(greatest(last_token+1,{now})))
-			 ,last_token=coalesce(greatest(last_token+1,{now})+cast({6} as signed)-1,last_token)
-			 ,held_since={now},held_until=coalesce({now}+least(cast({5} as signed),{claim}),0)
-			 ,state=nullif(concat('1',substr(state,locate('\n',state,3))),'1\n')
-			where id=? and owner=? and (?=0 or first_token=?) and held_until>{now}
-			 and if(state like '1\nW%',{7}='1' and {now}-cast({8} as signed)<{claim},state is null)""";
+			update {table}
+			set version = version + 1,
+			    owner = {waiter.owner},
+			    instance = {waiter.instance},
+			    -- An update returns no row, so the generated key reports the grant.
+			    first_token = if(state is null, first_token, last_insert_id({nextToken})),
+			    last_token = coalesce({nextToken} + cast({waiter.tokens} as signed) - 1, last_token),
+			    held_since = {now},
+			    held_until = coalesce({now} + least(cast({waiter.lease} as signed), {claim}), 0),
+			    state = {stateWithoutWaiter}
+			where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}
+			  and if({hasWaiters},
+			         {waiter.maxHolders} = '1' and {now} - cast({waiter.seen} as signed) < {claim},
+			         state is null)""";
 
-	private static final String FIELD = "substring_index(substring_index(substring_index(state,'\n',2),'\t',$1),'\t',-1)";
+	/** A field of the first waiter, whose line follows that of the format version. */
+	private static final String FIELD = """
+			substring_index(substring_index(substring_index(state, '\n', 2), '\t', %s), '\t', -1)""";
 
 	private final LockTable table;
 
 	private final String address;
 
-	private final String join;
+	private final NamedSql join;
 
-	private final String passOn;
+	private final NamedSql passOn;
 
 	MySqlQueue(LockTable table, String address) {
 		this.table = table;
 		this.address = address;
-		this.join = table.resolve(JOIN);
-		this.passOn = table.resolve(PASS_ON)
-			.replaceAll("\\{(\\d)}", FIELD)
+		this.join = resolve(JOIN, table);
+		this.passOn = resolve(PASS_ON, table);
+	}
+
+	private static NamedSql resolve(String template, LockTable table) {
+		String sql = RowCodec.resolveWaiterFields(template, "waiter", FIELD)
+			.replace("{hasWaiters}", "state like '1\nW%'")
+			.replace("{stateWithoutWaiter}", "nullif(concat('1', substr(state, locate('\n', state, 3))), '1\n')")
+			.replace("{nextToken}", "greatest(last_token + 1, {now})")
 			.replace("{claim}", Long.toString(LockRecord.CLAIM));
+		return NamedSql.parse(SqlLayout.compact(table.resolve(sql)));
 	}
 
 	/** Adds a new waiter if another owner holds the lock exclusively. */
 	void join(Connection connection, String id, AcquireCommand command) throws SQLException {
 		String line = RowCodec.lineWithoutTime(RecordWaiter.of(command, this.address, 0));
-		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(this.join))) {
-			LockTable.bind(statement, List.of(line, id, command.owner(), "\nW\t" + command.owner() + '\t'));
+		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(this.join.text()))) {
+			this.join.parameters(statement)
+				.set("id", id)
+				.set("owner", command.owner())
+				.set("line", line)
+				.set("lineStart", "\nW\t" + command.owner() + '\t');
 			statement.executeUpdate();
 		}
 	}
@@ -92,8 +114,8 @@ final class MySqlQueue {
 	 */
 	Passed passOn(Connection connection, String id, String owner, long token) throws SQLException {
 		try (PreparedStatement statement = this.table
-			.limited(connection.prepareStatement(this.passOn, Statement.RETURN_GENERATED_KEYS))) {
-			LockTable.bind(statement, List.of(id, owner, token, token));
+			.limited(connection.prepareStatement(this.passOn.text(), Statement.RETURN_GENERATED_KEYS))) {
+			this.passOn.parameters(statement).set("id", id).set("owner", owner).set("token", token);
 			if (statement.executeUpdate() == 0) {
 				return Passed.NOT_APPLIED;
 			}

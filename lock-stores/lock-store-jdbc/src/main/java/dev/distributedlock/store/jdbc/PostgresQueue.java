@@ -20,7 +20,6 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +27,7 @@ import java.util.Map;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.jdbc.LockTable.Reading;
+import dev.distributedlock.store.jdbc.NamedSql.Parameters;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.RecordWaiter;
 import org.jspecify.annotations.Nullable;
@@ -57,17 +57,28 @@ final class PostgresQueue {
 	 * needs. Neither leaves anything in the session, which may belong to a pooler.
 	 */
 
+	/** Merges the old lines {@code o} with the new lines {@code n}. */
 	private static final String EDIT = """
-			update {table} set version=greatest(version+1,{now}),state=(
-			 select E'1\\n'||string_agg(coalesce(n.line||{now},o.line)||E'\\n','' order by o.place,n.place)
-			 from unnest(string_to_array(state,E'\\n')) with ordinality o(line,place)
-			 full join unnest(string_to_array(?,E'\\n')) with ordinality n(line,place)
-			 on split_part(o.line,E'\\t',2)=split_part(n.line,E'\\t',2)
-			 where n.line is not null or o.line like 'W%'
-			 and split_part(o.line,E'\\t',2)||' '||split_part(o.line,E'\\t',8)<>all(string_to_array(?,E'\\n')))
-			where id=? and owner is not null and owner<>all(string_to_array(?,E'\\n')) and held_until>{now}
-			 and (state is null or state like E'1\\nW%')
-			returning {columns}""";
+			with w as (
+			    update {table}
+			    set version = greatest(version + 1, {now}),
+			        state = (
+			            -- A known waiter keeps its place. A new one has no old place, and null sorts last.
+			            select E'1\\n' || string_agg(coalesce(n.line || {now}, o.line) || E'\\n', ''
+			                                         order by o.place, n.place)
+			            from unnest(string_to_array(state, E'\\n')) with ordinality o(line, place)
+			            full join unnest(string_to_array(:lines, E'\\n')) with ordinality n(line, place)
+			                on {o.owner} = {n.owner}
+			            where n.line is not null
+			               or o.line like 'W%' and {o.owner} || ' ' || {o.seen} <> all(string_to_array(:removed, E'\\n'))
+			        )
+			    where id = :id
+			      and owner is not null and owner <> all(string_to_array(:affectedOwners, E'\\n'))
+			      and held_until > {now}
+			      and (state is null or {hasWaiters})
+			    returning {columns}{withoutFlush}
+			)
+			{writtenOrCurrentRow}""";
 
 	/*-
 	 * A change of the queue grants nothing, so it does not wait for the disk, during which it would
@@ -75,7 +86,7 @@ final class PostgresQueue {
 	 * setting ends with the statement. EDIT takes its version from the clock, so that a lost
 	 * version is not used again for other content.
 	 */
-	private static final String WITHOUT_FLUSH = ",set_config('synchronous_commit','off',true)";
+	private static final String WITHOUT_FLUSH = ", set_config('synchronous_commit', 'off', true)";
 
 	/*-
 	 * The row is locked first, because an update cannot return the address of the waiter that it
@@ -85,40 +96,62 @@ final class PostgresQueue {
 	 * waiter retries. The waiter counts its lease from that attempt, so the lease must not
 	 * begin earlier.
 	 */
-	private static final String NEXT = """
-			select id,{waiter.owner} next_owner,{waiter.instance} next_instance,{waiter.address} address
-			 ,{waiter.tokens}::int tokens,least({waiter.lease}::bigint,{claim}) lease
-			 ,greatest({now},{waiter.seen}::bigint) since,greatest(last_token+1,{now}) token
-			 ,substr(state,length({waiter})+4) others
-			from {table} where id=? and owner=? and (?=0 or first_token=?) and held_until>{now} and case
-			 when state is null then ?::text is null
-			 when state like E'1\\nW%' then {waiter.maxHolders}='1' and {now}-{waiter.seen}::bigint<{claim}
-			  and {waiter.address} like ? and strpos(state,E'\\nW\\t'||coalesce(?::text,'')||E'\\t')=0 end
-			for update""";
-
 	private static final String PASS_ON = """
-			update {table} l set version=version+1,owner=next_owner,instance=next_instance
-			 ,first_token=case when next_owner is null then first_token else token end
-			 ,last_token=coalesce(token+tokens-1,last_token),held_since=since
-			 ,held_until=case when next_owner is null then 0 else since+lease end
-			 ,state=nullif(E'1\\n'||others||coalesce(?::text||{now}||E'\\n',''),E'1\\n')
-			from n where l.id=n.id returning {columns}""";
+			with n as (
+			    select id,
+			           {waiter.owner} next_owner,
+			           {waiter.instance} next_instance,
+			           {waiter.address} address,
+			           {waiter.tokens}::int tokens,
+			           least({waiter.lease}::bigint, {claim}) lease,
+			           greatest({now}, {waiter.seen}::bigint) since,
+			           greatest(last_token + 1, {now}) token,
+			           -- Skips the format version, the first waiter, and their line breaks.
+			           substr(state, length({waiter}) + 4) others
+			    from {table}
+			    where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}
+			      and case
+			          -- Without waiters, a joining owner would get the lock, which LockRecord decides.
+			          when state is null then :joiningOwner::text is null
+			          when {hasWaiters} then {waiter.maxHolders} = '1'
+			              and {now} - {waiter.seen}::bigint < {claim}
+			              -- Without NOTIFY, this statement only grants to a waiter that polls.
+			              and {waiter.address} like :addressPattern
+			              -- The joining owner must not get a second line.
+			              and strpos(state, E'\\nW\\t' || coalesce(:joiningOwner::text, '') || E'\\t') = 0
+			          end
+			    for update
+			),
+			w as (
+			    update {table} l
+			    set version = version + 1,
+			        owner = next_owner,
+			        instance = next_instance,
+			        first_token = case when next_owner is null then first_token else token end,
+			        last_token = coalesce(token + tokens - 1, last_token),
+			        held_since = since,
+			        held_until = case when next_owner is null then 0 else since + lease end,
+			        state = nullif(E'1\\n' || others || coalesce(:joiningLine::text || {now} || E'\\n', ''), E'1\\n')
+			    from n
+			    where l.id = n.id
+			    returning {columns}{notify}
+			)
+			{writtenOrCurrentRow}""";
 
 	private static final String NOTIFY = """
-			,case when address not like '{nowhere}%' then pg_notify(address
-			 ,format(?::text,owner,first_token,last_token,(state is not null)::text,lease*1000))::text end told""";
+			, case when address not like '{nowhere}%' then
+			    pg_notify(address, format(:messageFormat::text,
+			        owner, first_token, last_token, (state is not null)::text, lease * 1000))::text
+			  end told""";
 
 	/**
 	 * Follows a statement {@code w}. The last column is whether that statement wrote the
 	 * row.
 	 */
-	private static final String OR_READ = """
-			select {columns},{now},true from w
-			union all select {columns},{now},false from {table} where id=? and not exists (select 1 from w)""";
-
-	/** The fields of a waiter's line, as {@link RowCodec} writes them. */
-	private static final List<String> FIELDS = List.of("kind", "owner", "instance", "address", "lease", "tokens",
-			"maxHolders", "seen");
+	private static final String WRITTEN_OR_CURRENT_ROW = """
+			select {columns}, {now}, true from w
+			union all
+			select {columns}, {now}, false from {table} where id = :id and not exists (select 1 from w)""";
 
 	private final LockTable table;
 
@@ -130,28 +163,28 @@ final class PostgresQueue {
 	 */
 	private final boolean notifies;
 
-	private final String edit;
+	private final NamedSql edit;
 
-	private final String passOn;
+	private final NamedSql passOn;
 
 	PostgresQueue(LockTable table, String address) {
 		this.table = table;
 		this.address = address;
 		this.notifies = !address.startsWith(LockTable.NOWHERE);
-		this.edit = resolve("with w as (" + EDIT + (this.notifies ? WITHOUT_FLUSH : "") + ") " + OR_READ, table);
-		this.passOn = resolve(
-				"with n as (" + NEXT + "),w as (" + PASS_ON + (this.notifies ? NOTIFY : "") + ") " + OR_READ, table);
+		this.edit = resolve(EDIT.replace("{withoutFlush}", this.notifies ? WITHOUT_FLUSH : ""), table);
+		this.passOn = resolve(PASS_ON.replace("{notify}", this.notifies ? NOTIFY : ""), table);
 	}
 
-	private static String resolve(String template, LockTable table) {
-		String sql = template;
-		for (int i = 0; i < FIELDS.size(); i++) {
-			sql = sql.replace("{waiter." + FIELDS.get(i) + "}", "split_part({waiter},E'\\t'," + (i + 1) + ")");
-		}
-		return table.resolve(sql)
-			.replace("{waiter}", "split_part(state,E'\\n',2)")
+	private static NamedSql resolve(String template, LockTable table) {
+		String sql = RowCodec.resolveWaiterFields(template, "waiter", "split_part({waiter}, E'\\t', %s)");
+		sql = RowCodec.resolveWaiterFields(sql, "o", "split_part(o.line, E'\\t', %s)");
+		sql = RowCodec.resolveWaiterFields(sql, "n", "split_part(n.line, E'\\t', %s)");
+		sql = sql.replace("{waiter}", "split_part(state, E'\\n', 2)")
+			.replace("{hasWaiters}", "state like E'1\\nW%'")
+			.replace("{writtenOrCurrentRow}", WRITTEN_OR_CURRENT_ROW)
 			.replace("{claim}", Long.toString(LockRecord.CLAIM))
 			.replace("{nowhere}", LockTable.NOWHERE);
+		return NamedSql.parse(SqlLayout.compact(table.resolve(sql)));
 	}
 
 	/**
@@ -159,7 +192,7 @@ final class PostgresQueue {
 	 * @return the row afterwards in either case, {@code null} if there is none
 	 */
 	@Nullable Reading join(Connection connection, String id, AcquireCommand command) throws SQLException {
-		return execute(connection, this.edit, line(command), "", id, command.owner(), id).reading();
+		return edit(connection, id, line(command), /* removed= */ "", command.owner()).reading();
 	}
 
 	/**
@@ -190,9 +223,20 @@ final class PostgresQueue {
 			.filter((waiter) -> gone.containsKey(waiter.owner()))
 			.map((waiter) -> waiter.owner() + ' ' + waiter.seen())
 			.toList();
-		return execute(connection, this.edit, String.join("\n", lines), String.join("\n", removed), id,
-				String.join("\n", owners), id)
+		return edit(connection, id, String.join("\n", lines), String.join("\n", removed), String.join("\n", owners))
 			.written();
+	}
+
+	private Outcome edit(Connection connection, String id, String lines, String removed, String affectedOwners)
+			throws SQLException {
+		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(this.edit.text()))) {
+			this.edit.parameters(statement)
+				.set("id", id)
+				.set("lines", lines)
+				.set("removed", removed)
+				.set("affectedOwners", affectedOwners);
+			return execute(statement);
+		}
 	}
 
 	/**
@@ -204,17 +248,19 @@ final class PostgresQueue {
 	 */
 	Outcome passOn(Connection connection, String id, LockKey key, String owner, long token,
 			@Nullable AcquireCommand next) throws SQLException {
-		String joining = (next != null) ? next.owner() : null;
-		List<@Nullable Object> parameters = new ArrayList<>(List.of(id, owner, token, token));
-		parameters.add(joining);
-		parameters.add(this.notifies ? "%" : LockTable.NOWHERE + '%');
-		parameters.add(joining);
-		parameters.add((next != null) ? line(next) : null);
-		if (this.notifies) {
-			parameters.add(GrantMessage.grantedFormat(key));
+		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(this.passOn.text()))) {
+			Parameters parameters = this.passOn.parameters(statement)
+				.set("id", id)
+				.set("owner", owner)
+				.set("token", token)
+				.set("joiningOwner", (next != null) ? next.owner() : null)
+				.set("joiningLine", (next != null) ? line(next) : null)
+				.set("addressPattern", this.notifies ? "%" : LockTable.NOWHERE + '%');
+			if (this.notifies) {
+				parameters.set("messageFormat", GrantMessage.grantedFormat(key));
+			}
+			return execute(statement);
 		}
-		parameters.add(id);
-		return execute(connection, this.passOn, parameters.toArray());
 	}
 
 	private String line(AcquireCommand command) {
@@ -223,14 +269,11 @@ final class PostgresQueue {
 						command.tokens(), command.maxHolders(), /* seen= */ 0));
 	}
 
-	private Outcome execute(Connection connection, String sql, @Nullable Object... parameters) throws SQLException {
-		try (PreparedStatement statement = this.table.limited(connection.prepareStatement(sql))) {
-			LockTable.bind(statement, Arrays.asList(parameters));
-			try (ResultSet row = statement.executeQuery()) {
-				JdbcDialect.POSTGRESQL.requireWrite(statement);
-				return row.next() ? new Outcome(row.getBoolean(LockRow.NOW + 1),
-						new Reading(LockRow.of(row), row.getLong(LockRow.NOW))) : new Outcome(false, null);
-			}
+	private static Outcome execute(PreparedStatement statement) throws SQLException {
+		try (ResultSet row = statement.executeQuery()) {
+			JdbcDialect.POSTGRESQL.requireWrite(statement);
+			return row.next() ? new Outcome(row.getBoolean(LockRow.NOW + 1),
+					new Reading(LockRow.of(row), row.getLong(LockRow.NOW))) : new Outcome(false, null);
 		}
 	}
 

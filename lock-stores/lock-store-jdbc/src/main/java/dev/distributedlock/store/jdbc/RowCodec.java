@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts between the record of a lock and its row. The state is text: a line with the
- * format version, then one line for each owner. {@link PostgresQueue} reads and writes
- * the lines of waiters, too.
+ * format version, then one line for each owner. {@link PostgresQueue} and
+ * {@link MySqlQueue} read and write the lines of waiters, too.
  */
 final class RowCodec {
 
@@ -43,6 +43,9 @@ final class RowCodec {
 	private static final int MAX_INSTANCE = 255;
 
 	private static final long MAX_MICROS = TimeUnit.DAYS.toMicros(100_000);
+
+	private static final List<String> WAITER_FIELDS = List.of("kind", "owner", "instance", "address", "lease", "tokens",
+			"maxHolders", "seen");
 
 	private RowCodec() {
 	}
@@ -114,6 +117,19 @@ final class RowCodec {
 	static String lineWithoutTime(RecordWaiter waiter) {
 		return fields(WAITER, waiter.owner(), waiter.instance(), waiter.address(), waiter.lease(), waiter.tokens(),
 				waiter.maxHolders());
+	}
+
+	/**
+	 * Replaces placeholders such as <code>{waiter.owner}</code> in a statement.
+	 * @param line the name of a waiter's line, which precedes the dot
+	 * @param field the expression for a field, with {@code %s} for its position
+	 */
+	static String resolveWaiterFields(String template, String line, String field) {
+		String sql = template;
+		for (int i = 0; i < WAITER_FIELDS.size(); i++) {
+			sql = sql.replace('{' + line + '.' + WAITER_FIELDS.get(i) + '}', field.formatted(i + 1));
+		}
+		return sql;
 	}
 
 	/** Returns fields of a line, each followed by a separator. */
