@@ -37,7 +37,7 @@ enum JdbcDialect {
 	 * it (unlike PostgreSQL's clock_timestamp()), and be evaluated per statement, not per
 	 * transaction.
 	 *
-	 * FIRST, the first token of a grant, is spelled out because SQL Server has no
+	 * The first token of a grant is spelled out because SQL Server has no
 	 * GREATEST before 2022. MySQL and MariaDB assign from left to right, so first_token
 	 * is set from last_token before that changes.
 	 */
@@ -48,13 +48,23 @@ enum JdbcDialect {
 		@Override
 		String grant(String table) {
 			// Also creates the row, so that the first grant takes one round trip as well.
-			return "insert into " + table + " as l(" + GRANTED + ") select ?,?,n,n+?,n,n+?,n,?,? from (select " + now()
-					+ " as n) t on conflict (id) do update set owner=excluded.owner,instance=excluded.instance"
-					+ ",first_token=greatest(l.last_token+1,excluded.first_token)"
-					+ ",last_token=greatest(l.last_token+1,excluded.first_token)+excluded.last_token-excluded.first_token"
-					+ ",held_since=excluded.held_since,held_until=excluded.held_until,version=l.version+1"
-					+ " where l.state is null and (l.owner is null or l.held_until<=excluded.held_since)"
-					+ " returning first_token";
+			String sql = """
+					insert into {table} as l(owner, instance, first_token, last_token, held_since, held_until, version, id, lock_name)
+					select :owner, :instance, n, n + :additionalTokens, n, n + :lease, n, :id, :name
+					from (select {now} as n) t
+					on conflict (id) do update
+					set owner = excluded.owner,
+					    instance = excluded.instance,
+					    first_token = {nextToken},
+					    last_token = {nextToken} + excluded.last_token - excluded.first_token,
+					    held_since = excluded.held_since,
+					    held_until = excluded.held_until,
+					    version = l.version + 1
+					where l.state is null and (l.owner is null or l.held_until <= excluded.held_since)
+					returning first_token""";
+			return resolve(
+					SqlLayout.compact(sql.replace("{nextToken}", "greatest(l.last_token + 1, excluded.first_token)")),
+					table);
 		}
 
 		@Override
@@ -100,20 +110,24 @@ enum JdbcDialect {
 		/*-
 		 * The update count cannot tell a new row from an unchanged one, so a denial resets the
 		 * last insert id. Because held_until is assigned last, all conditions see its old value.
-		 * The first four parameters are repeated at the end.
 		 */
 		@Override
 		String grant(String table) {
-			return ("insert into " + table + "(" + GRANTED + ") " + """
-					values(?,?,last_insert_id({clock}),first_token+?,first_token,first_token+?,first_token,?,?)
-					on duplicate key update owner=if({free},?,owner),instance=if({free},?,instance)
-					,first_token=if({free},last_insert_id({first}),first_token+last_insert_id(0))
-					,last_token=if({free},{first}+?,last_token),held_since=if({free},{now},held_since)
-					,version=version+({free}),held_until=if({free},{now}+?,held_until)""")
-				.replace("{free}", "state is null and held_until<={now}")
-				.replace("{first}", "greatest(last_token+1,{now})")
-				.replace("{now}", "values(version)")
-				.replace("{clock}", now());
+			String sql = """
+					insert into {table}(owner, instance, first_token, last_token, held_since, held_until, version, id, lock_name)
+					values(:owner, :instance, last_insert_id({now}), first_token + :additionalTokens,
+					       first_token, first_token + :lease, first_token, :id, :name)
+					on duplicate key update
+					    owner = if({free}, :owner, owner),
+					    instance = if({free}, :instance, instance),
+					    first_token = if({free}, last_insert_id({nextToken}), first_token + last_insert_id(0)),
+					    last_token = if({free}, {nextToken} + :additionalTokens, last_token),
+					    held_since = if({free}, {insertTime}, held_since),
+					    version = version + ({free}),
+					    held_until = if({free}, {insertTime} + :lease, held_until)""";
+			return resolve(SqlLayout.compact(sql.replace("{free}", "state is null and held_until <= {insertTime}")
+				.replace("{nextToken}", "greatest(last_token + 1, {insertTime})")
+				.replace("{insertTime}", "values(version)")), table);
 		}
 
 		@Override
@@ -244,9 +258,6 @@ enum JdbcDialect {
 
 	};
 
-	private static final String GRANTED = "owner,instance,first_token,last_token,held_since,held_until,version"
-			+ ",id,lock_name";
-
 	private final String now;
 
 	private final TokenSource tokenSource;
@@ -327,6 +338,13 @@ enum JdbcDialect {
 		return this == MYSQL || this == MARIADB;
 	}
 
+	/** Replaces the placeholders for the table, its columns and the clock. */
+	String resolve(String template, String table) {
+		return template.replace("{columns}", LockStatements.COLUMNS)
+			.replace("{now}", this.now)
+			.replace("{table}", table);
+	}
+
 	/** Extends a statement to return the first token that it has written. */
 	String returningToken(String statement) {
 		return statement;
@@ -334,27 +352,35 @@ enum JdbcDialect {
 
 	/**
 	 * Returns the statement that grants a lock to one owner if it has no holder and no
-	 * waiter. Parameters: owner, instance, additional tokens, lease, id; then the name if
-	 * it creates the row.
+	 * waiter. It has {@linkplain NamedSql named parameters}.
 	 */
 	String grant(String table) {
-		String first = "case when last_token>=" + now() + " then last_token+1 else " + now() + " end";
-		return returningToken("update " + table + " set owner=?,instance=?,first_token=" + first + ",last_token=("
-				+ first + ")+?,held_since=" + now() + ",held_until=" + now()
-				+ "+?,version=version+1 where id=? and state is null and (owner is null or held_until<=" + now() + ")");
+		String sql = """
+				update {table}
+				set owner = :owner,
+				    instance = :instance,
+				    first_token = {nextToken},
+				    last_token = ({nextToken}) + :additionalTokens,
+				    held_since = {now},
+				    held_until = {now} + :lease,
+				    version = version + 1
+				where id = :id and state is null and (owner is null or held_until <= {now})""";
+		String nextToken = "case when last_token >= {now} then last_token + 1 else {now} end";
+		return returningToken(resolve(SqlLayout.compact(sql.replace("{nextToken}", nextToken)), table));
 	}
 
 	/**
-	 * Returns the statement that creates the row of a lock and grants it to one owner.
-	 * Parameters: owner, instance, additional tokens, lease, id, name.
+	 * Returns the statement that creates the row of a lock and grants it to one owner. It
+	 * has {@linkplain NamedSql named parameters}.
 	 */
 	String grantNew(String table) {
 		if (this == POSTGRESQL || isMySql()) {
 			return grant(table);
 		}
-		String now = now();
-		return returningToken("insert into " + table + "(" + GRANTED + ") values(?,?," + now + "," + now + "+?," + now
-				+ "," + now + "+?," + now + ",?,?)");
+		String sql = """
+				insert into {table}(owner, instance, first_token, last_token, held_since, held_until, version, id, lock_name)
+				values(:owner, :instance, {now}, {now} + :additionalTokens, {now}, {now} + :lease, {now}, :id, :name)""";
+		return returningToken(resolve(SqlLayout.compact(sql), table));
 	}
 
 	/** Returns the statement that creates the row of a lock. Parameters: id and name. */

@@ -24,21 +24,31 @@ final class LockStatements {
 
 	static final String COLUMNS = "version,owner,instance,first_token,last_token,held_since,held_until,state";
 
+	private static final String RELEASE = SqlLayout.compact("""
+			update {table}
+			set owner = null, held_until = 0, version = version + 1
+			where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}
+			  and state is null""");
+
+	private static final String RENEW = SqlLayout.compact("""
+			update {table}
+			set held_until = case when held_until < {now} + :lease then {now} + :lease else held_until end,
+			    version = version + 1
+			where id = :id and owner = :owner and (:token = 0 or first_token = :token) and held_until > {now}""");
+
 	private final JdbcDialect dialect;
 
 	private final String table;
 
-	final String grant;
+	final NamedSql grant;
 
-	final String grantNew;
+	final NamedSql grantNew;
 
 	final String insertFree;
 
-	/** Parameters: id, owner, and the token twice. */
-	final String release;
+	final NamedSql release;
 
-	/** Parameters: lease twice, id, owner, and the token twice. */
-	final String renew;
+	final NamedSql renew;
 
 	/** Parameter: id. */
 	final String read;
@@ -51,16 +61,13 @@ final class LockStatements {
 
 	LockStatements(JdbcDialect dialect, String table) {
 		String now = dialect.now();
-		String grantOfOwner = " where id=? and owner=? and (?=0 or first_token=?) and held_until>" + now;
 		this.dialect = dialect;
 		this.table = table;
-		this.grant = dialect.grant(table);
-		this.grantNew = dialect.grantNew(table);
+		this.grant = NamedSql.parse(dialect.grant(table));
+		this.grantNew = NamedSql.parse(dialect.grantNew(table));
 		this.insertFree = dialect.insertFree(table);
-		this.release = "update " + table + " set owner=null,held_until=0,version=version+1" + grantOfOwner
-				+ " and state is null";
-		this.renew = "update " + table + " set held_until=case when held_until<" + now + "+? then " + now
-				+ "+? else held_until end,version=version+1" + grantOfOwner;
+		this.release = NamedSql.parse(dialect.resolve(RELEASE, table));
+		this.renew = NamedSql.parse(dialect.resolve(RENEW, table));
 		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
 		this.write = "update " + table
 				+ " set owner=?,instance=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"

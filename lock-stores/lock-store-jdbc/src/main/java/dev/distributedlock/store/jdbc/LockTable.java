@@ -33,6 +33,7 @@ import java.util.OptionalLong;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.RenewCommand;
+import dev.distributedlock.store.jdbc.NamedSql.Parameters;
 import dev.distributedlock.store.state.LockRecord;
 import dev.distributedlock.store.state.WaiterLiveness;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +72,7 @@ final class LockTable {
 
 	/** Replaces the placeholders for the table, its columns and the clock. */
 	String resolve(String template) {
-		return template.replace("{columns}", LockStatements.COLUMNS)
-			.replace("{now}", this.dialect.now())
-			.replace("{table}", this.name);
+		return this.dialect.resolve(template, this.name);
 	}
 
 	/** Grants a lock to one owner if it has no holder and no waiter. */
@@ -98,11 +97,11 @@ final class LockTable {
 		return result;
 	}
 
-	private OptionalLong grant(Connection connection, String sql, AcquireCommand command, String id)
+	private OptionalLong grant(Connection connection, NamedSql sql, AcquireCommand command, String id)
 			throws SQLException {
 		return switch (this.dialect.tokenSource()) {
 			case ROW -> {
-				try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
+				try (PreparedStatement statement = limited(connection.prepareStatement(sql.text()))) {
 					bindGrant(statement, sql, command, id);
 					try (ResultSet row = statement.executeQuery()) {
 						this.dialect.requireWrite(statement);
@@ -118,7 +117,7 @@ final class LockTable {
 			}
 			case GENERATED_KEY -> {
 				try (PreparedStatement statement = limited(
-						connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
+						connection.prepareStatement(sql.text(), Statement.RETURN_GENERATED_KEYS))) {
 					bindGrant(statement, sql, command, id);
 					int count = statement.executeUpdate();
 					long token = generatedKey(statement);
@@ -130,8 +129,9 @@ final class LockTable {
 				}
 			}
 			case OUT_PARAMETER -> {
-				try (CallableStatement statement = limited(connection.prepareCall(sql))) {
-					int last = bindGrant(statement, sql, command, id) + 1;
+				try (CallableStatement statement = limited(connection.prepareCall(sql.text()))) {
+					bindGrant(statement, sql, command, id);
+					int last = sql.names().size() + 1;
 					statement.registerOutParameter(last, Types.BIGINT);
 					statement.execute();
 					long token = statement.getLong(last);
@@ -148,21 +148,18 @@ final class LockTable {
 		}
 	}
 
-	private int bindGrant(PreparedStatement statement, String sql, AcquireCommand command, String id)
+	private static void bindGrant(PreparedStatement statement, NamedSql sql, AcquireCommand command, String id)
 			throws SQLException {
-		List<Object> grant = List.of(command.owner(), RowCodec.instance(command.instance()), command.tokens() - 1L,
-				RowCodec.micros(command.lease()));
-		List<Object> parameters = new ArrayList<>(grant);
-		parameters.add(id);
-		// In some dialects, both statements are the same and create a missing row.
-		if (sql.equals(this.statements.grantNew)) {
-			parameters.add(NameCodec.name(command.key()));
+		Parameters parameters = sql.parameters(statement)
+			.set("id", id)
+			.set("owner", command.owner())
+			.set("instance", RowCodec.instance(command.instance()))
+			.set("additionalTokens", command.tokens() - 1L)
+			.set("lease", RowCodec.micros(command.lease()));
+		// Only a statement that can create the row needs the name.
+		if (sql.names().contains("name")) {
+			parameters.set("name", NameCodec.name(command.key()));
 		}
-		if (this.dialect.isMySql()) {
-			parameters.addAll(grant);
-		}
-		bind(statement, parameters);
-		return parameters.size();
 	}
 
 	/** Sets parameters that are numbers, strings or {@code null}. */
@@ -191,8 +188,8 @@ final class LockTable {
 
 	/** Ends an exclusive grant of a lock without waiters. */
 	boolean release(Connection connection, String id, String owner, long token) throws SQLException {
-		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.release))) {
-			bindGrant(statement, 1, id, owner, token);
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.release.text()))) {
+			this.statements.release.parameters(statement).set("id", id).set("owner", owner).set("token", token);
 			return statement.executeUpdate() == 1;
 		}
 	}
@@ -202,7 +199,7 @@ final class LockTable {
 	 */
 	List<Boolean> renew(Connection connection, List<RenewCommand> commands) throws SQLException {
 		int[] counts;
-		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.renew))) {
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.renew.text()))) {
 			for (RenewCommand command : commands) {
 				bindRenewal(statement, command);
 				if (commands.size() > 1) {
@@ -219,19 +216,12 @@ final class LockTable {
 		return renewed;
 	}
 
-	private static void bindRenewal(PreparedStatement statement, RenewCommand command) throws SQLException {
-		long lease = RowCodec.micros(command.lease());
-		statement.setLong(1, lease);
-		statement.setLong(2, lease);
-		bindGrant(statement, 3, NameCodec.id(command.key()), command.owner(), command.token());
-	}
-
-	private static void bindGrant(PreparedStatement statement, int first, String id, String owner, long token)
-			throws SQLException {
-		statement.setString(first, id);
-		statement.setString(first + 1, owner);
-		statement.setLong(first + 2, token);
-		statement.setLong(first + 3, token);
+	private void bindRenewal(PreparedStatement statement, RenewCommand command) throws SQLException {
+		this.statements.renew.parameters(statement)
+			.set("id", NameCodec.id(command.key()))
+			.set("owner", command.owner())
+			.set("token", command.token())
+			.set("lease", RowCodec.micros(command.lease()));
 	}
 
 	@Nullable Reading read(Connection connection, String id) throws SQLException {

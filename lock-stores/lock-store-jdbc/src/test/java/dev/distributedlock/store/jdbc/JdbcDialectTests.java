@@ -66,12 +66,15 @@ class JdbcDialectTests {
 		int out = (dialect.tokenSource() == JdbcDialect.TokenSource.OUT_PARAMETER) ? 1 : 0;
 		LockStatements statements = new LockStatements(dialect, "locks");
 		int creating = dialect.isMySql() ? 10 : 6;
-		assertThat(parameters(statements.grant))
-			.isEqualTo((statements.grant.startsWith("insert") ? creating : 5) + out);
-		assertThat(parameters(statements.grantNew)).isEqualTo(creating + out);
+		assertThat(parameters(statements.grant.text()))
+			.isEqualTo((statements.grant.text().startsWith("insert") ? creating : 5) + out);
+		assertThat(parameters(statements.grantNew.text())).isEqualTo(creating + out);
+		assertThat(statements.grantNew.names()).containsOnly("id", "name", "owner", "instance", "additionalTokens",
+				"lease");
+		assertThat(statements.grant.names()).isSubsetOf(statements.grantNew.names());
 		assertThat(parameters(statements.insertFree)).isEqualTo(2);
-		assertThat(parameters(statements.release)).isEqualTo(4);
-		assertThat(parameters(statements.renew)).isEqualTo(6);
+		assertThat(parameters(statements.release.text())).isEqualTo(4);
+		assertThat(parameters(statements.renew.text())).isEqualTo(6);
 		assertThat(parameters(statements.read)).isEqualTo(1);
 		assertThat(parameters(statements.readAll(4))).isEqualTo(4);
 		assertThat(parameters(statements.list(true, 10))).isZero();
@@ -93,9 +96,9 @@ class JdbcDialectTests {
 			.startsWith(
 					"declare @n bigint = datediff_big(microsecond,'1970-01-01',sysutcdatetime()); update locks set ")
 			.containsOnlyOnce("sysutcdatetime")
-			.contains(" output inserted.first_token where id=?");
+			.contains(" output inserted.first_token where id=:id");
 		assertThat(JdbcDialect.SQLSERVER.grantNew("locks")).containsOnlyOnce("sysutcdatetime")
-			.contains(" output inserted.first_token values(?");
+			.contains(" output inserted.first_token values(:owner");
 		assertThat(new LockStatements(JdbcDialect.SQLSERVER, "locks").rangeEnd(10))
 			.contains("(select top (10) id from locks");
 	}
