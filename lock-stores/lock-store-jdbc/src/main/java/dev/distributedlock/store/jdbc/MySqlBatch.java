@@ -53,17 +53,25 @@ record MySqlBatch(LockTable table) implements BatchStatements {
 	 * InnoDB locks each row that it examines, so the join order and the index are fixed. An id
 	 * in the character set of the connection could not use the index.
 	 */
-	private static final String REPLACE = """
-			update ({rows}) n straight_join {table} l force index (primary) on l.id=convert(n.id using ascii)
-			set l.version=l.version+1,l.owner=n.owner,l.instance=n.instance,l.first_token=n.first_token
-			 ,l.last_token=n.last_token,l.held_since=n.held_since,l.held_until=n.held_until,l.state=n.state
-			where l.version=n.version""";
+	private static final String REPLACE = SqlLayout.compact("""
+			update ({rows}) n
+			straight_join {table} l force index (primary) on l.id = convert(n.id using ascii)
+			set l.version = l.version + 1,
+			    l.owner = n.owner,
+			    l.instance = n.instance,
+			    l.first_token = n.first_token,
+			    l.last_token = n.last_token,
+			    l.held_since = n.held_since,
+			    l.held_until = n.held_until,
+			    l.state = n.state
+			where l.version = n.version""");
 
 	/** Creates all rows or none: {@code insert ignore} would also truncate values. */
-	private static final String CREATE = """
-			insert into {table}(id,lock_name,owner,instance,version,first_token,last_token,held_since,held_until)
-			select id,lock_name,owner,instance,last_insert_id(t),t,t+tokens,t,t+lease
-			from (select {now} t) clock,({rows}) n""";
+	private static final String CREATE = SqlLayout.compact(
+			"""
+					insert into {table}(id, lock_name, owner, instance, version, first_token, last_token, held_since, held_until)
+					select id, lock_name, owner, instance, last_insert_id(t), t, t + tokens, t, t + lease
+					from (select {now} t) clock, ({rows}) n""");
 
 	/*-
 	 * MariaDB rejects these multi-table statements in safe update mode, and turns a long list of

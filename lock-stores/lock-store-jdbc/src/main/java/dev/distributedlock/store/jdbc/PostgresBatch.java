@@ -38,27 +38,43 @@ record PostgresBatch(LockTable table) implements BatchStatements {
 	private static final String READ = "select {columns},{now},id from {table} where id=any(?)";
 
 	/** Skips locked rows here, because a locking read would need a commit of its own. */
-	private static final String REPLACE = """
-			with n as (select * from unnest({arrays}) n(id,{columns}))
-			update {table} l set version=l.version+1,owner=n.owner,instance=n.instance,first_token=n.first_token
-			 ,last_token=n.last_token,held_since=n.held_since,held_until=n.held_until,state=n.state
-			from n where l.id=n.id and l.version=n.version
-			 and l.id=any(array(select id from {table} where id=any(array(select id from n)) for update skip locked))
-			returning l.id,l.first_token""";
+	private static final String REPLACE = SqlLayout.compact("""
+			with n as (select * from unnest({arrays}) n(id, {columns}))
+			update {table} l
+			set version = l.version + 1,
+			    owner = n.owner,
+			    instance = n.instance,
+			    first_token = n.first_token,
+			    last_token = n.last_token,
+			    held_since = n.held_since,
+			    held_until = n.held_until,
+			    state = n.state
+			from n
+			where l.id = n.id and l.version = n.version
+			  and l.id = any(array(
+			      select id from {table} where id = any(array(select id from n)) for update skip locked
+			  ))
+			returning l.id, l.first_token""");
 
 	/**
 	 * Reads the clock for each row, because the statement may wait for an earlier one.
 	 */
-	private static final String CREATE = """
-			insert into {table}(id,lock_name,owner,instance,version,first_token,last_token,held_since,held_until)
-			select id,lock_name,owner,instance,t,t,t+tokens,t,t+lease from (
-			 select *,(extract(epoch from clock_timestamp())*1000000)::bigint t
-			 from unnest({arrays}) n(id,lock_name,owner,instance,tokens,lease)) n
-			on conflict (id) do nothing returning id,first_token""";
+	private static final String CREATE = SqlLayout.compact(
+			"""
+					insert into {table}(id, lock_name, owner, instance, version, first_token, last_token, held_since, held_until)
+					select id, lock_name, owner, instance, t, t, t + tokens, t, t + lease
+					from (
+					    select *, (extract(epoch from clock_timestamp()) * 1000000)::bigint t
+					    from unnest({arrays}) n(id, lock_name, owner, instance, tokens, lease)
+					) n
+					on conflict (id) do nothing
+					returning id, first_token""");
 
-	private static final String DELETE = """
-			delete from {table} where id=any(array(
-			 select id from {table} where id>? and id<=? and {condition} for update skip locked))""";
+	private static final String DELETE = SqlLayout.compact("""
+			delete from {table}
+			where id = any(array(
+			    select id from {table} where id > ? and id <= ? and {condition} for update skip locked
+			))""");
 
 	@Override
 	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {
