@@ -15,7 +15,6 @@
  */
 package dev.distributedlock.engine;
 
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +41,10 @@ final class AdmissionControl {
 	 *
 	 * For the same reason, the commands in flight are written off when none has succeeded
 	 * for the target time, and first attempts alternate with retries.
+	 *
+	 * Lock names take turns. Each waiter for a shared or fair lock sends its own attempts, so
+	 * in order of arrival, all other locks would wait behind them. Turns for each key would
+	 * starve those waiters instead, during a burst of requests for different keys.
 	 */
 
 	private static final int INITIAL_LIMIT = 128;
@@ -51,11 +54,11 @@ final class AdmissionControl {
 	/** Keeps the delay of renewals short even with a long command timeout. */
 	private static final long MAX_TARGET = TimeUnit.SECONDS.toNanos(1);
 
-	private final Queue<Ticket> releases = new ArrayDeque<>();
+	private final RoundRobinQueue<Ticket> releases = new RoundRobinQueue<>();
 
-	private final Queue<Ticket> attempts = new ArrayDeque<>();
+	private final RoundRobinQueue<Ticket> attempts = new RoundRobinQueue<>();
 
-	private final Queue<Ticket> retries = new ArrayDeque<>();
+	private final RoundRobinQueue<Ticket> retries = new RoundRobinQueue<>();
 
 	private final Heartbeat heartbeat;
 
@@ -121,12 +124,12 @@ final class AdmissionControl {
 			return true;
 		}
 		ticket.since = now;
-		Queue<Ticket> queue = switch (ticket.kind) {
+		RoundRobinQueue<Ticket> queue = switch (ticket.kind) {
 			case RELEASE -> this.releases;
 			case ATTEMPT -> this.attempts;
 			case RETRY -> this.retries;
 		};
-		queue.add(ticket);
+		queue.add(ticket.group, ticket);
 		if (this.waiting++ == 0) {
 			this.queuedAt = now;
 		}
@@ -217,7 +220,7 @@ final class AdmissionControl {
 	}
 
 	/** Releases come first, because other callers may be waiting for their locks. */
-	private Queue<Ticket> nextQueue() {
+	private RoundRobinQueue<Ticket> nextQueue() {
 		if (!this.releases.isEmpty()) {
 			return this.releases;
 		}
@@ -257,9 +260,8 @@ final class AdmissionControl {
 		admitWaiting(now, effects);
 	}
 
-	private void rejectOverdue(Queue<Ticket> queue, long now, Queue<Runnable> effects) {
-		while (!queue.isEmpty() && now - queue.element().since >= this.timeout) {
-			Ticket overdue = queue.remove();
+	private void rejectOverdue(RoundRobinQueue<Ticket> queue, long now, Queue<Runnable> effects) {
+		for (Ticket overdue : queue.removeWhile((ticket) -> now - ticket.since >= this.timeout)) {
 			this.waiting--;
 			effects.add(() -> overdue.turn.takeTurn(overdue, /* admitted= */ false));
 		}
@@ -308,6 +310,9 @@ final class AdmissionControl {
 
 		private final Kind kind;
 
+		/** Tickets of the same kind and group are admitted in order of arrival. */
+		private final String group;
+
 		private final Turn turn;
 
 		/** The time at which it was queued or, later, admitted. */
@@ -316,7 +321,12 @@ final class AdmissionControl {
 		private long epoch;
 
 		Ticket(Kind kind, Turn turn) {
+			this(kind, "", turn);
+		}
+
+		Ticket(Kind kind, String group, Turn turn) {
 			this.kind = kind;
+			this.group = group;
 			this.turn = turn;
 		}
 

@@ -188,7 +188,8 @@ final class Bid implements AdmissionControl.Turn {
 
 	/** Sends the next attempt as soon as it is admitted. */
 	void ask(Waiter waiter, long now, Queue<Runnable> effects) {
-		Ticket ticket = new Ticket((this.lastFailure != null) ? Kind.RETRY : Kind.ATTEMPT, this);
+		Kind kind = (this.lastFailure != null) ? Kind.RETRY : Kind.ATTEMPT;
+		Ticket ticket = new Ticket(kind, waiter.request().name(), this);
 		if (this.admission.enter(ticket, now, effects)) {
 			send(waiter, ticket, now, effects);
 		}

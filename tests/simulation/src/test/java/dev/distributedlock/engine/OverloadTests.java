@@ -211,6 +211,17 @@ class OverloadTests {
 		assertThat(order).hasSize(400).isSorted();
 	}
 
+	/** Each of them retries on its own, which is more than the store can serve. */
+	@Test
+	void thousandWaitersForASharedLockDoNotBlockLocksWithOtherNames() {
+		this.store.serve(80);
+		LockRequest seats = LockRequest.of("seats").permits(2).waitTime(Duration.ofMinutes(5));
+		assertThat(List.of(acquire(seats), acquire(seats))).allMatch(this::succeeds);
+		List<CompletableFuture<LockLease>> waits = IntStream.range(0, 1_000).mapToObj((i) -> acquire(seats)).toList();
+		assertThat(load("orders", 10, 20, Duration.ofSeconds(5))).allMatch(this::succeeds);
+		assertThat(waits).noneMatch(CompletableFuture::isDone);
+	}
+
 	@Test
 	void manyCallersOfBusyLocksFindThemBusy() {
 		this.store.roundTrip = Duration.ofMillis(50);
@@ -333,7 +344,7 @@ class OverloadTests {
 
 		@Override
 		public StoreTraits traits() {
-			return StoreTraits.of(StoreFeature.QUEUE);
+			return StoreTraits.of(StoreFeature.QUEUE, StoreFeature.SHARED, StoreFeature.PERMITS);
 		}
 
 		@Override
