@@ -22,25 +22,23 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TimeZone;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.LockHolder;
 import dev.distributedlock.LockKey;
-import dev.distributedlock.LockLease;
-import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.StoredLock;
 import dev.distributedlock.Ticker;
-import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.AcquireCommand;
+import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.RenewCommand;
 import dev.distributedlock.store.StoreListener;
@@ -58,6 +56,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class JdbcStoreIntegrationTests {
 
 	private static final LockKey KEY = LockKey.of("orders", 42);
+
+	private static final LockKey SEATS = LockKey.of("seats");
 
 	private final String table = Database.newTable();
 
@@ -360,27 +360,52 @@ class JdbcStoreIntegrationTests {
 		assertThat(await(silent.revoke(KEY, acquire(silent, "one")))).isTrue();
 	}
 
-	/** Each of them retries on its own, about once a second. */
+	/**
+	 * Each of them sends its own attempts, which must share a worker and a write. The
+	 * engine's part is tested in {@code OverloadTests}, in virtual time.
+	 */
 	@ParameterizedTest
 	@MethodSource("dev.distributedlock.store.jdbc.Database#tested")
-	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) {
-		JdbcLockStore store = storeWithTable(database.pool(10));
-		DefaultLockRegistry registry = DefaultLockRegistry.builder(store).shutdownTimeout(Duration.ZERO).build();
-		this.opened.add(0, registry);
-		LockRequest seats = LockRequest.of("seats")
-			.permits(2)
-			.withOptions(LockOptions.builder().waitTime(Duration.ofMinutes(5)).maxWaiting(0).build());
-		List<LockLease> held = List.of(registry.acquire(seats).detach(), registry.acquire(seats).detach());
-		List<CompletableFuture<LockLease>> waits = Stream
-			.generate(() -> registry.acquireAsync(seats).toCompletableFuture())
-			.limit(1000)
-			.toList();
-		for (int i = 0; i < 100; i++) {
-			registry.acquire(LockRequest.of("orders", i)).close();
+	void thousandCallersThatWaitForASharedLockDelayNoOtherLock(Database database) throws SQLException {
+		HikariDataSource pool = database.pool(10);
+		this.opened.add(0, pool);
+		PausingDataSource dataSource = new PausingDataSource(pool);
+		JdbcLockStore store = new JdbcLockStore(dataSource,
+				JdbcLockStoreOptions.builder()
+					.table(this.table)
+					.commandTimeout(Duration.ofMinutes(1))
+					.purgeAfter(Duration.ZERO)
+					.build());
+		this.opened.add(0, store);
+		store.createTable();
+		await(store.acquire(seat("one")));
+		await(store.acquire(seat("two")));
+		long before = version(store, pool, SEATS);
+		List<CompletionStage<AcquireResult>> attempts = new ArrayList<>();
+		try {
+			dataSource.pauseFirstStatementOf(() -> attempts.add(store.acquire(seat("waiter0"))));
+			for (int i = 1; i < 1000; i++) {
+				attempts.add(store.acquire(seat("waiter" + i)));
+			}
+			assertThat(await(store.release(KEY, "other", acquire(store, "other")))).isTrue();
 		}
-		assertThat(waits).noneMatch(CompletableFuture::isDone);
-		held.forEach(LockLease::close);
-		CompletableFuture.anyOf(waits.toArray(CompletableFuture[]::new)).join();
+		finally {
+			dataSource.resume();
+		}
+		assertThat(attempts).allMatch((attempt) -> await(attempt) instanceof Denied);
+		assertThat(version(store, pool, SEATS) - before).as("writes: one for the first waiter, one for all others")
+			.isEqualTo(2);
+	}
+
+	private static AcquireCommand seat(String owner) {
+		return new AcquireCommand(SEATS, owner, "instance", Duration.ofHours(1),
+				/* waiting= */ true, 1, 2);
+	}
+
+	private static long version(JdbcLockStore store, HikariDataSource pool, LockKey key) throws SQLException {
+		try (Connection connection = pool.getConnection()) {
+			return Objects.requireNonNull(store.table().read(connection, NameCodec.id(key))).row().version();
+		}
 	}
 
 	@ParameterizedTest
