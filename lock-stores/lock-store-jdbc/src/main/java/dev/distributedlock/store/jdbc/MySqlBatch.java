@@ -34,7 +34,7 @@ import dev.distributedlock.store.jdbc.LockTable.Reading;
 /**
  * {@link BatchStatements} for MySQL and MariaDB.
  */
-record MySqlBatch(LockTable table) implements BatchStatements {
+final class MySqlBatch implements BatchStatements {
 
 	/*-
 	 * Locked rows are found by the reads, whose locks end with their statements. A write that
@@ -81,6 +81,12 @@ record MySqlBatch(LockTable table) implements BatchStatements {
 			/*M! set statement sql_safe_updates=0,in_predicate_conversion_threshold=0,max_statement_time=%s for */""";
 
 	private static final int DUPLICATE_KEY = 1062;
+
+	private final LockTable table;
+
+	MySqlBatch(LockTable table) {
+		this.table = table;
+	}
 
 	@Override
 	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {

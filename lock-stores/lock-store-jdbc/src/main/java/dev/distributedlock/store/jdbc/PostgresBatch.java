@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link BatchStatements} for PostgreSQL. Each parameter is an array with one column.
  */
-record PostgresBatch(LockTable table) implements BatchStatements {
+final class PostgresBatch implements BatchStatements {
 
 	private static final String READ = "select {columns},{now},id from {table} where id=any(?)";
 
@@ -75,6 +75,12 @@ record PostgresBatch(LockTable table) implements BatchStatements {
 			where id = any(array(
 			    select id from {table} where id > ? and id <= ? and {condition} for update skip locked
 			))""");
+
+	private final LockTable table;
+
+	PostgresBatch(LockTable table) {
+		this.table = table;
+	}
 
 	@Override
 	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {
