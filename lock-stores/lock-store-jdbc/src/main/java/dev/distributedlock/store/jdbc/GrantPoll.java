@@ -115,7 +115,7 @@ final class GrantPoll {
 		}
 		// Spreads the polls of the instances.
 		long delay = nanos - ThreadLocalRandom.current().nextLong(1 + nanos / 4);
-		Poll next = new Poll(this.timeline.nanos() + delay, new AtomicBoolean());
+		Poll next = new Poll(this.timeline.nanos() + delay);
 		if (this.current.compareAndSet(null, next)) {
 			boolean begun = false;
 			try {
@@ -205,7 +205,15 @@ final class GrantPoll {
 	}
 
 	/** A scheduled poll. The first thread to claim it either runs or cancels it. */
-	private record Poll(long dueAt, AtomicBoolean claimed) {
+	private static final class Poll {
+
+		private final long dueAt;
+
+		private final AtomicBoolean claimed = new AtomicBoolean();
+
+		Poll(long dueAt) {
+			this.dueAt = dueAt;
+		}
 
 		private boolean claim() {
 			return this.claimed.compareAndSet(false, true);

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores the snapshots in their stream; the last complete one is valid.
  */
-record StreamSnapshots(Environment environment, StreamPublisher publisher, String stream) {
+final class StreamSnapshots {
 
 	/*-
 	 * A snapshot is split into parts that fit into a frame, and snapshots of several
@@ -57,6 +57,18 @@ record StreamSnapshots(Environment environment, StreamPublisher publisher, Strin
 	private static final int RECENT = 100;
 
 	private static final long READ_SECONDS = 10;
+
+	private final Environment environment;
+
+	private final StreamPublisher publisher;
+
+	private final String stream;
+
+	StreamSnapshots(Environment environment, StreamPublisher publisher, String stream) {
+		this.environment = environment;
+		this.publisher = publisher;
+		this.stream = stream;
+	}
 
 	/**
 	 * Reads the latest snapshot; blocks.

@@ -37,13 +37,19 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
  * certificate does not name the host of a peer. A certificate authority usually issues
  * certificates to other applications, too.
  */
-record PeerRequestFilter(Peers peers) implements ServerInterceptor {
+final class PeerRequestFilter implements ServerInterceptor {
 
 	/**
 	 * The subject alternative name types for DNS names and IP addresses. See RFC 5280,
 	 * section 4.2.1.6.
 	 */
 	private static final List<Integer> HOSTS = List.of(2, 7);
+
+	private final Peers peers;
+
+	PeerRequestFilter(Peers peers) {
+		this.peers = peers;
+	}
 
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,

@@ -35,7 +35,7 @@ import org.apache.ratis.util.TimeDuration;
 /**
  * The settings of Ratis that locks depend on.
  */
-record RatisSettings(RaftLockStoreOptions options) {
+final class RatisSettings {
 
 	/**
 	 * A snapshot is taken after this number of entries, and the entries before it are
@@ -50,6 +50,12 @@ record RatisSettings(RaftLockStoreOptions options) {
 	private static final Duration NEVER = Duration.ofDays(10_000);
 
 	private static final Duration RETRY = Duration.ofMillis(50);
+
+	private final RaftLockStoreOptions options;
+
+	RatisSettings(RaftLockStoreOptions options) {
+		this.options = options;
+	}
 
 	/**
 	 * Returns the settings for the peer of this instance.

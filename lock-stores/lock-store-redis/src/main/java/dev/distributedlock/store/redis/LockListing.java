@@ -32,9 +32,18 @@ import org.jspecify.annotations.Nullable;
  * scanned for their names, in small steps. Each lock is then read by a script on its
  * master, and all these scripts are sent together.
  */
-record LockListing(RedisKeys keys, RedisTransport transport) {
+final class LockListing {
 
 	private static final int PARTS_OF_HOLDER = 6;
+
+	private final RedisKeys keys;
+
+	private final RedisTransport transport;
+
+	LockListing(RedisKeys keys, RedisTransport transport) {
+		this.keys = keys;
+		this.transport = transport;
+	}
 
 	/**
 	 * Lists locks.

@@ -27,10 +27,8 @@ import org.redisson.config.BaseConfig;
  * A Redisson {@code NameMapper}. That interface is in {@code org.redisson.api} in version
  * 3 and in {@code org.redisson.config} in version 4, so no class can refer to it
  * directly.
- *
- * @param target the implementation of the interface
  */
-record RedissonNameMapper(Object target) {
+final class RedissonNameMapper {
 
 	static final Class<?> TYPE = RedissonApi.method(BaseConfig.class, "getNameMapper").getReturnType();
 
@@ -39,6 +37,20 @@ record RedissonNameMapper(Object target) {
 			Objects.requireNonNull(RedissonApi.invoke(RedissonApi.method(TYPE, "direct"), null)));
 
 	private static final Method MAP = RedissonApi.method(TYPE, "map", String.class);
+
+	private final Object target;
+
+	/**
+	 * Creates an instance.
+	 * @param target the implementation of the interface
+	 */
+	RedissonNameMapper(Object target) {
+		this.target = target;
+	}
+
+	Object target() {
+		return this.target;
+	}
 
 	static RedissonNameMapper of(RedissonFrozenNameMapper frozen) {
 		return frozen.map("").isEmpty() ? DIRECT : new RedissonNameMapper(
@@ -64,7 +76,13 @@ record RedissonNameMapper(Object target) {
 		return this.target.getClass().getName();
 	}
 
-	private record Frozen(RedissonFrozenNameMapper mapper) implements InvocationHandler {
+	private static final class Frozen implements InvocationHandler {
+
+		private final RedissonFrozenNameMapper mapper;
+
+		Frozen(RedissonFrozenNameMapper mapper) {
+			this.mapper = mapper;
+		}
 
 		@Override
 		public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {

@@ -32,15 +32,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stores, and the decisions of their majority.
- *
- * @param members the stores
- * @param storeTimeout how long to wait for their responses
- * @param time the clock
  */
-record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
+final class Quorum {
 
-	Quorum {
-		members = List.copyOf(members);
+	private final List<Member> members;
+
+	private final Duration storeTimeout;
+
+	private final Timeline time;
+
+	/**
+	 * Creates an instance.
+	 * @param members the stores
+	 * @param storeTimeout how long to wait for their responses
+	 * @param time the clock
+	 */
+	Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		if (members.size() < 3 || members.size() % 2 == 0) {
 			throw new IllegalArgumentException("A quorum needs an odd number of at least 3 independent stores, but got "
 					+ members.size() + ": an even number tolerates no more failures than the next smaller odd number");
@@ -48,6 +55,21 @@ record Quorum(List<Member> members, Duration storeTimeout, Timeline time) {
 		if (storeTimeout.isNegative() || storeTimeout.isZero()) {
 			throw new IllegalArgumentException("'storeTimeout' must be positive but was " + storeTimeout);
 		}
+		this.members = List.copyOf(members);
+		this.storeTimeout = storeTimeout;
+		this.time = time;
+	}
+
+	List<Member> members() {
+		return this.members;
+	}
+
+	Duration storeTimeout() {
+		return this.storeTimeout;
+	}
+
+	Timeline time() {
+		return this.time;
 	}
 
 	/** Returns the number of stores. */

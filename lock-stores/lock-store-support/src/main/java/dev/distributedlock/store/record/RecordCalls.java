@@ -43,15 +43,51 @@ import dev.distributedlock.store.record.WaitingRoom.Visit;
 /**
  * Calls a store with a timeout, and delivers its responses on the thread of a timeline.
  * Everything that an instance knows about records is confined to that thread.
- *
- * @param store the store
- * @param timeout how long to wait for a response
- * @param timeline the clock and the thread
- * @param wall the wall clock
- * @param skewDetector compares the wall clock with those of other instances
  */
-record RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
-		ClockSkewDetector skewDetector) implements Executor {
+final class RecordCalls implements Executor {
+
+	private final RecordStore store;
+
+	private final Duration timeout;
+
+	private final Timeline timeline;
+
+	private final InstantSource wall;
+
+	private final ClockSkewDetector skewDetector;
+
+	/**
+	 * Creates an instance.
+	 * @param store the store
+	 * @param timeout how long to wait for a response
+	 * @param timeline the clock and the thread
+	 * @param wall the wall clock
+	 * @param skewDetector compares the wall clock with those of other instances
+	 */
+	RecordCalls(RecordStore store, Duration timeout, Timeline timeline, InstantSource wall,
+			ClockSkewDetector skewDetector) {
+		this.store = store;
+		this.timeout = timeout;
+		this.timeline = timeline;
+		this.wall = wall;
+		this.skewDetector = skewDetector;
+	}
+
+	RecordStore store() {
+		return this.store;
+	}
+
+	Duration timeout() {
+		return this.timeout;
+	}
+
+	Timeline timeline() {
+		return this.timeline;
+	}
+
+	ClockSkewDetector skewDetector() {
+		return this.skewDetector;
+	}
 
 	@Override
 	public void execute(Runnable task) {

@@ -45,9 +45,15 @@ import org.jspecify.annotations.Nullable;
  * Runs client commands as completion stages, without Curator's retries. A command for a
  * node that does not exist completes with {@code null}.
  */
-record ZooKeeperNodes(CuratorFramework curator) {
+final class ZooKeeperNodes {
 
 	private static final Set<Code> REJECTIONS = Set.of(Code.BADVERSION, Code.NONODE, Code.NODEEXISTS, Code.NOTEMPTY);
+
+	private final CuratorFramework curator;
+
+	ZooKeeperNodes(CuratorFramework curator) {
+		this.curator = curator;
+	}
 
 	/** Writes atomically. */
 	CompletionStage<Transaction> write(List<Op> operations) {

@@ -35,13 +35,8 @@ import org.springframework.util.StringUtils;
 /**
  * Checks at startup that locks are stored with the application's data. The store copies
  * the settings of the application's data source, and cannot know all of them.
- *
- * @param connections the store's connections
- * @param table the lock table
- * @param failFast whether a mismatch fails startup; otherwise it is logged
- * @param environment provides the Hibernate and migration tool settings
  */
-record LocationCheck(LockDataSource connections, String table, boolean failFast, Environment environment) {
+final class LocationCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocationCheck.class);
 
@@ -52,6 +47,28 @@ record LocationCheck(LockDataSource connections, String table, boolean failFast,
 	private static final List<String> SCHEMA_PROPERTIES = List.of("spring.jpa.properties.hibernate.default_schema",
 			"spring.flyway.default-schema", "spring.flyway.schemas", "spring.flyway.schemas[0]",
 			"spring.liquibase.default-schema");
+
+	private final LockDataSource connections;
+
+	private final String table;
+
+	private final boolean failFast;
+
+	private final Environment environment;
+
+	/**
+	 * Creates an instance.
+	 * @param connections the store's connections
+	 * @param table the lock table
+	 * @param failFast whether a mismatch fails startup; otherwise it is logged
+	 * @param environment provides the Hibernate and migration tool settings
+	 */
+	LocationCheck(LockDataSource connections, String table, boolean failFast, Environment environment) {
+		this.connections = connections;
+		this.table = table;
+		this.failFast = failFast;
+		this.environment = environment;
+	}
 
 	/**
 	 * Runs the check.

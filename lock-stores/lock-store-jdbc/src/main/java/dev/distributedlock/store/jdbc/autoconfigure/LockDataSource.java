@@ -333,10 +333,16 @@ final class LockDataSource {
 
 	}
 
-	private record Derived(DataSource target) implements Opener {
+	private static final class Derived implements Opener {
 
 		/** The getter of tomcat-jdbc returns a placeholder. */
 		private static final String TOMCAT_PASSWORD = "poolProperties.password";
+
+		private final DataSource target;
+
+		Derived(DataSource target) {
+			this.target = target;
+		}
 
 		/** Some pools expose their URL, but hide their driver or their password. */
 		boolean isComplete() {
@@ -384,7 +390,7 @@ final class LockDataSource {
 	}
 
 	/** Connects as the pool does. Loaded only if Hikari is present. */
-	private record Hikari(HikariDataSource pool) implements Opener {
+	private static final class Hikari implements Opener {
 
 		/**
 		 * Credentials providers were added in HikariCP 7, and Spring Boot 3.5 uses
@@ -392,6 +398,12 @@ final class LockDataSource {
 		 */
 		private static final boolean CREDENTIALS_PROVIDERS = ClassUtils.hasMethod(HikariDataSource.class,
 				"getCredentialsProvider");
+
+		private final HikariDataSource pool;
+
+		Hikari(HikariDataSource pool) {
+			this.pool = pool;
+		}
 
 		static @Nullable Hikari of(DataSource target) {
 			HikariDataSource pool = DataSourceUnwrapper.unwrap(target, HikariConfigMXBean.class,

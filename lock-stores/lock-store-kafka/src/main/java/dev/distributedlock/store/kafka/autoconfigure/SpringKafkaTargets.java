@@ -36,8 +36,23 @@ import org.springframework.kafka.core.ProducerFactory;
 /**
  * The connection settings of an application that uses Spring for Apache Kafka.
  */
-record SpringKafkaTargets(ObjectProvider<KafkaAdmin> admins, ObjectProvider<ProducerFactory<?, ?>> producers,
-		ObjectProvider<ConsumerFactory<?, ?>> consumers, Environment environment) implements KafkaTargetSource {
+final class SpringKafkaTargets implements KafkaTargetSource {
+
+	private final ObjectProvider<KafkaAdmin> admins;
+
+	private final ObjectProvider<ProducerFactory<?, ?>> producers;
+
+	private final ObjectProvider<ConsumerFactory<?, ?>> consumers;
+
+	private final Environment environment;
+
+	SpringKafkaTargets(ObjectProvider<KafkaAdmin> admins, ObjectProvider<ProducerFactory<?, ?>> producers,
+			ObjectProvider<ConsumerFactory<?, ?>> consumers, Environment environment) {
+		this.admins = admins;
+		this.producers = producers;
+		this.consumers = consumers;
+		this.environment = environment;
+	}
 
 	@Override
 	public KafkaTarget get() {

@@ -42,11 +42,22 @@ import org.springframework.util.StringUtils;
 /**
  * How the application reaches its API server: through the configured properties, falling
  * back to the pod's in-cluster configuration.
- *
- * @param properties the properties
- * @param environment provides the pod's environment variables
  */
-record ClusterAccess(KubernetesLockStoreProperties properties, Environment environment) {
+final class ClusterAccess {
+
+	private final KubernetesLockStoreProperties properties;
+
+	private final Environment environment;
+
+	/**
+	 * Creates an instance.
+	 * @param properties the properties
+	 * @param environment provides the pod's environment variables
+	 */
+	ClusterAccess(KubernetesLockStoreProperties properties, Environment environment) {
+		this.properties = properties;
+		this.environment = environment;
+	}
 
 	URI url() {
 		try {

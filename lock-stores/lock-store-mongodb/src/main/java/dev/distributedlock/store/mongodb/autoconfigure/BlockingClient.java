@@ -36,10 +36,18 @@ import org.springframework.data.mongodb.core.MongoTemplate;
 
 /**
  * A client of the blocking driver that belongs to the application.
- *
- * @param client the client
  */
-record BlockingClient(MongoClient client) implements ApplicationClient {
+final class BlockingClient implements ApplicationClient {
+
+	private final MongoClient client;
+
+	/**
+	 * Creates an instance.
+	 * @param client the client
+	 */
+	BlockingClient(MongoClient client) {
+		this.client = client;
+	}
 
 	/** Returns the databases that the application's blocking beans use. */
 	static List<ApplicationDatabase> databases(BeanFactory beans, boolean springData) {

@@ -39,10 +39,18 @@ import org.springframework.data.mongodb.core.ReactiveMongoTemplate;
 
 /**
  * A client of the reactive driver that belongs to the application.
- *
- * @param client the client
  */
-record ReactiveClient(MongoClient client) implements ApplicationClient {
+final class ReactiveClient implements ApplicationClient {
+
+	private final MongoClient client;
+
+	/**
+	 * Creates an instance.
+	 * @param client the client
+	 */
+	ReactiveClient(MongoClient client) {
+		this.client = client;
+	}
 
 	/** Returns the databases that the application's reactive beans use. */
 	static List<ApplicationDatabase> databases(BeanFactory beans, boolean springData) {

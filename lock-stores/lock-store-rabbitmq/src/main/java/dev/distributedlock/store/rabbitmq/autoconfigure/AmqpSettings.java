@@ -34,7 +34,16 @@ import org.springframework.util.ClassUtils;
  * The settings of the application's AMQP connections, which apply to locks unless others
  * are configured for streams.
  */
-record AmqpSettings(ConfigurableBeanFactory beans, PropertyResolver properties) {
+final class AmqpSettings {
+
+	private final ConfigurableBeanFactory beans;
+
+	private final PropertyResolver properties;
+
+	AmqpSettings(ConfigurableBeanFactory beans, PropertyResolver properties) {
+		this.beans = beans;
+		this.properties = properties;
+	}
 
 	/**
 	 * Returns a setting of the connection factory, or of the properties if there is none.

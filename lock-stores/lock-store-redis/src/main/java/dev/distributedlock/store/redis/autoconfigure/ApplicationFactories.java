@@ -31,7 +31,7 @@ import org.springframework.util.ClassUtils;
  * Finds the application's connection factory. Looks for the interface, which is what most
  * applications declare.
  */
-record ApplicationFactories(ObjectProvider<RedisConnectionFactory> factories, ConfigurableListableBeanFactory beans) {
+final class ApplicationFactories {
 
 	/** The customizer types in Spring Boot 4 and 3. */
 	static final List<String> CUSTOMIZERS = List.of(
@@ -39,6 +39,15 @@ record ApplicationFactories(ObjectProvider<RedisConnectionFactory> factories, Co
 			"org.springframework.boot.data.redis.autoconfigure.LettuceClientOptionsBuilderCustomizer",
 			"org.springframework.boot.autoconfigure.data.redis.LettuceClientConfigurationBuilderCustomizer",
 			"org.springframework.boot.autoconfigure.data.redis.LettuceClientOptionsBuilderCustomizer");
+
+	private final ObjectProvider<RedisConnectionFactory> factories;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	ApplicationFactories(ObjectProvider<RedisConnectionFactory> factories, ConfigurableListableBeanFactory beans) {
+		this.factories = factories;
+		this.beans = beans;
+	}
 
 	/** Returns the only or primary factory; fails if there are several without one. */
 	@Nullable ApplicationFactory primary() {

@@ -22,12 +22,38 @@ import dev.distributedlock.store.redis.ManagedStore;
 /**
  * The client that is created only for locks, with its store. The bean has this type
  * instead of the client's, so that the client is never injected into other beans.
- *
- * @param managedStore the store, which owns the client
- * @param target describes the servers for messages, without secrets
- * @param origin where its settings come from
  */
-record LockRedisClient(ManagedStore managedStore, String target, Origin origin) implements AutoCloseable {
+final class LockRedisClient implements AutoCloseable {
+
+	private final ManagedStore managedStore;
+
+	private final String target;
+
+	private final Origin origin;
+
+	/**
+	 * Creates an instance.
+	 * @param managedStore the store, which owns the client
+	 * @param target describes the servers for messages, without secrets
+	 * @param origin where its settings come from
+	 */
+	LockRedisClient(ManagedStore managedStore, String target, Origin origin) {
+		this.managedStore = managedStore;
+		this.target = target;
+		this.origin = origin;
+	}
+
+	ManagedStore managedStore() {
+		return this.managedStore;
+	}
+
+	String target() {
+		return this.target;
+	}
+
+	Origin origin() {
+		return this.origin;
+	}
 
 	/** Returns the current Redisson or Lettuce client. */
 	Object client() {

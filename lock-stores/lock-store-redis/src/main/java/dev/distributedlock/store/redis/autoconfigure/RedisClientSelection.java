@@ -35,21 +35,45 @@ import org.springframework.util.StringUtils;
  * {@code RedissonClient}, its {@code RedisConnectionFactory},
  * {@code spring.data.redis.*}. The decision needs the beans themselves, because their
  * definitions show neither the client library nor the topology.
- *
- * @param redisson the connector, {@code null} if Redisson is absent or not wanted
- * @param lettuce the connector, {@code null} if Lettuce is absent or not wanted
- * @param factories the connection factories, {@code null} without Spring Data Redis
- * @param configured the location in {@code spring.data.redis.*} or a service connection
- * @param properties the store properties
- * @param environment the configuration
  */
-record RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable LettuceConnector lettuce,
-		@Nullable ApplicationFactories factories, Supplier<RedisLocation> configured,
-		RedisLockStoreProperties properties, Environment environment) {
+final class RedisClientSelection {
 
 	private static final String URL = "distributed-lock.redis.url";
 
 	private static final Node DEFAULT = new Node("localhost", 6379);
+
+	private final @Nullable RedissonConnector redisson;
+
+	private final @Nullable LettuceConnector lettuce;
+
+	private final @Nullable ApplicationFactories factories;
+
+	private final Supplier<RedisLocation> configured;
+
+	private final RedisLockStoreProperties properties;
+
+	private final Environment environment;
+
+	/**
+	 * Creates an instance.
+	 * @param redisson the connector, {@code null} if Redisson is absent or not wanted
+	 * @param lettuce the connector, {@code null} if Lettuce is absent or not wanted
+	 * @param factories the connection factories, {@code null} without Spring Data Redis
+	 * @param configured the location in {@code spring.data.redis.*} or a service
+	 * connection
+	 * @param properties the store properties
+	 * @param environment the configuration
+	 */
+	RedisClientSelection(@Nullable RedissonConnector redisson, @Nullable LettuceConnector lettuce,
+			@Nullable ApplicationFactories factories, Supplier<RedisLocation> configured,
+			RedisLockStoreProperties properties, Environment environment) {
+		this.redisson = redisson;
+		this.lettuce = lettuce;
+		this.factories = factories;
+		this.configured = configured;
+		this.properties = properties;
+		this.environment = environment;
+	}
 
 	LockRedisClient connect() {
 		String url = this.properties.url();

@@ -138,13 +138,35 @@ final class RedissonConnector {
 
 	/**
 	 * A Redisson client of the application.
-	 *
-	 * @param client the client
-	 * @param name the type and name of its bean
-	 * @param config a copy of its configuration for the locks
 	 */
-	record ApplicationRedisson(RedissonClient client, String name,
-			RedissonLockConfig config) implements ApplicationClient {
+	static final class ApplicationRedisson implements ApplicationClient {
+
+		private final RedissonClient client;
+
+		private final String name;
+
+		private final RedissonLockConfig config;
+
+		/**
+		 * Creates an instance.
+		 * @param client the client
+		 * @param name the type and name of its bean
+		 * @param config a copy of its configuration for the locks
+		 */
+		ApplicationRedisson(RedissonClient client, String name, RedissonLockConfig config) {
+			this.client = client;
+			this.name = name;
+			this.config = config;
+		}
+
+		@Override
+		public String name() {
+			return this.name;
+		}
+
+		RedissonLockConfig config() {
+			return this.config;
+		}
 
 		@Override
 		public String address() {

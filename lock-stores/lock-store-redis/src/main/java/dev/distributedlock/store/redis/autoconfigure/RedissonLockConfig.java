@@ -150,7 +150,13 @@ final class RedissonLockConfig extends Config {
 	 * Otherwise the operating system could deliver an abandoned command minutes later,
 	 * and a lock would have an owner that nobody knows.
 	 */
-	private record Abandoning(NettyHook hook) implements NettyHook {
+	private static final class Abandoning implements NettyHook {
+
+		private final NettyHook hook;
+
+		Abandoning(NettyHook hook) {
+			this.hook = hook;
+		}
 
 		@Override
 		public void afterBoostrapInitialization(Bootstrap bootstrap) {
