@@ -65,7 +65,13 @@ final class OurInstance implements Instance {
 		this.application.close();
 	}
 
-	private record Lease(LockLease lease) implements Held {
+	private static final class Lease implements Held {
+
+		private final LockLease lease;
+
+		Lease(LockLease lease) {
+			this.lease = lease;
+		}
 
 		@Override
 		public boolean look() {

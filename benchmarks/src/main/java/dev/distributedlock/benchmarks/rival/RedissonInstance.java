@@ -73,7 +73,13 @@ final class RedissonInstance implements Instance {
 		this.client.shutdown();
 	}
 
-	private record Watched(RLock lock) implements Held {
+	private static final class Watched implements Held {
+
+		private final RLock lock;
+
+		Watched(RLock lock) {
+			this.lock = lock;
+		}
 
 		@Override
 		public boolean look() {

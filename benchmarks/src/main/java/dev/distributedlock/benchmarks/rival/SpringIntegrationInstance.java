@@ -72,7 +72,19 @@ final class SpringIntegrationInstance implements Instance {
 		this.connections.destroy();
 	}
 
-	private record Renewed(RedisLockRegistry registry, String key, Lock lock) implements Held {
+	private static final class Renewed implements Held {
+
+		private final RedisLockRegistry registry;
+
+		private final String key;
+
+		private final Lock lock;
+
+		Renewed(RedisLockRegistry registry, String key, Lock lock) {
+			this.registry = registry;
+			this.key = key;
+			this.lock = lock;
+		}
 
 		@Override
 		public boolean look() {

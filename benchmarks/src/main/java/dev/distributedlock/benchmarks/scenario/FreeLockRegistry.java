@@ -71,7 +71,16 @@ final class FreeLockRegistry implements LockRegistry {
 		return CompletableFuture.completedFuture(acquire(request));
 	}
 
-	private record FreeLease(LockRequest request, List<LockListener> listeners) implements LockLease {
+	private static final class FreeLease implements LockLease {
+
+		private final LockRequest request;
+
+		private final List<LockListener> listeners;
+
+		FreeLease(LockRequest request, List<LockListener> listeners) {
+			this.request = request;
+			this.listeners = listeners;
+		}
 
 		@Override
 		public LockKey key() {

@@ -211,12 +211,38 @@ final class Stage implements AutoCloseable {
 
 	/**
 	 * A thread and the lock that it holds.
-	 *
-	 * @param caller the thread
-	 * @param lock the lock
-	 * @param waited how long it took to get it
 	 */
-	record Holding(Caller caller, Held lock, Duration waited) {
+	static final class Holding {
+
+		private final Caller caller;
+
+		private final Held lock;
+
+		private final Duration waited;
+
+		/**
+		 * Creates an instance.
+		 * @param caller the thread
+		 * @param lock the lock
+		 * @param waited how long it took to get it
+		 */
+		Holding(Caller caller, Held lock, Duration waited) {
+			this.caller = caller;
+			this.lock = lock;
+			this.waited = waited;
+		}
+
+		Caller caller() {
+			return this.caller;
+		}
+
+		Held lock() {
+			return this.lock;
+		}
+
+		Duration waited() {
+			return this.waited;
+		}
 
 		Outcome unlock() {
 			return this.caller.unlock(this.lock);

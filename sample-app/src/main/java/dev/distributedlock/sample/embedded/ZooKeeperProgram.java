@@ -28,10 +28,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The ZooKeeper server contained in the client jar, running in a separate JVM.
- *
- * @param port its port
  */
-record ZooKeeperProgram(int port) implements ServerProgram {
+final class ZooKeeperProgram implements ServerProgram {
 
 	private static final String MAIN = "org.apache.zookeeper.server.ZooKeeperServerMain";
 
@@ -39,6 +37,21 @@ record ZooKeeperProgram(int port) implements ServerProgram {
 	private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
 	private static final int TIMEOUT_MILLIS = 500;
+
+	private final int port;
+
+	/**
+	 * Creates an instance.
+	 * @param port its port
+	 */
+	ZooKeeperProgram(int port) {
+		this.port = port;
+	}
+
+	@Override
+	public int port() {
+		return this.port;
+	}
 
 	@Override
 	public List<String> command(Path directory) throws IOException {
