@@ -279,7 +279,13 @@ public final class DefaultLockRegistry implements LockRegistry, LockMonitor, Loc
 	/**
 	 * Acquires the individual locks of a sequence, which has one span for all of them.
 	 */
-	private record Untraced(Acquirer acquirer) implements LockRegistry {
+	private static final class Untraced implements LockRegistry {
+
+		private final Acquirer acquirer;
+
+		Untraced(Acquirer acquirer) {
+			this.acquirer = acquirer;
+		}
 
 		@Override
 		public LockLease acquire(LockRequest request) {

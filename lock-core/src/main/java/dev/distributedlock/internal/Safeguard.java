@@ -26,20 +26,21 @@ import org.slf4j.LoggerFactory;
 /**
  * A check or protection that inspects another library. Its failure does not fail a call,
  * and is logged once. Thread-safe.
- *
- * @param consequence what no longer works, as a sentence without its period
- * @param warned whether a failure has been logged
  */
-public record Safeguard(String consequence, AtomicBoolean warned) {
+public final class Safeguard {
 
 	private static final Logger logger = LoggerFactory.getLogger(Safeguard.class);
+
+	private final String consequence;
+
+	private final AtomicBoolean warned = new AtomicBoolean();
 
 	/**
 	 * Creates a safeguard that has not failed.
 	 * @param consequence what no longer works after a failure
 	 */
 	public Safeguard(String consequence) {
-		this(consequence, new AtomicBoolean());
+		this.consequence = consequence;
 	}
 
 	/**

@@ -91,8 +91,23 @@ public final class BlockingCalls implements AutoCloseable {
 		this.threads.shutdownNow().forEach((waiting) -> ((Call<?>) waiting).cancel());
 	}
 
-	private record Call<T>(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> response,
-			Function<Exception, LockStoreException> failures) implements Runnable {
+	private static final class Call<T> implements Runnable {
+
+		private final Callable<T> call;
+
+		private final CommandDeadline deadline;
+
+		private final CompletableFuture<T> response;
+
+		private final Function<Exception, LockStoreException> failures;
+
+		Call(Callable<T> call, CommandDeadline deadline, CompletableFuture<T> response,
+				Function<Exception, LockStoreException> failures) {
+			this.call = call;
+			this.deadline = deadline;
+			this.response = response;
+			this.failures = failures;
+		}
 
 		@Override
 		public void run() {

@@ -43,14 +43,22 @@ import org.springframework.core.type.AnnotationMetadata;
 /**
  * Fails at startup if properties that select beans have changed since the application was
  * processed ahead of time. Spring would ignore them.
- *
- * @param processed the values when the bean definitions were registered
  */
-record AheadOfTimeCheck(Map<String, String> processed) implements BeanFactoryPostProcessor {
+final class AheadOfTimeCheck implements BeanFactoryPostProcessor {
 
 	private static final String PREFIX = "distributed-lock.";
 
 	private static final String FENCING = "fencing.jdbc.initialize-schema";
+
+	private final Map<String, String> processed;
+
+	/**
+	 * Creates an instance.
+	 * @param processed the values when the bean definitions were registered
+	 */
+	AheadOfTimeCheck(Map<String, String> processed) {
+		this.processed = processed;
+	}
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
@@ -100,7 +108,13 @@ record AheadOfTimeCheck(Map<String, String> processed) implements BeanFactoryPos
 	 * Puts the values into a bean definition, from which they get into the generated
 	 * code.
 	 */
-	record Registrar(Environment environment) implements ImportBeanDefinitionRegistrar {
+	static final class Registrar implements ImportBeanDefinitionRegistrar {
+
+		private final Environment environment;
+
+		Registrar(Environment environment) {
+			this.environment = environment;
+		}
 
 		@Override
 		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {

@@ -34,9 +34,15 @@ import org.springframework.util.ReflectionUtils;
  * Warns if an application with locks has a Redis cache that does not wait for its writes,
  * which is the default since Spring Data Redis 4. That applies to locks in any store.
  */
-record AsynchronousCacheReport(ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
+final class AsynchronousCacheReport implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(AsynchronousCacheReport.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	AsynchronousCacheReport(ConfigurableListableBeanFactory beans) {
+		this.beans = beans;
+	}
 
 	@Override
 	public void afterSingletonsInstantiated() {

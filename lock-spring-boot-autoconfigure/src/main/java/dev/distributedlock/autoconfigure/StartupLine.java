@@ -36,12 +36,27 @@ import org.springframework.beans.factory.ObjectProvider;
  * Logs one line at startup with the store, its address, the name of this instance and the
  * declared locks. Does not wait for the store.
  */
-record StartupLine(String instance, Set<String> configured, ObjectProvider<StoreAddress> address,
-		ObjectProvider<LockDefinitions> definitions) {
+final class StartupLine {
 
 	private static final Logger logger = LoggerFactory.getLogger("dev.distributedlock.locks");
 
 	private static final int NAMES = 10;
+
+	private final String instance;
+
+	private final Set<String> configured;
+
+	private final ObjectProvider<StoreAddress> address;
+
+	private final ObjectProvider<LockDefinitions> definitions;
+
+	StartupLine(String instance, Set<String> configured, ObjectProvider<StoreAddress> address,
+			ObjectProvider<LockDefinitions> definitions) {
+		this.instance = instance;
+		this.configured = configured;
+		this.address = address;
+		this.definitions = definitions;
+	}
 
 	void write(LockStore store) {
 		String rest = this.address.stream().findFirst().map((address) -> " at " + address.describe()).orElse("")

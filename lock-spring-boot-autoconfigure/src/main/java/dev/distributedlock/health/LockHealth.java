@@ -37,14 +37,32 @@ import org.jspecify.annotations.Nullable;
  * fails or times out, and {@code UNKNOWN} if the store cannot be probed. Contention,
  * waiting callers and lost locks do not affect health. Each call probes the store;
  * {@code management.endpoint.health.cache.time-to-live} caches the result.
- *
- * @param store the store; probed if it {@linkplain StoreFeature#PROBE supports probing}
- * @param monitor provides the held locks and the pending acquisitions
- * @param details provides further details
- * @param timeout how long a call waits for the store
  */
-public record LockHealth(LockStore store, LockMonitor monitor, Supplier<? extends Map<String, ?>> details,
-		Duration timeout) {
+public final class LockHealth {
+
+	private final LockStore store;
+
+	private final LockMonitor monitor;
+
+	private final Supplier<? extends Map<String, ?>> details;
+
+	private final Duration timeout;
+
+	/**
+	 * Creates a health check.
+	 * @param store the store; probed if it {@linkplain StoreFeature#PROBE supports
+	 * probing}
+	 * @param monitor provides the held locks and the pending acquisitions
+	 * @param details provides further details
+	 * @param timeout how long a call waits for the store
+	 */
+	public LockHealth(LockStore store, LockMonitor monitor, Supplier<? extends Map<String, ?>> details,
+			Duration timeout) {
+		this.store = Objects.requireNonNull(store, "'store' must not be null");
+		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
+		this.details = Objects.requireNonNull(details, "'details' must not be null");
+		this.timeout = Objects.requireNonNull(timeout, "'timeout' must not be null");
+	}
 
 	/**
 	 * Probes the store and waits up to the timeout for its response.

@@ -28,10 +28,8 @@ import dev.distributedlock.internal.call.LeaseGroup;
 
 /**
  * Delays a run during a {@link FailureBackoff}, so that another instance can claim it.
- *
- * @param schedulerIsLate whether another job needs the scheduler's thread
  */
-record HeadStart(Job job, Schedule schedule, JobClock clock, BooleanSupplier schedulerIsLate) {
+final class HeadStart {
 
 	/*-
 	 * The delay occupies a scheduler thread, which a single instance must not do in vain. But an
@@ -42,6 +40,25 @@ record HeadStart(Job job, Schedule schedule, JobClock clock, BooleanSupplier sch
 	private static final Duration STEP = Duration.ofMillis(100);
 
 	private static final int STANDBY_PERIODS = 5;
+
+	private final Job job;
+
+	private final Schedule schedule;
+
+	private final JobClock clock;
+
+	private final BooleanSupplier schedulerIsLate;
+
+	/**
+	 * Creates an instance.
+	 * @param schedulerIsLate whether another job needs the scheduler's thread
+	 */
+	HeadStart(Job job, Schedule schedule, JobClock clock, BooleanSupplier schedulerIsLate) {
+		this.job = job;
+		this.schedule = schedule;
+		this.clock = clock;
+		this.schedulerIsLate = schedulerIsLate;
+	}
 
 	/** Shows that this instance could have run the job, unless another one does. */
 	void request(JobCall call) {

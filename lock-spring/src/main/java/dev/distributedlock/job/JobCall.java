@@ -26,17 +26,53 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The advice chain of a job, from the lock advice inward.
- *
- * @param key the lock of the job
- * @param locks acquires a lock for the current thread
- * @param holders looks up the holder of a lock; empty if it is free or not known
- * @param body calls the method
- * @param skipped the result of a skipped call
  */
-public record JobCall(LockKey key, Function<LockRequest, LeaseGroup> locks,
-		Function<LockKey, Optional<LockHolder>> holders, Body body, @Nullable Object skipped) {
+public final class JobCall {
 
 	private static final ThreadLocal<Boolean> acquiring = new ThreadLocal<>();
+
+	private final LockKey key;
+
+	private final Function<LockRequest, LeaseGroup> locks;
+
+	private final Function<LockKey, Optional<LockHolder>> holders;
+
+	private final Body body;
+
+	private final @Nullable Object skipped;
+
+	/**
+	 * Creates an instance.
+	 * @param key the lock of the job
+	 * @param locks acquires a lock for the current thread
+	 * @param holders looks up the holder of a lock; empty if it is free or not known
+	 * @param body calls the method
+	 * @param skipped the result of a skipped call
+	 */
+	public JobCall(LockKey key, Function<LockRequest, LeaseGroup> locks,
+			Function<LockKey, Optional<LockHolder>> holders, Body body, @Nullable Object skipped) {
+		this.key = key;
+		this.locks = locks;
+		this.holders = holders;
+		this.body = body;
+		this.skipped = skipped;
+	}
+
+	LockKey key() {
+		return this.key;
+	}
+
+	Function<LockKey, Optional<LockHolder>> holders() {
+		return this.holders;
+	}
+
+	Body body() {
+		return this.body;
+	}
+
+	@Nullable Object skipped() {
+		return this.skipped;
+	}
 
 	/**
 	 * Returns whether the current thread acquires a lock for a job. If that lock stays

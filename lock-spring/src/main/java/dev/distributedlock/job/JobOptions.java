@@ -29,12 +29,30 @@ import dev.distributedlock.store.StoreTraits;
 
 /**
  * The options of a job's lock and of its claims.
- *
- * @param declared the lock that the annotation declares
- * @param settings provides the configured options
- * @param store provides the lease times of the store
  */
-record JobOptions(LockRequest declared, Supplier<LockSettings> settings, Supplier<StoreTraits> store) {
+final class JobOptions {
+
+	private final LockRequest declared;
+
+	private final Supplier<LockSettings> settings;
+
+	private final Supplier<StoreTraits> store;
+
+	/**
+	 * Creates an instance.
+	 * @param declared the lock that the annotation declares
+	 * @param settings provides the configured options
+	 * @param store provides the lease times of the store
+	 */
+	JobOptions(LockRequest declared, Supplier<LockSettings> settings, Supplier<StoreTraits> store) {
+		this.declared = declared;
+		this.settings = settings;
+		this.store = store;
+	}
+
+	LockRequest declared() {
+		return this.declared;
+	}
 
 	/** Returns the minimum time between the starts of two runs, zero for none. */
 	Duration holdAtLeast() {

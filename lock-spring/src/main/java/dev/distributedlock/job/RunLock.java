@@ -30,9 +30,24 @@ import dev.distributedlock.internal.call.LeaseGroup;
  * Acquires the lock of a job's name, which prevents overlaps. The result is empty if the
  * lock stays busy.
  */
-record RunLock(Job job, JobCall call, StoreRetry retry, JobClock clock) {
+final class RunLock {
 
 	private static final Duration POLL = Duration.ofSeconds(5);
+
+	private final Job job;
+
+	private final JobCall call;
+
+	private final StoreRetry retry;
+
+	private final JobClock clock;
+
+	RunLock(Job job, JobCall call, StoreRetry retry, JobClock clock) {
+		this.job = job;
+		this.call = call;
+		this.retry = retry;
+		this.clock = clock;
+	}
 
 	// A manual call does not throw either: a call from a startup listener would otherwise
 	// fail every instance that starts while another one runs the job.

@@ -36,12 +36,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Meters for the jobs of this instance, below {@code distributed.lock.job}. They never
  * query the store. Points in time are seconds since the epoch, or zero if there is none.
- *
- * @param jobs the jobs, including those that are added later
  */
-public record JobMetrics(JobLocks jobs) implements MeterBinder {
+public final class JobMetrics implements MeterBinder {
 
 	private static final String PREFIX = "distributed.lock.job.";
+
+	private final JobLocks jobs;
+
+	/**
+	 * Creates meters that are not bound yet.
+	 * @param jobs the jobs, including those that are added later
+	 */
+	public JobMetrics(JobLocks jobs) {
+		this.jobs = jobs;
+	}
 
 	@Override
 	public void bindTo(MeterRegistry registry) {

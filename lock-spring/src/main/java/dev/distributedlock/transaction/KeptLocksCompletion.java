@@ -105,7 +105,13 @@ final class KeptLocksCompletion implements TransactionSynchronization {
 		}
 	}
 
-	private record Last(KeptLocks locks) implements TransactionSynchronization {
+	private static final class Last implements TransactionSynchronization {
+
+		private final KeptLocks locks;
+
+		Last(KeptLocks locks) {
+			this.locks = locks;
+		}
 
 		@Override
 		public void afterCompletion(int status) {

@@ -28,7 +28,13 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
 /**
  * Releases the locks that a reactive transaction keeps, when the transaction ends.
  */
-record ReactiveKeptLocks(KeptLocks locks) implements TransactionSynchronization, Ordered {
+final class ReactiveKeptLocks implements TransactionSynchronization, Ordered {
+
+	private final KeptLocks locks;
+
+	private ReactiveKeptLocks(KeptLocks locks) {
+		this.locks = locks;
+	}
 
 	/**
 	 * Returns the locks that a transaction keeps, and registers their release if

@@ -132,15 +132,33 @@ public final class SpringReactiveLockTransactions implements ReactiveLockTransac
 
 	/**
 	 * The transaction of one call.
-	 *
-	 * @param transaction the transaction
-	 * @param kept its locks, registered before the call acquires its own, because the
-	 * transaction may be canceled in the meantime
-	 * @param suspending the call, if it asks for the transaction to be suspended
-	 * @param warning reports such a call if it takes part in the transaction after all
 	 */
-	private record KeepingTransaction(TransactionContext transaction, KeptLocks kept,
-			@Nullable MethodInvocation suspending, Runnable warning) implements Active {
+	private static final class KeepingTransaction implements Active {
+
+		private final TransactionContext transaction;
+
+		private final KeptLocks kept;
+
+		private final @Nullable MethodInvocation suspending;
+
+		private final Runnable warning;
+
+		/**
+		 * Creates an instance.
+		 * @param transaction the transaction
+		 * @param kept its locks, registered before the call acquires its own, because the
+		 * transaction may be canceled in the meantime
+		 * @param suspending the call, if it asks for the transaction to be suspended
+		 * @param warning reports such a call if it takes part in the transaction after
+		 * all
+		 */
+		KeepingTransaction(TransactionContext transaction, KeptLocks kept, @Nullable MethodInvocation suspending,
+				Runnable warning) {
+			this.transaction = transaction;
+			this.kept = kept;
+			this.suspending = suspending;
+			this.warning = warning;
+		}
 
 		@Override
 		public List<LockLease> leases(LockKey key) {

@@ -32,15 +32,23 @@ import org.springframework.transaction.interceptor.BeanFactoryTransactionAttribu
 /**
  * Warns at startup if transactions begin outside locks, or if locks are acquired before
  * method security has authorized the caller.
- *
- * @param beans provides the locks and the advisors of the application
  */
-public record TransactionOrderReport(ListableBeanFactory beans) implements SmartInitializingSingleton {
+public final class TransactionOrderReport implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(TransactionOrderReport.class);
 
 	/** The names of Spring Security's advisors that authorize a call before it runs. */
 	private static final String AUTHORIZATION = "(preAuthorize|secured|jsr250)Authorization(Advisor|MethodInterceptor)";
+
+	private final ListableBeanFactory beans;
+
+	/**
+	 * Creates a report.
+	 * @param beans provides the locks and the advisors of the application
+	 */
+	public TransactionOrderReport(ListableBeanFactory beans) {
+		this.beans = beans;
+	}
 
 	@Override
 	public void afterSingletonsInstantiated() {

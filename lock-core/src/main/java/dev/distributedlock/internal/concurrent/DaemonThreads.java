@@ -22,18 +22,19 @@ import java.util.stream.Stream;
 /**
  * Creates the daemon threads of this library. They inherit nothing from the thread that
  * happens to need them first.
- *
- * @param name the name of the threads, numbered if it ends with a hyphen
- * @param count the number of threads so far
  */
-public record DaemonThreads(String name, AtomicInteger count) implements ThreadFactory {
+public final class DaemonThreads implements ThreadFactory {
+
+	private final String name;
+
+	private final AtomicInteger count = new AtomicInteger();
 
 	/**
 	 * Creates a factory.
 	 * @param name the name of the threads, numbered if it ends with a hyphen
 	 */
 	public DaemonThreads(String name) {
-		this(name, new AtomicInteger());
+		this.name = name;
 	}
 
 	/**

@@ -34,8 +34,19 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  * If an application has idempotent methods, checks for their table at startup, and
  * deletes expired results hourly.
  */
-record IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls,
-		TimerThread timer) implements SmartInitializingSingleton, AutoCloseable {
+final class IdempotencyStartup implements SmartInitializingSingleton, AutoCloseable {
+
+	private final LockedMethodSource operations;
+
+	private final ObjectProvider<IdempotentCalls> calls;
+
+	private final TimerThread timer;
+
+	IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls, TimerThread timer) {
+		this.operations = operations;
+		this.calls = calls;
+		this.timer = timer;
+	}
 
 	@Override
 	public void afterSingletonsInstantiated() {

@@ -35,12 +35,43 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Returns the stored result of a call, or runs the call and stores its result. The caller
  * has a transaction and holds the key's lock in it.
  */
-record IdempotentCalls(ResultTable results, Databases databases, ResultJson json, Outcomes outcomes) {
+final class IdempotentCalls {
 
 	private static final Logger logger = LoggerFactory.getLogger(IdempotentCalls.class);
 
 	/** Smaller than the batch size, so that more rows are deleted than added. */
 	private static final int CALLS_PER_PURGE = 20;
+
+	private final ResultTable results;
+
+	private final Databases databases;
+
+	private final ResultJson json;
+
+	private final Outcomes outcomes;
+
+	IdempotentCalls(ResultTable results, Databases databases, ResultJson json, Outcomes outcomes) {
+		this.results = results;
+		this.databases = databases;
+		this.json = json;
+		this.outcomes = outcomes;
+	}
+
+	ResultTable results() {
+		return this.results;
+	}
+
+	Databases databases() {
+		return this.databases;
+	}
+
+	ResultJson json() {
+		return this.json;
+	}
+
+	Outcomes outcomes() {
+		return this.outcomes;
+	}
 
 	/**
 	 * Returns the result of a call.

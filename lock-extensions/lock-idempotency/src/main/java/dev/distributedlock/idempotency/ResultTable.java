@@ -37,16 +37,29 @@ import org.springframework.transaction.support.TransactionTemplate;
  * The stored results, in the same database as the method's work. All methods except the
  * purge methods participate in the caller's transaction.
  */
-record ResultTable(String name, JdbcTemplate jdbc, TransactionTemplate transactions, InstantSource clock) {
+final class ResultTable {
 
 	/** The name in the schema scripts. */
 	static final String NAME = "idempotent_answer";
 
 	private static final int BATCH = 100;
 
+	private final String name;
+
+	private final JdbcTemplate jdbc;
+
+	private final TransactionTemplate transactions;
+
+	private final InstantSource clock = InstantSource.system();
+
 	ResultTable(String name, DataSource dataSource) {
-		this(name, new Statements(dataSource), new TransactionTemplate(new JdbcTransactionManager(dataSource)),
-				InstantSource.system());
+		this.name = name;
+		this.jdbc = new Statements(dataSource);
+		this.transactions = new TransactionTemplate(new JdbcTransactionManager(dataSource));
+	}
+
+	String name() {
+		return this.name;
 	}
 
 	/**

@@ -28,9 +28,18 @@ import org.slf4j.LoggerFactory;
 /**
  * Revokes locks while the application holds them.
  */
-record Evictions(TestLockStore store, LockHistory history) {
+final class Evictions {
 
 	private static final Logger logger = LoggerFactory.getLogger(Evictions.class);
+
+	private final TestLockStore store;
+
+	private final LockHistory history;
+
+	Evictions(TestLockStore store, LockHistory history) {
+		this.store = store;
+		this.history = history;
+	}
 
 	void evict(LockKey key) {
 		List<LockLease> held = this.history.leases().stream().filter((lease) -> lease.key().equals(key)).toList();

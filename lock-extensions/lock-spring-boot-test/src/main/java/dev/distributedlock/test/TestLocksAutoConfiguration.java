@@ -85,7 +85,16 @@ final class TestLocksAutoConfiguration {
 	 * Advances the clock when the context closes, so that the registry does not wait for
 	 * pending releases in real time.
 	 */
-	record LooseEnds(TestLocks locks, ApplicationContext context) implements ApplicationListener<ContextClosedEvent> {
+	static final class LooseEnds implements ApplicationListener<ContextClosedEvent> {
+
+		private final TestLocks locks;
+
+		private final ApplicationContext context;
+
+		LooseEnds(TestLocks locks, ApplicationContext context) {
+			this.locks = locks;
+			this.context = context;
+		}
 
 		@Override
 		public void onApplicationEvent(ContextClosedEvent event) {

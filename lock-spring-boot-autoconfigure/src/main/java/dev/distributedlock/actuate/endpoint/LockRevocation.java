@@ -37,13 +37,8 @@ import org.springframework.boot.actuate.audit.AuditEvent;
 /**
  * Revokes grants on behalf of operators. Each revocation is logged and reported as an
  * {@link AuditEvent}, even if the store did not confirm it.
- *
- * @param enabled whether grants may be revoked
- * @param monitor performs the revocation
- * @param keys how keys are shown in the log and in audit events
- * @param audit receives the audit events
  */
-public record LockRevocation(boolean enabled, LockMonitor monitor, LockKeyDisplay keys, Consumer<AuditEvent> audit) {
+public final class LockRevocation {
 
 	/** The type of the audit events. */
 	public static final String AUDIT_TYPE = "DISTRIBUTED_LOCK_REVOKED";
@@ -59,6 +54,32 @@ public record LockRevocation(boolean enabled, LockMonitor monitor, LockKeyDispla
 	 * The maximum number of locks to scan when looking for a lock with several holders.
 	 */
 	private static final int SEARCHED = 1000;
+
+	private final boolean enabled;
+
+	private final LockMonitor monitor;
+
+	private final LockKeyDisplay keys;
+
+	private final Consumer<AuditEvent> audit;
+
+	/**
+	 * Creates an instance.
+	 * @param enabled whether grants may be revoked
+	 * @param monitor performs the revocation
+	 * @param keys how keys are shown in the log and in audit events
+	 * @param audit receives the audit events
+	 */
+	public LockRevocation(boolean enabled, LockMonitor monitor, LockKeyDisplay keys, Consumer<AuditEvent> audit) {
+		this.enabled = enabled;
+		this.monitor = Objects.requireNonNull(monitor, "'monitor' must not be null");
+		this.keys = Objects.requireNonNull(keys, "'keys' must not be null");
+		this.audit = Objects.requireNonNull(audit, "'audit' must not be null");
+	}
+
+	boolean isEnabled() {
+		return this.enabled;
+	}
 
 	/**
 	 * Revokes a grant.

@@ -183,7 +183,7 @@ public final class LocksEndpoint {
 	}
 
 	boolean revokes() {
-		return this.revocation.enabled();
+		return this.revocation.isEnabled();
 	}
 
 	RevocationDescriptor revoke(String name, long token, @Nullable String key, @Nullable String identity,

@@ -34,10 +34,15 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  * Rejects durations under {@code distributed-lock} that have no unit, as the annotations
  * do. Spring Boot reads {@code 5} as milliseconds.
  */
-public record DurationUnitCheck(
-		UnaryOperator<String> placeholders) implements ConfigurationPropertiesBindHandlerAdvisor {
+public final class DurationUnitCheck implements ConfigurationPropertiesBindHandlerAdvisor {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("distributed-lock");
+
+	private final UnaryOperator<String> placeholders;
+
+	public DurationUnitCheck(UnaryOperator<String> placeholders) {
+		this.placeholders = placeholders;
+	}
 
 	@Override
 	public BindHandler apply(BindHandler handler) {

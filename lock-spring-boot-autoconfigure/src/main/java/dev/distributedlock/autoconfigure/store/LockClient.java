@@ -37,18 +37,57 @@ import org.springframework.core.env.Environment;
  * client's, so that the client is never injected into other beans of the application.
  *
  * @param <C> the type of the client
- * @param client the client
- * @param target the connection target to show in messages, without secrets
- * @param end closes the client together with the application context, unless it belongs
- * to the application
  */
-public record LockClient<C>(C client, String target, Runnable end) implements AutoCloseable {
+public final class LockClient<C> implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockClient.class);
 
 	private static final long CLOSE_MILLIS = 5_000;
 
 	private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final C client;
+
+	private final String target;
+
+	private final Runnable end;
+
+	/**
+	 * Creates an instance.
+	 * @param client the client
+	 * @param target the connection target to show in messages, without secrets
+	 * @param end closes the client together with the application context, unless it
+	 * belongs to the application
+	 */
+	public LockClient(C client, String target, Runnable end) {
+		this.client = client;
+		this.target = target;
+		this.end = end;
+	}
+
+	/**
+	 * Returns the client.
+	 * @return the client
+	 */
+	public C client() {
+		return this.client;
+	}
+
+	/**
+	 * Returns the connection target to show in messages.
+	 * @return the target, without secrets
+	 */
+	public String target() {
+		return this.target;
+	}
+
+	/**
+	 * Returns the action that closes the client.
+	 * @return the action, which does nothing if the client belongs to the application
+	 */
+	public Runnable end() {
+		return this.end;
+	}
 
 	/**
 	 * Returns the application's own client.

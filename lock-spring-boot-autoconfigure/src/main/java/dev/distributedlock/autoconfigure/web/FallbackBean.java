@@ -24,10 +24,18 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
  * Moves the definition of a bean behind all others. Spring consults exception handlers
  * with the same order in definition order, and no order of auto-configurations comes
  * after all of the application's own.
- *
- * @param name the name of the bean, which need not exist
  */
-public record FallbackBean(String name) implements BeanFactoryPostProcessor {
+public final class FallbackBean implements BeanFactoryPostProcessor {
+
+	private final String name;
+
+	/**
+	 * Creates an instance.
+	 * @param name the name of the bean, which need not exist
+	 */
+	public FallbackBean(String name) {
+		this.name = name;
+	}
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {

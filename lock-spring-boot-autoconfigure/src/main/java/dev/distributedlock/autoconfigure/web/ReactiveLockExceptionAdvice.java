@@ -61,11 +61,26 @@ import org.springframework.web.server.ServerWebExchange;
  */
 @RestControllerAdvice(annotations = Controller.class)
 @Order(Ordered.HIGHEST_PRECEDENCE)
-record ReactiveLockExceptionAdvice(LockExceptionHandler handler, ApplicationHandlers application,
-		ObjectProvider<DispatchExceptionHandler> others, ObjectProvider<HandlerResultHandler> results) {
+final class ReactiveLockExceptionAdvice {
 
 	private static final MethodParameter RESPONSE = new MethodParameter(
 			ClassUtils.getMethod(LockExceptionHandler.class, "respond", DistributedLockException.class), -1);
+
+	private final LockExceptionHandler handler;
+
+	private final ApplicationHandlers application;
+
+	private final ObjectProvider<DispatchExceptionHandler> others;
+
+	private final ObjectProvider<HandlerResultHandler> results;
+
+	ReactiveLockExceptionAdvice(LockExceptionHandler handler, ApplicationHandlers application,
+			ObjectProvider<DispatchExceptionHandler> others, ObjectProvider<HandlerResultHandler> results) {
+		this.handler = handler;
+		this.application = application;
+		this.others = others;
+		this.results = results;
+	}
 
 	@ExceptionHandler(DistributedLockException.class)
 	Mono<Void> respond(Exception thrown, HandlerMethod controller, ServerWebExchange exchange) {

@@ -60,7 +60,13 @@ public final class ArgumentValidation implements BeanPostProcessor {
 		return bean;
 	}
 
-	private record ArgumentCheck(MethodValidationInterceptor validation) implements MethodInterceptor {
+	private static final class ArgumentCheck implements MethodInterceptor {
+
+		private final MethodValidationInterceptor validation;
+
+		ArgumentCheck(MethodValidationInterceptor validation) {
+			this.validation = validation;
+		}
 
 		@Override
 		public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

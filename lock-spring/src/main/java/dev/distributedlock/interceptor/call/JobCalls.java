@@ -46,16 +46,24 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 /**
  * Handles calls to scheduled jobs. As a post-processor, registers them and adds the
  * advice that distinguishes scheduled runs from manual calls.
- *
- * @param operations determines which methods are jobs
  */
 // That advice must be the outermost one: behind @Async, both kinds of calls look the
 // same.
 // This post-processor has no order, so it runs after those that add @Async and
 // @Retryable.
-public record JobCalls(LockedMethodSource operations) implements BeanPostProcessor {
+public final class JobCalls implements BeanPostProcessor {
 
 	private static final String RUN = JobRun.class.getName();
+
+	private final LockedMethodSource operations;
+
+	/**
+	 * Creates the post-processor.
+	 * @param operations determines which methods are jobs
+	 */
+	public JobCalls(LockedMethodSource operations) {
+		this.operations = operations;
+	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {

@@ -211,11 +211,27 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	/**
 	 * A call that waits, first in the line and then in the database.
-	 *
-	 * @param call the call
-	 * @param span ends the span of the wait, if it has one; only the first call counts
 	 */
-	private record Wait(Call call, @Nullable Consumer<@Nullable Throwable> span) {
+	private static final class Wait {
+
+		private final Call call;
+
+		private final @Nullable Consumer<@Nullable Throwable> span;
+
+		/**
+		 * Creates an instance.
+		 * @param call the call
+		 * @param span ends the span of the wait, if it has one; only the first call
+		 * counts
+		 */
+		Wait(Call call, @Nullable Consumer<@Nullable Throwable> span) {
+			this.call = call;
+			this.span = span;
+		}
+
+		Call call() {
+			return this.call;
+		}
 
 		void end(@Nullable Throwable failure) {
 			if (this.span != null) {

@@ -35,7 +35,16 @@ import org.springframework.beans.factory.BeanFactory;
 /**
  * Creates a {@link DeclaredLock} from one annotation.
  */
-record DeclaredLockParser(DeclaredStrings text, BeanFactory beans) {
+final class DeclaredLockParser {
+
+	private final DeclaredStrings text;
+
+	private final BeanFactory beans;
+
+	DeclaredLockParser(DeclaredStrings text, BeanFactory beans) {
+		this.text = text;
+		this.beans = beans;
+	}
 
 	DeclaredLock parse(DistributedLock lock, DeclarationSite declaration) {
 		String name = this.text.name(lock.name(), declaration);

@@ -35,10 +35,19 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 /**
  * Reads the string attributes of an annotation and resolves their placeholders.
  */
-public record DeclaredStrings(PropertyResolver properties, BeanFactory beans) {
+public final class DeclaredStrings {
 
 	/** A template such as {@code #{#id}}, or a variable such as {@code #id}. */
 	private static final Pattern EXPRESSION = Pattern.compile("#\\{|(?<!\\w)#[a-zA-Z_]");
+
+	private final PropertyResolver properties;
+
+	private final BeanFactory beans;
+
+	DeclaredStrings(PropertyResolver properties, BeanFactory beans) {
+		this.properties = properties;
+		this.beans = beans;
+	}
 
 	@Nullable String name(String declared, DeclarationSite declaration) {
 		if (declared.isEmpty()) {

@@ -56,13 +56,8 @@ import org.springframework.util.StringUtils;
  * Finds common mistakes in a key expression before the first call: a misspelled
  * parameter, property, bean or class, a constant without quotes, and a parameter within
  * quotes.
- *
- * @param source the whole expression
- * @param variables the parameters of the method
- * @param beans the beans that the expression may refer to
- * @param declaration where the lock is declared
  */
-record ExpressionCheck(String source, LockVariables variables, BeanFactory beans, DeclarationSite declaration) {
+final class ExpressionCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ExpressionCheck.class);
 
@@ -78,6 +73,28 @@ record ExpressionCheck(String source, LockVariables variables, BeanFactory beans
 	private static final Pattern UNREPEATABLE = Pattern
 		.compile("T\\((?:java\\.(?:lang|util)\\.)?(?:UUID|Math|System|Thread)\\)"
 				+ "\\.(randomUUID|random|nanoTime|identityHashCode|currentThread)\\b");
+
+	private final String source;
+
+	private final LockVariables variables;
+
+	private final BeanFactory beans;
+
+	private final DeclarationSite declaration;
+
+	/**
+	 * Creates an instance.
+	 * @param source the whole expression
+	 * @param variables the parameters of the method
+	 * @param beans the beans that the expression may refer to
+	 * @param declaration where the lock is declared
+	 */
+	ExpressionCheck(String source, LockVariables variables, BeanFactory beans, DeclarationSite declaration) {
+		this.source = source;
+		this.variables = variables;
+		this.beans = beans;
+		this.declaration = declaration;
+	}
 
 	void check(Expression part) {
 		if (part instanceof SpelExpression expression) {

@@ -29,11 +29,26 @@ import org.springframework.util.ObjectUtils;
 /**
  * Converts the value of an expression to lock keys. Messages contain the origin and the
  * kind of the value, never the value itself.
- *
- * @param subject the origin of the values, as the beginning of a sentence
- * @param name the first part of all keys, if the lock has a name
  */
-record LockKeyConversion(String subject, @Nullable LockKey name) {
+final class LockKeyConversion {
+
+	private final String subject;
+
+	private final @Nullable LockKey name;
+
+	/**
+	 * Creates an instance.
+	 * @param subject the origin of the values, as the beginning of a sentence
+	 * @param name the first part of all keys, if the lock has a name
+	 */
+	LockKeyConversion(String subject, @Nullable LockKey name) {
+		this.subject = subject;
+		this.name = name;
+	}
+
+	String subject() {
+		return this.subject;
+	}
 
 	/**
 	 * Returns the key for a single value, or the keys for the elements of a collection or

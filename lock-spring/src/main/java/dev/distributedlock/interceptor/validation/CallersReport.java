@@ -37,7 +37,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  * are recognized by type name, because most of them are not on an application's
  * classpath.
  */
-record CallersReport(LockedMethodSource operations) implements StartupCheck {
+final class CallersReport implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(CallersReport.class);
 
@@ -48,6 +48,12 @@ record CallersReport(LockedMethodSource operations) implements StartupCheck {
 
 	private static final Set<String> BATCH_STEPS = Set.of("org.springframework.batch.core.step.tasklet.Tasklet",
 			"org.springframework.batch.item.ItemWriter", "org.springframework.batch.infrastructure.item.ItemWriter");
+
+	private final LockedMethodSource operations;
+
+	CallersReport(LockedMethodSource operations) {
+		this.operations = operations;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {

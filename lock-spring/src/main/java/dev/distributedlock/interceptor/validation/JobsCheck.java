@@ -39,9 +39,18 @@ import org.springframework.util.ClassUtils;
  * Rejects the same job on several beans: each would skip the runs of the others. Reports
  * jobs that are never scheduled, and cron methods whose lock is not that of a job.
  */
-record JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) implements StartupCheck {
+final class JobsCheck implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobsCheck.class);
+
+	private final LockedMethodSource operations;
+
+	private final ListableBeanFactory beans;
+
+	JobsCheck(LockedMethodSource operations, ListableBeanFactory beans) {
+		this.operations = operations;
+		this.beans = beans;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {

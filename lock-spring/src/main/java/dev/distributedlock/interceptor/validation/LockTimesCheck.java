@@ -31,11 +31,20 @@ import org.slf4j.LoggerFactory;
  * Rejects locks whose durations contradict each other when annotation and configuration
  * are combined. Warns about leases that are too short to be reliable.
  */
-record LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> settings) implements StartupCheck {
+final class LockTimesCheck implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LockTimesCheck.class);
 
 	private static final Duration SHORT = Duration.ofMillis(100);
+
+	private final LockedMethodSource operations;
+
+	private final Supplier<LockSettings> settings;
+
+	LockTimesCheck(LockedMethodSource operations, Supplier<LockSettings> settings) {
+		this.operations = operations;
+		this.settings = settings;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {

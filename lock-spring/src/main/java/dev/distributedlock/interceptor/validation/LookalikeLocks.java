@@ -32,9 +32,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Warns about declarations that look like one lock, but do not exclude each other.
  */
-record LookalikeLocks(LockedMethodSource operations) implements StartupCheck {
+final class LookalikeLocks implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(LookalikeLocks.class);
+
+	private final LockedMethodSource operations;
+
+	LookalikeLocks(LockedMethodSource operations) {
+		this.operations = operations;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {

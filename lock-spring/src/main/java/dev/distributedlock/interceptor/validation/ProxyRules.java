@@ -48,13 +48,22 @@ import org.springframework.util.ObjectUtils;
  * methods has run. {@link InterceptionCheck} examines the fully initialized bean for the
  * rest.
  */
-record ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory beans) implements StartupCheck {
+final class ProxyRules implements StartupCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(ProxyRules.class);
 
 	/** The attribute with which a bean definition selects its kind of proxy. */
 	private static final String EXPOSED_INTERFACES = "org.springframework.aop.framework.autoproxy."
 			+ "AutoProxyUtils.exposedInterfaces";
+
+	private final LockedMethodSource operations;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	ProxyRules(LockedMethodSource operations, ConfigurableListableBeanFactory beans) {
+		this.operations = operations;
+		this.beans = beans;
+	}
 
 	/** Checks all bean definitions, including lazy beans and prototypes. */
 	@Override

@@ -32,9 +32,27 @@ import org.springframework.core.env.PropertyResolver;
  * Rejects locks that require features which the store does not support, or a store that
  * the application does not have. Without this check, the first call would fail.
  */
-record StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegistry> registry,
-		ObjectProvider<TransactionLocking> transactions, ConfigurableListableBeanFactory beans,
-		PropertyResolver properties) implements StartupCheck {
+final class StoreSupportCheck implements StartupCheck {
+
+	private final LockedMethodSource operations;
+
+	private final ObjectProvider<LockRegistry> registry;
+
+	private final ObjectProvider<TransactionLocking> transactions;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final PropertyResolver properties;
+
+	StoreSupportCheck(LockedMethodSource operations, ObjectProvider<LockRegistry> registry,
+			ObjectProvider<TransactionLocking> transactions, ConfigurableListableBeanFactory beans,
+			PropertyResolver properties) {
+		this.operations = operations;
+		this.registry = registry;
+		this.transactions = transactions;
+		this.beans = beans;
+		this.properties = properties;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {

@@ -31,11 +31,19 @@ import org.springframework.core.Ordered;
  */
 // The two advisors have the same order, and Spring lists a context's advisors before
 // those of its parent. Boot does not configure transactions again in a child context.
-record TransactionAdviceCheck(LockedMethodSource operations,
-		ConfigurableListableBeanFactory beans) implements StartupCheck {
+final class TransactionAdviceCheck implements StartupCheck {
 
 	/** Defined by {@code @EnableTransactionManagement}, including when Boot adds it. */
 	private static final String ADVISOR = "org.springframework.transaction.config.internalTransactionAdvisor";
+
+	private final LockedMethodSource operations;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	TransactionAdviceCheck(LockedMethodSource operations, ConfigurableListableBeanFactory beans) {
+		this.operations = operations;
+		this.beans = beans;
+	}
 
 	@Override
 	public void check(DeclarationErrors mistakes) {
