@@ -50,6 +50,7 @@ import org.redisson.connection.ConnectionListener;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
 
 /**
  * The rules for the packages below a root. The root is a parameter so that the same rules
@@ -286,6 +287,23 @@ final class ArchitectureRules {
 			.should()
 			.notBeAnnotatedWith(ConditionalOnClass.class)
 			.allowEmptyShould(true);
+	}
+
+	/**
+	 * A record would expose the collaborators of a service, and would compare and print
+	 * them. {@code OperationResponseBody} only marks a value.
+	 */
+	ArchRule springComponentsAreNotRecords() {
+		DescribedPredicate<JavaClass> callback = JavaClass.Predicates
+			.resideInAnyPackage("org.springframework..", "org.aopalliance..")
+			.and(DescribedPredicate.not(JavaClass.Predicates.simpleName("OperationResponseBody")));
+		return ArchRuleDefinition.classes()
+			.that()
+			.areMetaAnnotatedWith(Component.class)
+			.or()
+			.implement(callback)
+			.should()
+			.notBeRecords();
 	}
 
 	ArchRule onlyTheTickerReadsAClock() {

@@ -91,8 +91,8 @@ class ArchitectureTests {
 							"extend", "onLost", "detach", "holdAtLeast", "close", "closeAsync"),
 					rules.methodsAre("LockContext", "current", "find", "leases", "attach", "join"),
 					rules.autoConfigurationsAreClosed(), rules.classConditionsAreNotOnBeanMethods(),
-					rules.onlyTheTickerReadsAClock(), rules.nobodySleeps(), rules.keysAreShownThroughTheirDisplay(),
-					rules.onlyTheAnnotationIsCalledDistributedLock())
+					rules.springComponentsAreNotRecords(), rules.onlyTheTickerReadsAClock(), rules.nobodySleeps(),
+					rules.keysAreShownThroughTheirDisplay(), rules.onlyTheAnnotationIsCalledDistributedLock())
 			.map((rule) -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(LIBRARY)));
 	}
 
@@ -126,6 +126,8 @@ class ArchitectureTests {
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration", "FINAL"),
 				bites(rules.autoConfigurationsAreClosed(), "OpenAutoConfiguration.bean()", "PUBLIC"),
 				bites(rules.classConditionsAreNotOnBeanMethods(), "OpenAutoConfiguration.bean()"),
+				bites(rules.springComponentsAreNotRecords(), "RecordService"),
+				bites(rules.springComponentsAreNotRecords(), "RecordPostProcessor"),
 				bites(rules.onlyTheTickerReadsAClock(), "RestlessLock", "System.nanoTime()"),
 				bites(rules.onlyTheTickerReadsAClock(), "RestlessLock", "System.currentTimeMillis()"),
 				bites(rules.onlyTheTickerReadsAClock(), "RestlessLock", "Instant.now()"),
