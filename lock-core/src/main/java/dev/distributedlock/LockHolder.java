@@ -16,6 +16,8 @@
 package dev.distributedlock;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 
 import dev.distributedlock.internal.LockModes;
 import org.jspecify.annotations.Nullable;
@@ -27,10 +29,26 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LockHolder {
 
-	private final Values values;
+	private final String instance;
 
-	private LockHolder(Values values) {
-		this.values = values;
+	private final long token;
+
+	private final @Nullable Duration heldFor;
+
+	private final @Nullable Duration remaining;
+
+	private final int others;
+
+	private final int maxHolders;
+
+	private LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
+			int others, int maxHolders) {
+		this.instance = instance;
+		this.token = token;
+		this.heldFor = heldFor;
+		this.remaining = remaining;
+		this.others = others;
+		this.maxHolders = maxHolders;
 	}
 
 	/**
@@ -41,7 +59,7 @@ public final class LockHolder {
 	 * @param remaining how long the store keeps the lock
 	 */
 	public LockHolder(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining) {
-		this(new Values(instance, token, heldFor, remaining, 0, 0));
+		this(instance, token, heldFor, remaining, 0, 0);
 	}
 
 	/**
@@ -50,7 +68,7 @@ public final class LockHolder {
 	 * @return the copy
 	 */
 	public LockHolder withOthers(int others) {
-		return new LockHolder(new Values(instance(), token(), heldFor(), remaining(), others, maxHolders()));
+		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, others, this.maxHolders);
 	}
 
 	/**
@@ -59,7 +77,7 @@ public final class LockHolder {
 	 * @return the copy
 	 */
 	public LockHolder withMaxHolders(int maxHolders) {
-		return new LockHolder(new Values(instance(), token(), heldFor(), remaining(), others(), maxHolders));
+		return new LockHolder(this.instance, this.token, this.heldFor, this.remaining, this.others, maxHolders);
 	}
 
 	/**
@@ -67,7 +85,7 @@ public final class LockHolder {
 	 * @return {@code exclusive}, {@code shared}, {@code permits=3}, or {@code unknown}
 	 */
 	public String mode() {
-		return LockModes.name(maxHolders());
+		return LockModes.name(this.maxHolders);
 	}
 
 	/**
@@ -75,7 +93,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public String instance() {
-		return this.values.instance;
+		return this.instance;
 	}
 
 	/**
@@ -83,7 +101,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public long token() {
-		return this.values.token;
+		return this.token;
 	}
 
 	/**
@@ -91,7 +109,7 @@ public final class LockHolder {
 	 * @return the value, {@code null} if it is not set
 	 */
 	public @Nullable Duration heldFor() {
-		return this.values.heldFor;
+		return this.heldFor;
 	}
 
 	/**
@@ -100,7 +118,7 @@ public final class LockHolder {
 	 * @return the value, {@code null} if it is not set
 	 */
 	public @Nullable Duration remaining() {
-		return this.values.remaining;
+		return this.remaining;
 	}
 
 	/**
@@ -108,7 +126,7 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public int others() {
-		return this.values.others;
+		return this.others;
 	}
 
 	/**
@@ -117,27 +135,27 @@ public final class LockHolder {
 	 * @return the value
 	 */
 	public int maxHolders() {
-		return this.values.maxHolders;
+		return this.maxHolders;
+	}
+
+	private List<?> values() {
+		return Arrays.asList(this.instance, this.token, this.heldFor, this.remaining, this.others, this.maxHolders);
 	}
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return other instanceof LockHolder that && this.values.equals(that.values);
+		return other instanceof LockHolder that && values().equals(that.values());
 	}
 
 	@Override
 	public int hashCode() {
-		return this.values.hashCode();
+		return values().hashCode();
 	}
 
 	@Override
 	public String toString() {
-		return this.values.toString().replaceFirst("Values", "LockHolder");
-	}
-
-	/** Private, so that it can gain components. */
-	private record Values(String instance, long token, @Nullable Duration heldFor, @Nullable Duration remaining,
-			int others, int maxHolders) {
+		return "LockHolder[instance=" + this.instance + ", token=" + this.token + ", heldFor=" + this.heldFor
+				+ ", remaining=" + this.remaining + ", others=" + this.others + ", maxHolders=" + this.maxHolders + "]";
 	}
 
 }
