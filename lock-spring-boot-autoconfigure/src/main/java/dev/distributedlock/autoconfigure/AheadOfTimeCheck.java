@@ -90,6 +90,8 @@ final class AheadOfTimeCheck implements BeanFactoryPostProcessor {
 		Stream.of("enabled", "events.enabled", "web.problem-details.enabled")
 			.forEach((name) -> read.accept(name, "true"));
 		read.accept(FENCING, "never");
+		// An empty mode is bound as the default.
+		values.replace(FENCING, "", "never");
 		if ("true".equals(values.get("enabled"))) {
 			read.accept("store", ConditionalOnLockStore.DEFAULT);
 		}

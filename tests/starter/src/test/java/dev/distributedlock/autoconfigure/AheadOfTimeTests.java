@@ -65,7 +65,8 @@ class AheadOfTimeTests {
 			"store=redis, enabled=false", "store=none, store=jdbc", "store=redis, store=custom",
 			"redis.client=redisson, redis.client=lettuce", "store=redis, leader.elections[0]=feed",
 			"events.enabled=false, store=redis", "store=redis, web.problem-details.enabled=false",
-			"store=redis, fencing.jdbc.initialize-schema=always" })
+			"store=redis, fencing.jdbc.initialize-schema=always",
+			"fencing.jdbc.initialize-schema=, fencing.jdbc.initialize-schema=always" })
 	void changedSelectionOfBeansFailsAtStartup(String processed, String started) {
 		assertThatExceptionOfType(StoreStartupException.class).isThrownBy(() -> start(processed, started))
 			.satisfies((ex) -> assertThat(ex.action()).contains("process-aot"));

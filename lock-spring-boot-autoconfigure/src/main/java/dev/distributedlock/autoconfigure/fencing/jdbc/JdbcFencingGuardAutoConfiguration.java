@@ -25,19 +25,24 @@ import dev.distributedlock.autoconfigure.store.StartupDatabase;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.jdbc.init.DataSourceScriptDatabaseInitializer;
 import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
 import org.springframework.boot.sql.init.DatabaseInitializationMode;
 import org.springframework.boot.sql.init.DatabaseInitializationSettings;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.Resource;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.StringUtils;
 
@@ -64,9 +69,8 @@ public final class JdbcFencingGuardAutoConfiguration {
 		return DatabaseSchema.qualify(environment.getProperty(DatabaseSchema.PROPERTY), table);
 	}
 
-	// Even in mode "never", an initializer would query the database for its type.
 	@Bean("dev.distributedlock.fencingSchemaInitializer")
-	@ConditionalOnExpression("!'${distributed-lock.fencing.jdbc.initialize-schema:never}'.equalsIgnoreCase('never')")
+	@Conditional(OnSchemaInitialization.class)
 	DataSourceScriptDatabaseInitializer distributedLockFencingSchemaInitializer(DataSource dataSource,
 			JdbcFencingGuardProperties properties, Environment environment) {
 		String table = qualified(JdbcFencingGuard.DEFAULT_TABLE, environment);
@@ -98,6 +102,24 @@ public final class JdbcFencingGuardAutoConfiguration {
 			}
 
 		};
+	}
+
+	/**
+	 * Matches unless the mode is {@code never}. Even in that mode, an initializer would
+	 * query the database for its type.
+	 */
+	static final class OnSchemaInitialization extends SpringBootCondition {
+
+		private static final String PROPERTY = "distributed-lock.fencing.jdbc.initialize-schema";
+
+		@Override
+		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			DatabaseInitializationMode mode = Binder.get(context.getEnvironment())
+				.bind(PROPERTY, DatabaseInitializationMode.class)
+				.orElse(DatabaseInitializationMode.NEVER);
+			return new ConditionOutcome(mode != DatabaseInitializationMode.NEVER, PROPERTY + " is " + mode);
+		}
+
 	}
 
 }

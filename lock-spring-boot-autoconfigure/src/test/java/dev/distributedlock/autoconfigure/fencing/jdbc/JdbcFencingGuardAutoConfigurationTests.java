@@ -18,6 +18,7 @@ package dev.distributedlock.autoconfigure.fencing.jdbc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 import javax.sql.DataSource;
 
@@ -26,6 +27,8 @@ import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.testsupport.FixedLease;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
@@ -36,6 +39,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -47,7 +51,9 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 class JdbcFencingGuardAutoConfigurationTests {
 
-	private static final String INITIALIZE = "distributed-lock.fencing.jdbc.initialize-schema=";
+	private static final String MODE = "distributed-lock.fencing.jdbc.initialize-schema";
+
+	private static final String INITIALIZE = MODE + "=";
 
 	private final ApplicationContextRunner contexts = new ApplicationContextRunner()
 		.withPropertyValues("spring.datasource.generate-unique-name=true")
@@ -73,10 +79,20 @@ class JdbcFencingGuardAutoConfigurationTests {
 			.run((context) -> assertThatNoException().isThrownBy(() -> check(context)));
 	}
 
-	@Test
-	void neverMeansThatNoInitializerQueriesTheDatabase() {
-		this.contexts.withPropertyValues(INITIALIZE + "never")
+	@ParameterizedTest
+	@ValueSource(strings = { "never", "NEVER", "never ", "" })
+	void neverMeansThatNoInitializerQueriesTheDatabase(String mode) {
+		// withPropertyValues would trim the value, which a properties file does not.
+		MapPropertySource file = new MapPropertySource("file", Map.of(MODE, mode));
+		this.contexts.withInitializer((context) -> context.getEnvironment().getPropertySources().addFirst(file))
 			.run((context) -> assertThat(context).doesNotHaveBean(DataSourceScriptDatabaseInitializer.class));
+	}
+
+	@Test
+	void invalidModeIsReportedWithItsProperty() {
+		this.contexts.withPropertyValues(INITIALIZE + "don't")
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining("Failed to bind properties under '" + MODE + "'"));
 	}
 
 	@Test
