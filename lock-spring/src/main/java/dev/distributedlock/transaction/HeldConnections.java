@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -42,8 +41,8 @@ import org.springframework.util.ClassUtils;
 // Not a Supplier: Spring Cloud Stream would publish what such a bean supplies.
 public final class HeldConnections {
 
-	static final boolean JPA = Stream.of("org.springframework.orm.jpa.EntityManagerHolder", "org.hibernate.Session")
-		.allMatch((type) -> ClassUtils.isPresent(type, HeldConnections.class.getClassLoader()));
+	static final boolean JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
+			&& isPresent("org.hibernate.Session");
 
 	private final Safeguard inspection = new Safeguard(
 			"Callers that wait for a lock with a database connection are not recognized, so they can exhaust the connection pool");
@@ -60,6 +59,10 @@ public final class HeldConnections {
 	 */
 	public HeldConnections(Function<DataSource, @Nullable Integer> sizes) {
 		this.sizes = sizes;
+	}
+
+	private static boolean isPresent(String type) {
+		return ClassUtils.isPresent(type, HeldConnections.class.getClassLoader());
 	}
 
 	/**

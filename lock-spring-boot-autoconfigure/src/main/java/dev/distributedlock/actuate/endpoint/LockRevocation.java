@@ -92,6 +92,7 @@ public final class LockRevocation {
 	 */
 	Optional<String> revoke(LockKey key, KnownNames names, long token, @Nullable String principal) {
 		String shown = names.identity(key, this.keys);
+		String operator = Objects.requireNonNullElse(principal, UNKNOWN);
 		String holder = findHolder(key, token);
 		try {
 			if (!this.monitor.revokeGrant(key, token)) {
@@ -99,19 +100,19 @@ public final class LockRevocation {
 			}
 		}
 		catch (LockStoreException ex) {
+			logger.warn(REVOKED, "Lock {} may have been revoked: the store did not confirm it "
+					+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 			publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ false);
 			throw ex;
 		}
+		logger.warn(REVOKED, "Lock {} was revoked, but its holder may still be working "
+				+ "(holder '{}', token {}, requested by '{}')", shown, holder, token, operator);
 		publish(principal, names.nameOf(key), shown, token, holder, /* confirmed= */ true);
 		return Optional.of(holder);
 	}
 
 	private void publish(@Nullable String principal, @Nullable String name, String key, long token, String holder,
 			boolean confirmed) {
-		logger.warn(REVOKED, "Lock {} {} (holder '{}', token {}, requested by '{}')", key,
-				confirmed ? "was revoked, but its holder may still be working"
-						: "may have been revoked: the store did not confirm it",
-				holder, token, Objects.requireNonNullElse(principal, UNKNOWN));
 		String known = Objects.requireNonNullElse(name, UNKNOWN);
 		this.audit.accept(new AuditEvent(principal, AUDIT_TYPE,
 				Map.of("name", known, "key", key, "token", token, "holder", holder, "confirmed", confirmed)));
