@@ -99,9 +99,20 @@ public final class LockClient<C> implements AutoCloseable {
 	public static <C> @Nullable LockClient<C> ofTheApplication(ObjectProvider<C> clients, String target) {
 		Runnable staysOpen = () -> {
 		};
+		C client = findBean(clients);
+		return (client != null) ? new LockClient<>(client, target, staysOpen) : null;
+	}
+
+	/**
+	 * Returns the only or primary bean of a client or store type.
+	 * @param <B> the type of the bean
+	 * @param beans the beans of that type
+	 * @return the bean, {@code null} if there is none
+	 * @throws StoreStartupException if there are several and none is primary
+	 */
+	public static <B> @Nullable B findBean(ObjectProvider<B> beans) {
 		try {
-			C client = clients.getIfAvailable();
-			return (client != null) ? new LockClient<>(client, target, staysOpen) : null;
+			return beans.getIfAvailable();
 		}
 		catch (NoUniqueBeanDefinitionException ex) {
 			throw StoreStartupException.ambiguous(ex);

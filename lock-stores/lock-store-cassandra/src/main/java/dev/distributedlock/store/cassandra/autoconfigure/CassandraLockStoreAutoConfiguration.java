@@ -16,7 +16,6 @@
 package dev.distributedlock.store.cassandra.autoconfigure;
 
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -74,9 +73,11 @@ public final class CassandraLockStoreAutoConfiguration {
 
 	private static CqlSession session(ObjectProvider<CqlSession> sessions) {
 		try {
-			return Optional.ofNullable(LockClient.ofTheApplication(sessions, ""))
-				.orElseThrow(CassandraDiagnosis::unconfigured)
-				.client();
+			CqlSession session = LockClient.findBean(sessions);
+			if (session == null) {
+				throw CassandraDiagnosis.unconfigured();
+			}
+			return session;
 		}
 		catch (BeanCreationException ex) {
 			throw CassandraDiagnosis.unreachable(ex);

@@ -60,8 +60,8 @@ final class BlockingClient implements ApplicationClient {
 	}
 
 	private static @Nullable BlockingClient bean(BeanFactory beans) {
-		LockClient<MongoClient> bean = LockClient.ofTheApplication(beans.getBeanProvider(MongoClient.class), "");
-		return (bean != null) ? new BlockingClient(bean.client()) : null;
+		MongoClient bean = LockClient.findBean(beans.getBeanProvider(MongoClient.class));
+		return (bean != null) ? new BlockingClient(bean) : null;
 	}
 
 	@Override

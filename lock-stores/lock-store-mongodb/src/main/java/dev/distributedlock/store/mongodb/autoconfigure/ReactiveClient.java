@@ -63,8 +63,8 @@ final class ReactiveClient implements ApplicationClient {
 	}
 
 	private static @Nullable ReactiveClient bean(BeanFactory beans) {
-		LockClient<MongoClient> bean = LockClient.ofTheApplication(beans.getBeanProvider(MongoClient.class), "");
-		return (bean != null) ? new ReactiveClient(bean.client()) : null;
+		MongoClient bean = LockClient.findBean(beans.getBeanProvider(MongoClient.class));
+		return (bean != null) ? new ReactiveClient(bean) : null;
 	}
 
 	@Override
