@@ -21,6 +21,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.data.annotation.Id;
+import org.springframework.data.relational.core.mapping.Column;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
@@ -32,6 +33,8 @@ import org.springframework.data.relational.core.mapping.Table;
  * @param instance the instance that charged
  * @param chargedAt the time of the charge
  */
+// In a Turkish locale, Spring Data derives wrong column names from names with an "i".
 @Table
-public record Charge(@Id @Nullable Long id, long orderId, BigDecimal amount, String instance, Instant chargedAt) {
+public record Charge(@Id @Column("ID") @Nullable Long id, @Column("ORDER_ID") long orderId, BigDecimal amount,
+		@Column("INSTANCE") String instance, Instant chargedAt) {
 }

@@ -16,6 +16,7 @@
 package dev.distributedlock.sample.product;
 
 import org.springframework.data.annotation.Id;
+import org.springframework.data.relational.core.mapping.Column;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
@@ -26,6 +27,7 @@ import org.springframework.data.relational.core.mapping.Table;
  * @param initialStock the stock before the first sale
  * @param stock the remaining stock, as written by the last purchase
  */
+// In a Turkish locale, Spring Data derives wrong column names from names with an "i".
 @Table
-public record Product(@Id String sku, String name, int initialStock, int stock) {
+public record Product(@Id String sku, String name, @Column("INITIAL_STOCK") int initialStock, int stock) {
 }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.data.annotation.Id;
+import org.springframework.data.relational.core.mapping.Column;
 import org.springframework.data.relational.core.mapping.Table;
 
 /**
@@ -31,6 +32,8 @@ import org.springframework.data.relational.core.mapping.Table;
  * @param token the fencing token of the sale, if any
  * @param soldAt the time of the sale
  */
+// In a Turkish locale, Spring Data derives wrong column names from names with an "i".
 @Table
-public record Sale(@Id @Nullable Long id, String sku, String instance, @Nullable Long token, Instant soldAt) {
+public record Sale(@Id @Column("ID") @Nullable Long id, String sku, @Column("INSTANCE") String instance,
+		@Nullable Long token, Instant soldAt) {
 }
