@@ -15,6 +15,7 @@
  */
 package dev.distributedlock;
 
+import java.io.File;
 import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
@@ -200,7 +201,8 @@ class LockKeyTests {
 		assertThat(LockKey.of("orders", new BigDecimal("1E+2"))).isEqualTo(LockKey.of("orders", 100));
 		assertThat(LockKey.of("orders", new BigDecimal("1E+999999999")))
 			.isEqualTo(LockKey.of("orders", "1E+999999999"));
-		assertThat(LockKey.of("files", Path.of("in", "1.csv"))).isEqualTo(LockKey.of("files", "in/1.csv"));
+		assertThat(LockKey.of("files", Path.of("in", "1.csv")))
+			.isEqualTo(LockKey.of("files", "in" + File.separator + "1.csv"));
 		assertThat(LockKey.of("orders", new OrderId(42))).isEqualTo(LockKey.of("orders", 42));
 		assertThat(LockKey.of("trees", new Tree("1", null)).value()).isEqualTo("trees:(1,null)");
 	}

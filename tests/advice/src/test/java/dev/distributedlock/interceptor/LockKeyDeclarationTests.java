@@ -128,8 +128,9 @@ class LockKeyDeclarationTests {
 			bean.handle(new Order("o3", new Date()));
 			assertThat(locks.keys()).extracting(LockKey::value)
 				.containsExactly("ABC", "a", "1970-01-01T00%3A00%3A00Z", "1", "7/x", "o1", "7", "true", "in", "01",
-						"02", "1", "(t,00000000-0000-0001-0000-000000000002,1970-01-01)", "6", "1.5", "/1.csv",
-						"127.0.0.1", "1/all", "i1", "p1", "3", "o3");
+						"02", "1", "(t,00000000-0000-0001-0000-000000000002,1970-01-01)", "6", "1.5",
+						LockKey.of(Path.of("/1.csv").toAbsolutePath()).value(), "127.0.0.1", "1/all", "i1", "p1", "3",
+						"o3");
 		});
 	}
 

@@ -15,6 +15,7 @@
  */
 package dev.distributedlock.interceptor;
 
+import java.io.File;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -162,7 +163,7 @@ class LockKeyExpressionTests {
 			keys.any(new Holder("x7".toCharArray()));
 			assertThat(locks.last().key()).isEqualTo(LockKey.of("x7"));
 			keys.any(new Holder(Path.of("in", "1.csv")));
-			assertThat(locks.last().key()).isEqualTo(LockKey.of("in/1.csv"));
+			assertThat(locks.last().key()).isEqualTo(LockKey.of("in" + File.separator + "1.csv"));
 			keys.any(new Holder(new BigDecimal("7.00")));
 			assertThat(locks.last().key()).isEqualTo(LockKey.of(7));
 			keys.part(new BigDecimal("7.00"));

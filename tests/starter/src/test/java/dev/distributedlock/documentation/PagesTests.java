@@ -41,7 +41,7 @@ class PagesTests {
 
 	private static final Path PROJECT = Path.of("../..");
 
-	private static final Pattern CODE = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)\n *```$");
+	private static final Pattern CODE = Pattern.compile("(?ms)^ *```(\\w*)\\R(.*?)\\R *```$");
 
 	private static final Pattern CODE_IN_TEXT = Pattern.compile("`([^`]+)`");
 

@@ -109,7 +109,7 @@ class FaultMatrixTests {
 	 */
 	private static boolean hasTest(String source, String name) {
 		return Pattern
-			.compile("@(Test|ParameterizedTest|TestFactory)\\b(?:(?!\n\n|\\{\n).)*\\s" + name + "\\(", Pattern.DOTALL)
+			.compile("@(Test|ParameterizedTest|TestFactory)\\b(?:(?!\n\\R|\\{\\R).)*\\s" + name + "\\(", Pattern.DOTALL)
 			.matcher(source)
 			.find();
 	}
