@@ -36,30 +36,14 @@ import java.util.stream.Stream;
 
 /**
  * The Redis or Valkey that is installed on this machine, or Redis from conda-forge.
+ *
+ * @param port its port
+ * @param durable whether it writes each lock to disk before it responds; otherwise it
+ * restarts without its data
  */
-final class RedisProgram implements ServerProgram {
+record RedisProgram(int port, boolean durable) implements ServerProgram {
 
 	private static final int TIMEOUT_MILLIS = 500;
-
-	private final int port;
-
-	private final boolean durable;
-
-	/**
-	 * Creates an instance.
-	 * @param port its port
-	 * @param durable whether it writes each lock to disk before it responds; otherwise it
-	 * restarts without its data
-	 */
-	RedisProgram(int port, boolean durable) {
-		this.port = port;
-		this.durable = durable;
-	}
-
-	@Override
-	public int port() {
-		return this.port;
-	}
 
 	@Override
 	public List<String> command(Path directory) throws IOException {

@@ -28,8 +28,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The ZooKeeper server contained in the client jar, running in a separate JVM.
+ *
+ * @param port its port
  */
-final class ZooKeeperProgram implements ServerProgram {
+record ZooKeeperProgram(int port) implements ServerProgram {
 
 	private static final String MAIN = "org.apache.zookeeper.server.ZooKeeperServerMain";
 
@@ -37,21 +39,6 @@ final class ZooKeeperProgram implements ServerProgram {
 	private static final String LAUNCHER = "org.springframework.boot.loader.launch.PropertiesLauncher";
 
 	private static final int TIMEOUT_MILLIS = 500;
-
-	private final int port;
-
-	/**
-	 * Creates an instance.
-	 * @param port its port
-	 */
-	ZooKeeperProgram(int port) {
-		this.port = port;
-	}
-
-	@Override
-	public int port() {
-		return this.port;
-	}
 
 	@Override
 	public List<String> command(Path directory) throws IOException {
