@@ -5,7 +5,6 @@
 			<pattern>%d{HH:mm:ss.SSS} [%thread] %level %logger -- %msg%n</pattern>
 		</encoder>
 	</appender>
-	<logger name="dev.distributedlock" level="DEBUG"/>
 	<root level="INFO">
 		<appender-ref ref="console"/>
 	</root>
