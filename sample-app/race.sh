@@ -10,8 +10,9 @@ ports=("$@")
 
 [[ $buyers =~ ^[0-9]+$ ]] && ((buyers >= 1 && buyers <= 1000)) || { echo "BUYERS must be 1 to 1000 but was '$buyers'" >&2; exit 2; }
 
-# Ignores the user's .curlrc and proxy, which would not reach this machine's ports.
-curl() { command curl --disable --noproxy '*' "$@"; }
+# Ignores the user's .curlrc and proxy, which would not reach this machine's ports. With "command" instead of "env", Bash 3.2
+# would exit on each failure, even in a condition.
+curl() { env curl --disable --noproxy '*' "$@"; }
 curl --parallel-immediate --version >/dev/null 2>&1 || { echo "This script needs curl 7.68 or later. The page of the shop has the same race" >&2; exit 1; }
 
 if ((${#ports[@]} == 0)); then
