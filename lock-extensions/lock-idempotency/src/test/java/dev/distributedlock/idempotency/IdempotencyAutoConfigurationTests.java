@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -77,6 +78,8 @@ class IdempotencyAutoConfigurationTests {
 		ClassLoader before = Thread.currentThread().getContextClassLoader();
 		try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new),
 				ClassLoader.getPlatformClassLoader())) {
+			// Drivers are loaded only once, and other tests need them too.
+			DriverManager.getDrivers();
 			Thread.currentThread().setContextClassLoader(loader);
 			Method count = loader.loadClass(Application.class.getName()).getDeclaredMethod("count");
 			count.setAccessible(true);

@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,6 +60,8 @@ class KotlinLibrariesTests {
 	private static String start(String bean, String absent) throws Exception {
 		ClassLoader before = Thread.currentThread().getContextClassLoader();
 		try (URLClassLoader loader = classPathWithout(absent)) {
+			// Drivers are loaded only once, and other tests need them too.
+			DriverManager.getDrivers();
 			Thread.currentThread().setContextClassLoader(loader);
 			Method start = loader.loadClass(Application.class.getName()).getDeclaredMethod("start", Class.class);
 			start.setAccessible(true);

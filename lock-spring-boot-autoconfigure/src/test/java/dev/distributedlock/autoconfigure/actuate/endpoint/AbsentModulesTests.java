@@ -20,6 +20,7 @@ import java.lang.reflect.Method;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,8 @@ class AbsentModulesTests {
 		present.removeAll(List.of(missingBeans.split("\\|")));
 		ClassLoader before = Thread.currentThread().getContextClassLoader();
 		try (URLClassLoader loader = classPathWithout(absentModules.split("\\|"))) {
+			// Drivers are loaded only once, and other tests need them too.
+			DriverManager.getDrivers();
 			Thread.currentThread().setContextClassLoader(loader);
 			Method start = loader.loadClass(Application.class.getName()).getDeclaredMethod("beanNames");
 			start.setAccessible(true);
