@@ -1,10 +1,11 @@
 # Alert rules for Prometheus. Each refers to the section of docs/operations.md that describes the response.
+# The labels "namespace" and "job" identify the instances that share locks: see "Labels" in that guide.
 groups:
   - name: distributed-locks
     rules:
       - alert: DistributedLockLost
         # The claim of a job protects no work.
-        expr: sum by (job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown", lock_name!~".+[.]claim"}[10m])) > 0
+        expr: sum by (namespace, job, lock_name, reason) (increase(distributed_lock_lost_total{reason!="shutdown", lock_name!~".+[.]claim"}[10m])) > 0
         labels: { severity: critical }
         annotations:
           summary: "Lock {{ $labels.lock_name }} of {{ $labels.job }} was lost while it was held ({{ $labels.reason }})"
@@ -13,8 +14,8 @@ groups:
       - alert: DistributedLockStoreFails
         # Longer than the range, so that a single failure does not fire the alert. Neither does one disconnected instance out of many.
         expr: |
-          sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="error"}[4m]))
-            / sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count[4m])) > 0.1
+          sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="error"}[4m]))
+            / sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count[4m])) > 0.1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -24,16 +25,16 @@ groups:
       # The same for locks that are used every few minutes. A single outage of the store counts once, regardless of the number of retries.
       - alert: DistributedLockSeldomCallsFail
         expr: |
-          count_over_time((sum by (job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
-            and sum by (job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[30m]))
-              / sum by (job, lock_name) (increase(distributed_lock_acquire_seconds_count[30m])) > 0.5
+          count_over_time((sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[4m])) > 0)[30m:1m]) >= 6
+            and sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count{outcome="error"}[30m]))
+              / sum by (namespace, job, lock_name) (increase(distributed_lock_acquire_seconds_count[30m])) > 0.5
         labels: { severity: critical }
         annotations:
           summary: "Most calls for the rarely used lock {{ $labels.lock_name }} of {{ $labels.job }} are failing: the store is failing"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#the-store-is-failing
 
       - alert: DistributedLockRenewalsFail
-        expr: sum by (job, lock_name) (increase(distributed_lock_renewals_total{outcome="failure"}[4m])) > 0
+        expr: sum by (namespace, job, lock_name) (increase(distributed_lock_renewals_total{outcome="failure"}[4m])) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -41,7 +42,7 @@ groups:
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#renewals-are-failing
 
       - alert: DistributedLockRecoveryIncomplete
-        expr: sum by (job, outcome) (increase(distributed_lock_recoveries_total{outcome!="complete"}[10m])) > 0
+        expr: sum by (namespace, job, outcome) (increase(distributed_lock_recoveries_total{outcome!="complete"}[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "An instance of {{ $labels.job }} did not reclaim its locks after a failover or a restart of Redis ({{ $labels.outcome }})"
@@ -49,8 +50,8 @@ groups:
 
       - alert: DistributedLockTimeouts
         expr: |
-          sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="timeout"}[5m]))
-            / sum by (job, lock_name) (rate(distributed_lock_acquire_seconds_count[5m])) > 0.05
+          sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count{outcome="timeout"}[5m]))
+            / sum by (namespace, job, lock_name) (rate(distributed_lock_acquire_seconds_count[5m])) > 0.05
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -60,8 +61,8 @@ groups:
       # Instances that do not lead an election always wait for its lock.
       - alert: DistributedLockQueueGrows
         expr: |
-          sum by (job, lock_name) (distributed_lock_waiting) > 20
-          unless on (job, lock_name) distributed_lock_leader
+          sum by (namespace, job, lock_name) (distributed_lock_waiting) > 20
+          unless on (namespace, job, lock_name) distributed_lock_leader
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -69,21 +70,21 @@ groups:
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#many-callers-are-waiting
 
       - alert: DistributedLockReleasesUnconfirmed
-        expr: sum by (job, lock_name) (increase(distributed_lock_hold_seconds_count{outcome="unconfirmed"}[10m])) > 0
+        expr: sum by (namespace, job, lock_name) (increase(distributed_lock_hold_seconds_count{outcome="unconfirmed"}[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Releases of lock {{ $labels.lock_name }} of {{ $labels.job }} are not confirmed: other callers may have to wait for its lease to expire"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#releases-are-not-confirmed
 
       - alert: DistributedLockDeadlock
-        expr: sum by (job, lock_name) (increase(distributed_lock_deadlocks_total[10m])) > 0
+        expr: sum by (namespace, job, lock_name) (increase(distributed_lock_deadlocks_total[10m])) > 0
         labels: { severity: warning }
         annotations:
           summary: "Callers in {{ $labels.job }} are deadlocked; one of them is waiting for {{ $labels.lock_name }}"
           runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#deadlocks
 
       - alert: DistributedLockNoLeader
-        expr: sum by (job, lock_name) (distributed_lock_leader) == 0
+        expr: sum by (namespace, job, lock_name) (distributed_lock_leader) == 0
         for: 2m
         labels: { severity: critical }
         annotations:
@@ -94,31 +95,41 @@ groups:
   # it survives a deployment. They must stay in this order, and in one group.
   - name: distributed-lock-jobs
     rules:
-      # A job that no instance has reported for two days is forgotten.
+      # A job is forgotten once the application runs without it, or after two days in which no instance has reported it.
       - record: job_name:lock_job_last_success:max
         expr: |
-          max by (job, lock_name, job_name) (last_over_time(distributed_lock_job_last_success_seconds[2d]) or last_over_time(job_name:lock_job_last_success:max[1h]))
-            and on (job, lock_name, job_name) last_over_time(distributed_lock_job_last_success_seconds[2d])
+          max by (namespace, job, lock_name, job_name) (last_over_time(distributed_lock_job_last_success_seconds[2d]) or last_over_time(job_name:lock_job_last_success:max[1h]))
+            and on (namespace, job, lock_name, job_name)
+              (distributed_lock_job_last_success_seconds or (last_over_time(distributed_lock_job_last_success_seconds[2d]) unless on (namespace, job) up == 1))
+
+      # A job that had a schedule, and is now switched off. A one-time job has no next time either, but may still miss its run.
+      - record: job_name:lock_job_switched_off:max
+        expr: |
+          max by (namespace, job, lock_name, job_name) (distributed_lock_job_next_seconds) == 0
+            and last_over_time(job_name:lock_job_next:min[3h])
+            unless on (namespace, job, lock_name, job_name) (distributed_lock_job_spacing_seconds > 0 and max_over_time(distributed_lock_job_next_seconds[1h]) > 0)
 
       - record: job_name:lock_job_last_failure:max
         expr: |
-          max by (job, lock_name, job_name) (distributed_lock_job_last_failure_seconds or last_over_time(job_name:lock_job_last_failure:max[1h]))
+          max by (namespace, job, lock_name, job_name)
+            (distributed_lock_job_last_failure_seconds or (last_over_time(job_name:lock_job_last_failure:max[1h]) unless job_name:lock_job_switched_off:max))
             and job_name:lock_job_last_success:max
 
       # The time since which the job must have run. It is taken from the next time just before the instances replace that.
       - record: job_name:lock_job_due:max
         expr: |
-          ((job_name:lock_job_next:min <= time() + 30) - max by (job, lock_name, job_name) (last_over_time(distributed_lock_job_spacing_seconds[2d]))
+          ((job_name:lock_job_next:min <= time() + 30) - max by (namespace, job, lock_name, job_name) (last_over_time(distributed_lock_job_spacing_seconds[2d]))
             or last_over_time(job_name:lock_job_due:max[1h]))
             and job_name:lock_job_last_success:max
+            unless job_name:lock_job_switched_off:max
 
-      # The job stays due while all instances are down, but not if they run without it.
+      # The job stays due while all instances are down.
       - record: job_name:lock_job_next:min
         expr: |
-          (min by (job, lock_name, job_name) (distributed_lock_job_next_seconds > 0) or (clamp_min(job_name:lock_job_next:min, time()) unless on (job) up == 1))
+          (min by (namespace, job, lock_name, job_name) (distributed_lock_job_next_seconds > 0) or (clamp_min(job_name:lock_job_next:min, time()) unless on (namespace, job) up == 1))
             and job_name:lock_job_last_success:max
 
-      # Fires until a run has succeeded, and for at least ten minutes.
+      # Fires until a run has succeeded, and for at least ten minutes, unless the job is removed or switched off.
       - alert: DistributedLockJobFailed
         expr: |
           job_name:lock_job_last_failure:max > job_name:lock_job_last_success:max
@@ -132,7 +143,7 @@ groups:
       - alert: DistributedLockJobMissed
         expr: |
           job_name:lock_job_due:max - 120 > job_name:lock_job_last_success:max > job_name:lock_job_last_failure:max
-            unless job_name:lock_job_due:max < time() - min by (job, lock_name, job_name) (distributed_lock_job_running_seconds > 0) + 2 * 3600
+            unless job_name:lock_job_due:max < time() - min by (namespace, job, lock_name, job_name) (distributed_lock_job_running_seconds > 0) + 2 * 3600
         for: 15m
         labels: { severity: critical }
         annotations:

@@ -266,3 +266,222 @@ tests:
         values: 0x10 stale
     alert_rule_test:
       - { eval_time: 40m, alertname: DistributedLockJobMissed, exp_alerts: *missed }
+
+  - name: a job that has failed is switched off
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 10800x179 97200x59 stale
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x180 10830x58 stale
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: up{job="shop", instance="old"}
+        values: 1x239 stale
+      - series: distributed_lock_job_next_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: up{job="shop", instance="new"}
+        values: _x240 1x360
+    alert_rule_test:
+      - { eval_time: 3h50m, alertname: DistributedLockJobFailed, exp_alerts: *failed }
+      - { eval_time: 4h4m, alertname: DistributedLockJobFailed, exp_alerts: [] }
+      - { eval_time: 10h, alertname: DistributedLockJobFailed, exp_alerts: [] }
+      - { eval_time: 10h, alertname: DistributedLockJobMissed, exp_alerts: [] }
+
+  - name: a job that has failed is removed
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 10800x179 97200x59 stale
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x180 10830x58 stale
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: up{job="shop", instance="old"}
+        values: 1x239 stale
+      - series: up{job="shop", instance="new"}
+        values: _x240 1x360
+    alert_rule_test:
+      - { eval_time: 3h50m, alertname: DistributedLockJobFailed, exp_alerts: *failed }
+      - { eval_time: 4h4m, alertname: DistributedLockJobFailed, exp_alerts: [] }
+      - { eval_time: 10h, alertname: DistributedLockJobFailed, exp_alerts: [] }
+
+  - name: a job with holdAtLeast that did not run is switched off, and the instance keeps its address
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 10800x179 97200x59 0x360
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x600
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x600
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 600x600
+      - series: up{job="shop", instance="a"}
+        values: 1x600
+    alert_rule_test:
+      - { eval_time: 3h50m, alertname: DistributedLockJobMissed, exp_alerts: *missed }
+      - { eval_time: 5h4m, alertname: DistributedLockJobMissed, exp_alerts: [] }
+      - { eval_time: 10h, alertname: DistributedLockJobMissed, exp_alerts: [] }
+
+  - name: a job that is due every minute is renamed during four minutes of downtime
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 60+60x59 stale
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0+60x59 stale
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x59 stale
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x59 stale
+      - series: up{job="shop", instance="old"}
+        values: 1x59 stale
+      - series: distributed_lock_job_next_seconds{job="shop", instance="new", lock_name="renamed", job_name="renamed"}
+        values: _x64 3900+60x240
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="new", lock_name="renamed", job_name="renamed"}
+        values: _x64 3840+60x240
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="new", lock_name="renamed", job_name="renamed"}
+        values: _x64 0x240
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="new", lock_name="renamed", job_name="renamed"}
+        values: _x64 0x240
+      - series: up{job="shop", instance="new"}
+        values: _x64 1x240
+    promql_expr_test:
+      - { eval_time: 5h, expr: "count_over_time(ALERTS{alertstate='firing'}[5h])", exp_samples: [] }
+
+  - name: it is switched off during that downtime
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 60+60x59 stale
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0+60x59 stale
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x59 stale
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x59 stale
+      - series: up{job="shop", instance="old"}
+        values: 1x59 stale
+      - series: distributed_lock_job_next_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x64 0x240
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x64 0x240
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x64 0x240
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x64 0x240
+      - series: up{job="shop", instance="new"}
+        values: _x64 1x240
+    promql_expr_test:
+      - { eval_time: 5h, expr: "count_over_time(ALERTS{alertstate='firing'}[5h])", exp_samples: [] }
+
+  - name: the failure of a job whose schedule is not known outlasts a deployment
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x239 stale
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 0x180 10830x58 stale
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="old", lock_name="report", job_name="report"}
+        values: 30x239 stale
+      - series: up{job="shop", instance="old"}
+        values: 1x239 stale
+      - series: distributed_lock_job_next_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 0x360
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="new", lock_name="report", job_name="report"}
+        values: _x240 30x360
+      - series: up{job="shop", instance="new"}
+        values: _x240 1x360
+    alert_rule_test:
+      - { eval_time: 10h, alertname: DistributedLockJobFailed, exp_alerts: *failed }
+
+  - name: a one-time job does not run
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 1800x29 0x60
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x90
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x90
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 600x90
+      - series: up{job="shop", instance="a"}
+        values: 1x90
+    alert_rule_test:
+      - { eval_time: 50m, alertname: DistributedLockJobMissed, exp_alerts: *missed }
+
+  - name: all instances in production are down, and staging continues
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{namespace="production", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 60+60x10 stale
+      - series: distributed_lock_job_last_success_seconds{namespace="production", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0+60x10 stale
+      - series: distributed_lock_job_last_failure_seconds{namespace="production", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x10 stale
+      - series: distributed_lock_job_spacing_seconds{namespace="production", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x10 stale
+      - series: up{namespace="production", job="shop", instance="a"}
+        values: 1x10 0x50
+      - series: distributed_lock_job_next_seconds{namespace="staging", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 60+60x60
+      - series: distributed_lock_job_last_success_seconds{namespace="staging", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0+60x60
+      - series: distributed_lock_job_last_failure_seconds{namespace="staging", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: distributed_lock_job_spacing_seconds{namespace="staging", job="shop", instance="a", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: up{namespace="staging", job="shop", instance="a"}
+        values: 1x60
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: DistributedLockJobMissed
+        exp_alerts:
+          - exp_labels: { severity: critical, namespace: production, job: shop, lock_name: report, job_name: report }
+            exp_annotations:
+              summary: Job report of shop did not run when it was due
+              runbook_url: https://github.com/distributed-lock/lock-spring-boot-starter/blob/main/docs/operations.md#a-job-did-not-run
+
+  - name: a canary that never wins the job has the same "job" label, as the guide advises
+    interval: 1m
+    input_series:
+      - series: distributed_lock_job_next_seconds{job="shop", instance="stable", lock_name="report", job_name="report"}
+        values: 60+60x60
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="stable", lock_name="report", job_name="report"}
+        values: 0+60x60
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="stable", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="stable", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: up{job="shop", instance="stable"}
+        values: 1x60
+      - series: distributed_lock_job_next_seconds{job="shop", instance="canary", lock_name="report", job_name="report"}
+        values: 60+60x60
+      - series: distributed_lock_job_last_success_seconds{job="shop", instance="canary", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: distributed_lock_job_last_failure_seconds{job="shop", instance="canary", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: distributed_lock_job_spacing_seconds{job="shop", instance="canary", lock_name="report", job_name="report"}
+        values: 0x60
+      - series: up{job="shop", instance="canary"}
+        values: 1x60
+    promql_expr_test:
+      - { eval_time: 1h, expr: "count_over_time(ALERTS{alertstate='firing'}[1h])", exp_samples: [] }
