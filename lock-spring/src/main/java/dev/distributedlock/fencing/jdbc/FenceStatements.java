@@ -27,11 +27,17 @@ import org.springframework.jdbc.core.JdbcTemplate;
 /**
  * The statements that raise the largest token of a key and lock its row until the end of
  * the transaction.
- *
- * @param family the SQL dialect of the database
- * @param table the name of the table
  */
-record FenceStatements(Family family, String table) {
+final class FenceStatements {
+
+	private final Family family;
+
+	private final String table;
+
+	private FenceStatements(Family family, String table) {
+		this.family = family;
+		this.table = table;
+	}
 
 	static FenceStatements of(String databaseProduct, String table) {
 		String product = databaseProduct.toLowerCase(Locale.ROOT);
@@ -42,6 +48,10 @@ record FenceStatements(Family family, String table) {
 			return new FenceStatements(Family.MYSQL, table);
 		}
 		return new FenceStatements(Family.STANDARD, table);
+	}
+
+	Family family() {
+		return this.family;
 	}
 
 	/**
