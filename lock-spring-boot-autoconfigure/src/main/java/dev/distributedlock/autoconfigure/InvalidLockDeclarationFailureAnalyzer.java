@@ -40,7 +40,7 @@ final class InvalidLockDeclarationFailureAnalyzer extends AbstractFailureAnalyze
 			return new FailureAnalysis(describe(mistake), mistake.action(), cause);
 		}
 		long methods = mistakes.stream().map(Mistake::location).distinct().count();
-		String description = "%d %s cannot be locked:%n%n".formatted(methods, (methods == 1) ? "method" : "methods")
+		String description = "%s %s cannot be locked:%n%n".formatted(methods, (methods == 1) ? "method" : "methods")
 				+ numbers(mistakes).mapToObj((i) -> i + ". " + describe(mistakes.get(i - 1)))
 					.collect(Collectors.joining("%n%n".formatted()));
 		return new FailureAnalysis(description, actions(mistakes), cause);

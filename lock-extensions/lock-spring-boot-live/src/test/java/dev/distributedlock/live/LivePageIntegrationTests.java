@@ -328,7 +328,7 @@ class LivePageIntegrationTests {
 		void press(String key, int code, String text) {
 			for (String type : List.of(text.isEmpty() ? "rawKeyDown" : "keyDown", "keyUp")) {
 				send("Input.dispatchKeyEvent",
-						"{\"type\":\"%s\",\"key\":\"%s\",\"windowsVirtualKeyCode\":%d,\"text\":\"%s\"}".formatted(type,
+						"{\"type\":\"%s\",\"key\":\"%s\",\"windowsVirtualKeyCode\":%s,\"text\":\"%s\"}".formatted(type,
 								key, code, text));
 			}
 		}

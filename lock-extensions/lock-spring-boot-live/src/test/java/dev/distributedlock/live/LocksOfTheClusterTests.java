@@ -77,7 +77,7 @@ class LocksOfTheClusterTests {
 					.isLenientlyEqualTo("""
 							{"truncated": false, "instances": ["shop-1", "shop-2"], "stored": [{"waiters": [],
 							  "key": "orders:sha256/8314733e",
-							  "holders": [{"instance": "shop-2", "token": %d, "mode": "exclusive"}]}]}
+							  "holders": [{"instance": "shop-2", "token": %s, "mode": "exclusive"}]}]}
 							""".formatted(lease.token()));
 				assertThat(web.get().uri("/actuator/locks?cluster=true&state=held")).hasStatusOk()
 					.bodyText()
@@ -109,7 +109,7 @@ class LocksOfTheClusterTests {
 					.doesNotContain("waited", "detail", "alice");
 				assertThat(json).isLenientlyEqualTo("""
 						{"instance": "shop-1", "last": 2, "events": [
-						  {"number": 2, "type": "released", "name": "orders", "key": "sha256/8314733e", "token": %d}]}
+						  {"number": 2, "type": "released", "name": "orders", "key": "sha256/8314733e", "token": %s}]}
 						""".formatted(token));
 			});
 		});
@@ -147,7 +147,7 @@ class LocksOfTheClusterTests {
 				.bodyJson()
 				.isStrictlyEqualTo(
 						"""
-								{"name": "orders", "key": "orders:sha256/8314733e", "token": %d, "revoked": true, "holder": "shop-2"}
+								{"name": "orders", "key": "orders:sha256/8314733e", "token": %s, "revoked": true, "holder": "shop-2"}
 								"""
 							.formatted(lease.token()));
 			assertThatExceptionOfType(LockLostException.class).isThrownBy(lease::close);

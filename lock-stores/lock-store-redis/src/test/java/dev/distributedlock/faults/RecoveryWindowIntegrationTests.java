@@ -17,6 +17,7 @@ package dev.distributedlock.faults;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 import dev.distributedlock.LockLease;
@@ -187,7 +188,8 @@ class RecoveryWindowIntegrationTests {
 		RedisServer server = this.deployment.server();
 		long ahead = (System.currentTimeMillis() + 600_000) * 1_000;
 		IntStream.range(0, 64)
-			.forEach((i) -> server.send("SET", "lock:{b%02d}:token".formatted(i), Long.toString(ahead)));
+			.forEach((i) -> server.send("SET", String.format(Locale.ROOT, "lock:{b%02d}:token", i),
+					Long.toString(ahead)));
 		Application holder = this.deployment.application(server);
 		List<LockLease> leases = IntStream.range(0, 640).mapToObj((i) -> hold(holder, Deployment.patient(i))).toList();
 		Deployment.restart(server);

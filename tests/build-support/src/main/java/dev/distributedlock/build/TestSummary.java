@@ -121,7 +121,7 @@ public final class TestSummary {
 	}
 
 	private String format(String excluded) {
-		StringBuilder text = new StringBuilder("%nAll modules: %d tests passed, %d failed, %d were skipped.%n"
+		StringBuilder text = new StringBuilder("%nAll modules: %s tests passed, %s failed, %s were skipped.%n"
 			.formatted(this.passed, this.failed, total(this.missingServers) + total(this.notApplicable)));
 		list(text, "Skipped because they do not apply to this system, JDK, store or database:", this.notApplicable);
 		list(text, "Skipped because a server is missing (see CONTRIBUTING.md):", this.missingServers);
@@ -135,7 +135,7 @@ public final class TestSummary {
 	private static void list(StringBuilder text, String heading, Map<String, Integer> reasons) {
 		if (!reasons.isEmpty()) {
 			text.append(heading).append(System.lineSeparator());
-			reasons.forEach((reason, tests) -> text.append("%6d  %s%n".formatted(tests, reason)));
+			reasons.forEach((reason, tests) -> text.append("%6s  %s%n".formatted(tests, reason)));
 		}
 	}
 

@@ -39,17 +39,17 @@ import org.jspecify.annotations.Nullable;
  */
 enum Database {
 
-	POSTGRESQL(DatabaseServer.POSTGRESQL, "jdbc:postgresql://127.0.0.1:%d/postgres"),
+	POSTGRESQL(DatabaseServer.POSTGRESQL, "jdbc:postgresql://127.0.0.1:%s/postgres"),
 
-	MARIADB(DatabaseServer.MARIADB, "jdbc:mariadb://127.0.0.1:%d/test"),
+	MARIADB(DatabaseServer.MARIADB, "jdbc:mariadb://127.0.0.1:%s/test"),
 
-	H2(null, "jdbc:h2:tcp://127.0.0.1:%d/none"),
+	H2(null, "jdbc:h2:tcp://127.0.0.1:%s/none"),
 
-	MYSQL(DatabaseServer.MYSQL, "jdbc:mysql://127.0.0.1:%d/test"),
+	MYSQL(DatabaseServer.MYSQL, "jdbc:mysql://127.0.0.1:%s/test"),
 
-	SQLSERVER(DatabaseServer.SQLSERVER, "jdbc:sqlserver://127.0.0.1:%d"),
+	SQLSERVER(DatabaseServer.SQLSERVER, "jdbc:sqlserver://127.0.0.1:%s"),
 
-	ORACLE(DatabaseServer.ORACLE, "jdbc:oracle:thin:@//127.0.0.1:%d/test");
+	ORACLE(DatabaseServer.ORACLE, "jdbc:oracle:thin:@//127.0.0.1:%s/test");
 
 	private final @Nullable DatabaseServer server;
 

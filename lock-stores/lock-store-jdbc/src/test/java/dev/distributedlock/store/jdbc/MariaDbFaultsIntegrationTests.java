@@ -22,7 +22,7 @@ class MariaDbFaultsIntegrationTests extends JdbcFaultsContract {
 
 	MariaDbFaultsIntegrationTests() {
 		super(Database.MARIADB,
-				"select id from information_schema.processlist where id<>connection_id() and user='root'", "kill %d");
+				"select id from information_schema.processlist where id<>connection_id() and user='root'", "kill %s");
 	}
 
 }

@@ -22,7 +22,7 @@ class MySqlFaultsIntegrationTests extends JdbcFaultsContract {
 
 	MySqlFaultsIntegrationTests() {
 		super(Database.MYSQL, "select id from information_schema.processlist where id<>connection_id() and user='root'",
-				"kill %d");
+				"kill %s");
 	}
 
 }

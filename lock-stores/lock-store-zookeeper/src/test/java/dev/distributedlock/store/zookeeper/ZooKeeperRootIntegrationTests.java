@@ -60,7 +60,7 @@ class ZooKeeperRootIntegrationTests {
 		}
 		InstanceSpec leader = ZooKeeperServers.instance(data);
 		// The only one with data becomes the leader. The client knows it by two entries.
-		String servers = "127.0.0.1:%1$d,127.0.0.1:%1$d".formatted(leader.getPort());
+		String servers = "127.0.0.1:%1$s,127.0.0.1:%1$s".formatted(leader.getPort());
 		try (TestingCluster cluster = new TestingCluster(leader, ZooKeeperServers.instance(null),
 				ZooKeeperServers.instance(null))) {
 			cluster.start();

@@ -291,10 +291,10 @@ class MovingDatabaseIntegrationTests {
 
 		POSTGRESQL(DatabaseServer.POSTGRESQL,
 				"select pid from pg_stat_activity where usename = ? order by backend_start",
-				"select pg_terminate_backend(%d)"),
+				"select pg_terminate_backend(%s)"),
 
 		MYSQL(DatabaseServer.MYSQL, "select id from information_schema.processlist where user = ? order by id",
-				"kill %d");
+				"kill %s");
 
 		private final DatabaseServer server;
 

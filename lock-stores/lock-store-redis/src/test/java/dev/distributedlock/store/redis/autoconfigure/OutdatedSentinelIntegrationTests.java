@@ -162,7 +162,7 @@ class OutdatedSentinelIntegrationTests {
 	private void startSentinel(List<RedisServer> side, String user) {
 		// No sentinel reports another as down, or Redisson would stay with a random side.
 		this.sentinels.add(start(side, USERS + """
-				sentinel monitor main 127.0.0.1 %1$d 2
+				sentinel monitor main 127.0.0.1 %1$s 2
 				sentinel down-after-milliseconds main 600000
 				sentinel auth-user main %2$s
 				sentinel auth-pass main any
