@@ -26,6 +26,7 @@ import java.util.concurrent.ForkJoinPool;
 import dev.distributedlock.testsupport.RedisServer;
 import dev.distributedlock.testsupport.RedisVersion;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,7 @@ class EmbeddedServerTests {
 
 	@Test
 	void livesAsLongAsItsLastMember() {
-		RedisVersion.REDIS_6.assumePresent();
+		assumeRedis();
 		assertThat(this.program.responds()).isFalse();
 		try (EmbeddedServer second = joinAfterFirst()) {
 			Awaitility.await("Redis outlives its first member")
@@ -60,7 +61,7 @@ class EmbeddedServerTests {
 
 	@Test
 	void isRestartedWhenItExits() throws IOException {
-		RedisVersion.REDIS_6.assumePresent();
+		assumeRedis();
 		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory)) {
 			String first = ask("INFO server").replaceAll("(?s).*run_id:(\\w+).*", "$1");
 			ask("SHUTDOWN NOSAVE");
@@ -75,7 +76,7 @@ class EmbeddedServerTests {
 
 	@Test
 	void staysDownWhileItIsStopped() {
-		RedisVersion.REDIS_6.assumePresent();
+		assumeRedis();
 		try (EmbeddedServer redis = EmbeddedServer.join(this.program, this.directory);
 				EmbeddedServer other = EmbeddedServer.join(this.program, this.directory)) {
 			ForkJoinPool.commonPool().submit(() -> {
@@ -136,6 +137,12 @@ class EmbeddedServerTests {
 			socket.getOutputStream().write((command + "\r\nQUIT\r\n").getBytes(StandardCharsets.US_ASCII));
 			return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
 		}
+	}
+
+	/** The shop looks for the program in fewer places than the other tests do. */
+	static void assumeRedis() {
+		RedisVersion.REDIS_6.assumePresent();
+		Assumptions.assumeTrue(RedisProgram.find().isPresent(), "The shop needs redis-server on the path");
 	}
 
 }

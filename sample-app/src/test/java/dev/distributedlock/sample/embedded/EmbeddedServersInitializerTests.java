@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 import dev.distributedlock.testsupport.RedisServer;
-import dev.distributedlock.testsupport.RedisVersion;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,7 +55,7 @@ class EmbeddedServersInitializerTests {
 
 	@Test
 	void redisOfAnotherInstanceIsJoined() {
-		RedisVersion.REDIS_6.assumePresent();
+		EmbeddedServerTests.assumeRedis();
 		int port = RedisServer.freePort();
 		shop(port).run((first) -> shop(port).run((second) -> {
 			assertThat(first).hasSingleBean(EmbeddedServer.class);
