@@ -15,6 +15,7 @@
 		<module.name>dev.distributedlock.build</module.name>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
+		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 		<test.notRun>slower tests, stores other than Redis and JDBC, and style checks (-Pmerge); fault tests and long proofs (-Pproof).</test.notRun>
 		<build.start>${maven.build.timestamp}</build.start>
 	</properties>
