@@ -17,15 +17,24 @@ package dev.distributedlock.store.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.distributedlock.LockKey;
+import dev.distributedlock.internal.Guides;
+import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.BatchStatements.Snapshot;
 import dev.distributedlock.store.jdbc.LockCommand.Attempt;
+import dev.distributedlock.store.jdbc.LockCommand.Release;
 import dev.distributedlock.store.jdbc.LockCommand.Renewal;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Executes commands for many locks with one read and one multi-row compare-and-swap; new
@@ -34,11 +43,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchRows {
 
+	private static final Logger logger = LoggerFactory.getLogger(BatchRows.class);
+
 	private final LockTable table;
 
 	private final LockRows lockRows;
 
 	private final @Nullable BatchStatements statements;
+
+	private final AtomicBoolean rejected = new AtomicBoolean();
 
 	BatchRows(LockTable table, LockRows lockRows) {
 		this.table = table;
@@ -48,7 +61,45 @@ final class BatchRows {
 
 	/** Returns whether batches can contain any command, and not only renewals. */
 	boolean hasGroupCommit() {
-		return this.statements != null;
+		return this.statements != null && !isRejected();
+	}
+
+	/** Returns whether all commands must run separately, for good. */
+	boolean isRejected() {
+		return this.rejected.get();
+	}
+
+	/**
+	 * Finds out whether a failure was caused by the statements themselves, as with an SQL
+	 * firewall, and not by a lock or an outage. Releases locks that nobody has, first
+	 * with single statements and then in batches.
+	 */
+	void checkStatements(Connection connection) throws SQLException {
+		if (!hasGroupCommit()) {
+			return;
+		}
+		this.lockRows.execute(connection, probe(UUID.randomUUID()));
+		List<UUID> keys = List.of(UUID.randomUUID(), UUID.randomUUID());
+		try {
+			// The first batch creates the rows, and the second replaces them.
+			for (int round = 0; round < 2; round++) {
+				execute(connection, keys.stream().map(BatchRows::probe).toList());
+			}
+		}
+		catch (SQLException ex) {
+			if (SqlProblem.of(ex).isTemporary()) {
+				throw ex;
+			}
+			if (!this.rejected.getAndSet(true)) {
+				logger.warn("The database, or an SQL firewall, rejects the statements for several locks at once: {}. "
+						+ "Locks use single statements from now on, so fewer can be acquired per second. See {}",
+						SqlProblem.text(ex), Guides.URL + "stores/jdbc.md#sql-firewalls");
+			}
+		}
+	}
+
+	private static List<LockCommand<?>> probe(UUID key) {
+		return List.of(new Release(LockKey.of("distributed-lock-probe", key), "nobody", LockStore.ANY_GRANT));
 	}
 
 	/**
@@ -56,6 +107,9 @@ final class BatchRows {
 	 * @param locks the commands for each lock, in the order of the ids
 	 */
 	void execute(Connection connection, List<List<LockCommand<?>>> locks) throws SQLException {
+		if (isRejected()) {
+			return;
+		}
 		if (this.statements == null) {
 			renew(connection, locks.stream().flatMap(List::stream).map(Renewal.class::cast).toList());
 			return;
@@ -79,7 +133,7 @@ final class BatchRows {
 			if (decision.needsRow()) {
 				missing.add(decision);
 			}
-			else if (!decision.lock.isChanged()) {
+			else if (!decision.needsWrite()) {
 				decision.confirm();
 			}
 			else if (decision.granted.isEmpty() && !snapshot.locked().contains(decision.id())) {
@@ -136,6 +190,10 @@ final class BatchRows {
 			if (attempt != null && token != null) {
 				attempt.grant(token);
 			}
+			else if (token != null && !decision.lock.isChanged()) {
+				// The insert has proved that there was no holder.
+				decision.confirm();
+			}
 			else {
 				undecided.add(decision.commands);
 			}
@@ -151,6 +209,28 @@ final class BatchRows {
 			if (renewed.get(i)) {
 				renewals.get(i).confirm(true);
 			}
+		}
+	}
+
+	/**
+	 * Deletes the rows in a range that have been unused for the given time.
+	 * @param after the id before the range
+	 * @return the number of deleted rows
+	 */
+	int purge(Connection connection, Duration idle, String after, String last) throws SQLException {
+		if (this.statements == null || isRejected()) {
+			return this.table.purge(connection, idle, after, last);
+		}
+		try {
+			return this.statements.delete(connection, this.table.unused(idle), after, last);
+		}
+		catch (SQLException ex) {
+			if (SqlProblem.of(ex).isTemporary()) {
+				throw ex;
+			}
+			int deleted = this.table.purge(connection, idle, after, last);
+			checkStatements(connection);
+			return deleted;
 		}
 	}
 

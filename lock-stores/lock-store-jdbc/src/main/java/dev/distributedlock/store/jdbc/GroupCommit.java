@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import dev.distributedlock.store.CommandDeadline;
@@ -44,13 +45,15 @@ final class GroupCommit {
 	 * that an operator has locked cannot occupy all of them.
 	 *
 	 * If the database rejects a batch, one lock may be the cause, so the batch is split until
-	 * that lock fails alone.
+	 * that lock fails alone. The statement itself may also be the cause, which a probe finds out.
 	 */
 
 	/** The number of parts into which a failed batch is split. */
 	private static final int PARTS = 8;
 
 	private final CommandQueues queues = new CommandQueues();
+
+	private final AtomicBoolean probing = new AtomicBoolean();
 
 	private final LockRows lockRows;
 
@@ -85,7 +88,7 @@ final class GroupCommit {
 
 	private boolean suitsBatch(LockCommand<?> command) {
 		boolean passesOn = command.urgency == Urgency.RELEASE && this.lockRows.isContended(command.id);
-		return command.urgency == Urgency.RENEWAL
+		return (command.urgency == Urgency.RENEWAL && !this.batchRows.isRejected())
 				|| (this.batchRows.hasGroupCommit() && !passesOn && !this.queues.hasLane(command.id));
 	}
 
@@ -114,6 +117,15 @@ final class GroupCommit {
 		for (int i = 0; i < PARTS; i++) {
 			List<List<LockCommand<?>>> part = locks.subList(locks.size() * i / PARTS, locks.size() * (i + 1) / PARTS);
 			new Batch(() -> part.stream().flatMap(List::stream).toList()).send(urgency);
+		}
+	}
+
+	private void probe(Urgency urgency) {
+		if (this.batchRows.hasGroupCommit() && this.probing.compareAndSet(false, true)) {
+			CommandDeadline.NONE.applyTo(() -> this.workers.call(urgency, (connection) -> {
+				this.batchRows.checkStatements(connection);
+				return true;
+			})).whenComplete((done, failure) -> this.probing.set(false));
 		}
 	}
 
@@ -193,6 +205,9 @@ final class GroupCommit {
 				}
 			}
 			if (failure != null && !left.isEmpty()) {
+				if (!SqlProblem.of(failure).isTemporary()) {
+					probe(left.get(0).urgency);
+				}
 				split(byLock(left));
 			}
 			else {

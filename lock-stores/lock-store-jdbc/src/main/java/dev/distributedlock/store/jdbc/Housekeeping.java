@@ -58,6 +58,8 @@ final class Housekeeping {
 
 	private final LockTable table;
 
+	private final BatchRows batchRows;
+
 	private final Duration purgeAfter;
 
 	/** The last row that was examined. */
@@ -65,10 +67,12 @@ final class Housekeeping {
 
 	private final AtomicInteger failures = new AtomicInteger();
 
-	Housekeeping(Timeline timeline, ConnectionWorkers workers, LockTable table, Duration purgeAfter) {
+	Housekeeping(Timeline timeline, ConnectionWorkers workers, LockTable table, BatchRows batchRows,
+			Duration purgeAfter) {
 		this.timeline = timeline;
 		this.workers = workers;
 		this.table = table;
+		this.batchRows = batchRows;
 		this.purgeAfter = purgeAfter;
 	}
 
@@ -89,8 +93,10 @@ final class Housekeeping {
 			rest();
 			return;
 		}
-		this.workers.call(Urgency.ATTEMPT, this::purgeRange).whenComplete((more, ex) -> {
-			if (this.failures.updateAndGet((count) -> (ex != null) ? count + 1 : 0) == FAILURES_BEFORE_WARNING) {
+		// Read here, so that a worker that retries does not go on to the next range.
+		String after = this.place;
+		this.workers.call(Urgency.ATTEMPT, (connection) -> purgeRange(connection, after)).whenComplete((more, ex) -> {
+			if (ex != null && this.failures.incrementAndGet() == FAILURES_BEFORE_WARNING) {
 				logger.warn("Rows of unused locks cannot be deleted. The table grows until a retry succeeds", ex);
 			}
 			if (ex == null && more) {
@@ -103,13 +109,17 @@ final class Housekeeping {
 	}
 
 	/** Returns whether the next range should follow immediately. */
-	private boolean purgeRange(Connection connection) throws SQLException {
-		String after = this.place;
+	private boolean purgeRange(Connection connection, String after) throws SQLException {
 		String last = this.table.rangeEnd(connection, after, ROWS);
 		// Also moves past a range that fails, so that one row cannot stop the scan.
 		this.place = (last != null) ? last : LockTable.BEGIN;
-		return (last != null) ? this.table.purge(connection, this.purgeAfter, after, last) >= WORTHWHILE
-				: !after.equals(LockTable.BEGIN);
+		boolean first = after.equals(LockTable.BEGIN);
+		int deleted = (last != null) ? this.batchRows.purge(connection, this.purgeAfter, after, last) : 0;
+		// The last range has few rows or none, so its success proves nothing.
+		if (first || deleted > 0) {
+			this.failures.set(0);
+		}
+		return (last != null) ? deleted >= WORTHWHILE : !first;
 	}
 
 }

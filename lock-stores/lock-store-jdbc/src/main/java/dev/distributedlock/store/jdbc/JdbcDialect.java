@@ -72,6 +72,12 @@ enum JdbcDialect {
 			return super.insertFree(table) + " on conflict do nothing";
 		}
 
+		/** Unlike a locking read, an update of no rows has no commit to wait for. */
+		@Override
+		String fromPrimary(String select) {
+			return "with w as (update {table} set version=version where false) " + select;
+		}
+
 		@Override
 		boolean canNotify() {
 			return true;
@@ -389,6 +395,14 @@ enum JdbcDialect {
 		return "insert into " + table
 				+ "(id,lock_name,version,first_token,last_token,held_since,held_until) values(?,?," + now()
 				+ ",0,0,0,0)";
+	}
+
+	/**
+	 * Changes a select so that a proxy does not send it to a replica. The result may have
+	 * {@linkplain #resolve placeholders}.
+	 */
+	String fromPrimary(String select) {
+		return isMySql() ? select + " for update" : select;
 	}
 
 	/** Limits the rows of a select. */

@@ -123,9 +123,10 @@ public final class JdbcLockStore implements LockStore {
 				this.workers::isStarving, this.timer, this.subscribers, this.poll::start) : null;
 		this.lockRows = new LockRows(this.table,
 				(this.channel != null) ? this.channel.name() : LockTable.NOWHERE + UUID.randomUUID());
-		this.commands = new GroupCommit(this.lockRows, new BatchRows(this.table, this.lockRows), this.workers);
+		BatchRows batchRows = new BatchRows(this.table, this.lockRows);
+		this.commands = new GroupCommit(this.lockRows, batchRows, this.workers);
 		this.traits = traits(this.channel != null);
-		new Housekeeping(this.timer, this.workers, this.table, purgeAfter()).start();
+		new Housekeeping(this.timer, this.workers, this.table, batchRows, purgeAfter()).start();
 	}
 
 	/**

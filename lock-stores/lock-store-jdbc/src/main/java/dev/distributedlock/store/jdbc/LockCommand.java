@@ -16,6 +16,7 @@
 package dev.distributedlock.store.jdbc;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,6 +24,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.store.AcquireCommand;
 import dev.distributedlock.store.AcquireResult;
 import dev.distributedlock.store.AcquireResult.Acquired;
+import dev.distributedlock.store.AcquireResult.Denied;
 import dev.distributedlock.store.CommandDeadline;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.LockStore.Exchange;
@@ -66,8 +68,15 @@ abstract sealed class LockCommand<T> {
 	/** Changes the record of a decision, and returns the result if that is written. */
 	abstract T decide(RowDecision decision);
 
+	/** Returns the owners whose grants or places in the queue the command concerns. */
+	abstract List<String> owners();
+
 	final void propose(RowDecision decision) {
 		this.proposed = decide(decision);
+	}
+
+	final boolean isDenied() {
+		return this.proposed instanceof Denied;
 	}
 
 	/** Records that the proposed result may be written without a confirmation. */
@@ -126,6 +135,11 @@ abstract sealed class LockCommand<T> {
 		}
 
 		@Override
+		List<String> owners() {
+			return List.of(this.command.owner());
+		}
+
+		@Override
 		AcquireResult decide(RowDecision decision) {
 			return decision.add(this.command, decision.lock.acquire(this.command, decision.address, decision.time));
 		}
@@ -147,6 +161,11 @@ abstract sealed class LockCommand<T> {
 			super(key, Urgency.RELEASE);
 			this.owner = owner;
 			this.token = token;
+		}
+
+		@Override
+		List<String> owners() {
+			return List.of(this.owner);
 		}
 
 		@Override
@@ -175,6 +194,11 @@ abstract sealed class LockCommand<T> {
 		}
 
 		@Override
+		List<String> owners() {
+			return List.of(this.previous, this.next.owner());
+		}
+
+		@Override
 		Exchange decide(RowDecision decision) {
 			RecordDecision made = decision.lock.exchange(this.previous, this.token, this.next, decision.address,
 					decision.time);
@@ -193,6 +217,11 @@ abstract sealed class LockCommand<T> {
 		Renewal(RenewCommand command) {
 			super(command.key(), Urgency.RENEWAL);
 			this.command = command;
+		}
+
+		@Override
+		List<String> owners() {
+			return List.of(this.command.owner());
 		}
 
 		@Override
@@ -216,6 +245,11 @@ abstract sealed class LockCommand<T> {
 		}
 
 		@Override
+		List<String> owners() {
+			return List.of(this.owner);
+		}
+
+		@Override
 		Boolean decide(RowDecision decision) {
 			return decision.lock.shorten(this.owner, this.rest, decision.time);
 		}
@@ -230,6 +264,11 @@ abstract sealed class LockCommand<T> {
 		Revocation(LockKey key, long token) {
 			super(key, Urgency.RELEASE);
 			this.token = token;
+		}
+
+		@Override
+		List<String> owners() {
+			return List.of();
 		}
 
 		@Override

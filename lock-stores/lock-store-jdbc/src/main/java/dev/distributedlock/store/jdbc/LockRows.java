@@ -113,7 +113,7 @@ final class LockRows {
 			renewal.confirm(true);
 		}
 		else {
-			decide(connection, commands, (conflicts) -> this.table.read(connection, commands.get(0).id));
+			decide(connection, commands, (conflicts) -> this.table.readFromPrimary(connection, commands.get(0).id));
 		}
 	}
 
@@ -138,7 +138,7 @@ final class LockRows {
 		if (joins && this.mySqlQueue != null && (attempt.command.maxHolders() == 1 || isContended(attempt.id))) {
 			this.mySqlQueue.join(connection, attempt.id, attempt.command);
 		}
-		return this.table.read(connection, attempt.id);
+		return this.table.readFromPrimary(connection, attempt.id);
 	}
 
 	private void release(Connection connection, Release release) throws SQLException {
@@ -180,7 +180,7 @@ final class LockRows {
 			}
 		}
 		if (this.queue == null || (next != null && !next.waiting())) {
-			return new Outcome(false, this.table.read(connection, id));
+			return new Outcome(false, this.table.readFromPrimary(connection, id));
 		}
 		Outcome outcome = this.queue.passOn(connection, id, key, owner, token, next);
 		Reading reading = outcome.reading();
@@ -196,7 +196,7 @@ final class LockRows {
 	}
 
 	private Reader afterFirst(@Nullable Reading first, Connection connection, String id) {
-		return (conflicts) -> (conflicts == 0) ? first : this.table.read(connection, id);
+		return (conflicts) -> (conflicts == 0) ? first : this.table.readFromPrimary(connection, id);
 	}
 
 	/**
@@ -226,7 +226,7 @@ final class LockRows {
 					return;
 				}
 			}
-			else if (!decision.lock.isChanged() || write(connection, decision)) {
+			else if (!decision.needsWrite() || write(connection, decision)) {
 				this.messages.addAndGet(decision.granted.size());
 				remember(decision.id(), decision.isContended());
 				decision.confirm();
@@ -250,13 +250,13 @@ final class LockRows {
 
 	private boolean write(Connection connection, RowDecision decision) throws SQLException {
 		LockRow row = decision.reading.row();
-		if (this.queue != null && row.owner() != null) {
+		if (this.queue != null && row.owner() != null && !decision.owners().contains(row.owner())) {
 			LockRecord before = RowCodec.record(row);
 			if (before.holders().equals(decision.lock.holders())) {
 				// While the lock is handed over with single statements, its version may
 				// never stay the same for a whole round trip.
-				return this.queue.merge(connection, decision.id(), before.waiters(), decision.reading.lock().waiters(),
-						decision.lock.waiters());
+				return this.queue.merge(connection, decision.id(), decision.owners(), before.waiters(),
+						decision.reading.lock().waiters(), decision.lock.waiters());
 			}
 		}
 		List<Message> messages = decision.granted.stream()

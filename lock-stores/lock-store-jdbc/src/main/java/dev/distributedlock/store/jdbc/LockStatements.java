@@ -53,6 +53,9 @@ final class LockStatements {
 	/** Parameter: id. */
 	final String read;
 
+	/** The same as {@link #read}, but never from a replica. */
+	final String readFromPrimary;
+
 	/** Parameters: the columns from owner to state, id, version. */
 	final String write;
 
@@ -69,6 +72,7 @@ final class LockStatements {
 		this.release = NamedSql.parse(dialect.resolve(RELEASE, table));
 		this.renew = NamedSql.parse(dialect.resolve(RENEW, table));
 		this.read = "select " + COLUMNS + "," + now + " from " + table + " where id=?";
+		this.readFromPrimary = dialect.resolve(dialect.fromPrimary(this.read), table);
 		this.write = "update " + table
 				+ " set owner=?,instance=?,first_token=?,last_token=?,held_since=?,held_until=?,state=?"
 				+ ",version=version+1 where id=? and version=?";
@@ -119,11 +123,19 @@ final class LockStatements {
 	}
 
 	/**
-	 * Returns the statement that deletes {@link #unused} rows. Parameters: the id before
+	 * Returns the statement that finds {@link #unused} rows. Parameters: the id before
 	 * the first one, and the last id.
 	 */
-	String purge(long idle) {
-		return "delete from " + this.table + " where id>? and id<=? and " + unused(idle);
+	String findUnused(long idle) {
+		return "select id from " + this.table + " where id>? and id<=? and " + unused(idle);
+	}
+
+	/**
+	 * Returns the statement that deletes rows if they are unused. Parameters: their ids.
+	 */
+	String purge(long idle, int rows) {
+		return "delete from " + this.table + " where id in (" + String.join(",", Collections.nCopies(rows, "?"))
+				+ ") and " + unused(idle);
 	}
 
 	/**

@@ -224,11 +224,17 @@ final class LockTable {
 			.set("lease", RowCodec.micros(command.lease()));
 	}
 
+	/** Reads a row, which may be stale if a proxy sends queries to a replica. */
 	@Nullable Reading read(Connection connection, String id) throws SQLException {
 		return read(connection, this.statements.read, id);
 	}
 
-	@Nullable Reading read(Connection connection, String sql, String id) throws SQLException {
+	/** Reads the current row. In MySQL, this waits for a transaction that writes it. */
+	@Nullable Reading readFromPrimary(Connection connection, String id) throws SQLException {
+		return read(connection, this.statements.readFromPrimary, id);
+	}
+
+	private @Nullable Reading read(Connection connection, String sql, String id) throws SQLException {
 		try (PreparedStatement statement = limited(connection.prepareStatement(sql))) {
 			statement.setString(1, id);
 			try (ResultSet row = statement.executeQuery()) {
@@ -240,21 +246,33 @@ final class LockTable {
 	/** Reads several locks; the result does not contain locks without a row. */
 	Map<String, Reading> readAll(Connection connection, List<String> ids) throws SQLException {
 		Map<String, Reading> found = new HashMap<>();
-		for (int from = 0; from < ids.size(); from += MAX_IDS) {
-			List<String> some = new ArrayList<>(ids.subList(from, Math.min(from + MAX_IDS, ids.size())));
-			// Limits the number of different statements, so that drivers and databases
-			// can keep them prepared.
-			int size = Math.max(1, Integer.highestOneBit(2 * some.size() - 1));
-			some.addAll(Collections.nCopies(size - some.size(), some.get(0)));
+		for (List<String> some : parts(ids)) {
 			try (PreparedStatement statement = limited(
 					connection.prepareStatement(this.statements.readAll(some.size())))) {
-				for (int i = 0; i < some.size(); i++) {
-					statement.setString(i + 1, some.get(i));
-				}
+				bind(statement, some);
 				read(statement, found);
 			}
 		}
 		return found;
+	}
+
+	/** Splits ids into padded lists, each of which fits into one statement. */
+	private static List<List<String>> parts(List<String> ids) {
+		List<List<String>> parts = new ArrayList<>();
+		for (int from = 0; from < ids.size(); from += MAX_IDS) {
+			parts.add(padded(ids.subList(from, Math.min(from + MAX_IDS, ids.size())), ids.get(from)));
+		}
+		return parts;
+	}
+
+	/**
+	 * Fills a list up to a power of two. That limits the number of distinct statements,
+	 * each of which drivers and servers may keep prepared for every connection.
+	 */
+	static <T> List<T> padded(List<T> elements, T filler) {
+		List<T> padded = new ArrayList<>(elements);
+		padded.addAll(Collections.nCopies(Integer.highestOneBit(2 * elements.size() - 1) - elements.size(), filler));
+		return padded;
 	}
 
 	/**
@@ -343,20 +361,36 @@ final class LockTable {
 	}
 
 	/**
-	 * Deletes the rows in a range that have been unused for the given time.
+	 * Deletes the rows in a range that have been unused for the given time. It deletes by
+	 * id, because some databases would lock the whole range.
 	 * @param after the id before the range
 	 * @return the number of deleted rows
 	 */
 	int purge(Connection connection, Duration idle, String after, String last) throws SQLException {
-		BatchStatements batch = BatchStatements.of(this);
-		if (batch != null) {
-			return batch.delete(connection, this.statements.unused(RowCodec.micros(idle)), after, last);
-		}
-		try (PreparedStatement statement = limited(
-				connection.prepareStatement(this.statements.purge(RowCodec.micros(idle))))) {
+		long micros = RowCodec.micros(idle);
+		List<String> ids = new ArrayList<>();
+		try (PreparedStatement statement = limited(connection.prepareStatement(this.statements.findUnused(micros)))) {
 			bind(statement, List.of(after, last));
-			return statement.executeUpdate();
+			try (ResultSet row = statement.executeQuery()) {
+				while (row.next()) {
+					ids.add(row.getString(1));
+				}
+			}
 		}
+		int deleted = 0;
+		for (List<String> some : parts(ids)) {
+			try (PreparedStatement statement = limited(
+					connection.prepareStatement(this.statements.purge(micros, some.size())))) {
+				bind(statement, some);
+				deleted += statement.executeUpdate();
+			}
+		}
+		return deleted;
+	}
+
+	/** Returns the condition for rows that have been unused for the given time. */
+	String unused(Duration idle) {
+		return this.statements.unused(RowCodec.micros(idle));
 	}
 
 	/** Checks the permissions that a grant needs, without changing anything. */

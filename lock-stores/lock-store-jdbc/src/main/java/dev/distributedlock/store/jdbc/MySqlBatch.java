@@ -20,6 +20,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import dev.distributedlock.store.jdbc.LockTable.Reading;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link BatchStatements} for MySQL and MariaDB.
@@ -39,15 +41,22 @@ final class MySqlBatch implements BatchStatements {
 	/*-
 	 * Locked rows are found by the reads, whose locks end with their statements. A write that
 	 * skipped them would have another effect on a replica that repeats the statement. MariaDB 10.5
-	 * ignores both comments; there, as for a row that is locked after the read, the write times
-	 * out and the batch is split.
+	 * cannot skip rows; there, as for a row that is locked after the read, the write times out
+	 * and the batch is split.
 	 */
-	private static final String IS_LOCKED = """
-			(select 1 from {table} u where u.id=l.id
-			 /*!80001 for update skip locked */ /*M!100600 for update skip locked */) is null""";
+	private static final String READ = SqlLayout.compact("""
+			select {columns}, {now}, id, (select 1 from {table} u where u.id = l.id {skipLocked}) is null
+			from {table} l
+			where {condition}""");
 
-	private static final String READ = "select {columns},{now},id," + IS_LOCKED
-			+ " from {table} l where id in ({rows})";
+	/**
+	 * Ends like the statements that the simplest rules of a proxy send to the primary.
+	 */
+	private static final String READ_WRITTEN = SqlLayout.compact("""
+			select {columns}, {now}, id, false
+			from {table} force index (primary)
+			where {condition}
+			for update""");
 
 	/*-
 	 * InnoDB locks each row that it examines, so the join order and the index are fixed. An id
@@ -71,7 +80,8 @@ final class MySqlBatch implements BatchStatements {
 			"""
 					insert into {table}(id, lock_name, owner, instance, version, first_token, last_token, held_since, held_until)
 					select id, lock_name, owner, instance, last_insert_id(t), t, t + tokens, t, t + lease
-					from (select {now} t) clock, ({rows}) n""");
+					from (select {now} t) clock, ({rows}) n
+					where id is not null""");
 
 	/*-
 	 * MariaDB rejects these multi-table statements in safe update mode, and turns a long list of
@@ -80,9 +90,13 @@ final class MySqlBatch implements BatchStatements {
 	private static final String MARIADB_SETTINGS = """
 			/*M! set statement sql_safe_updates=0,in_predicate_conversion_threshold=0,max_statement_time=%s for */""";
 
+	private static final int MIN_ROWS = 4;
+
 	private static final int DUPLICATE_KEY = 1062;
 
 	private final LockTable table;
+
+	private volatile @Nullable String version;
 
 	MySqlBatch(LockTable table) {
 		this.table = table;
@@ -90,10 +104,17 @@ final class MySqlBatch implements BatchStatements {
 
 	@Override
 	public Snapshot read(Connection connection, Collection<String> ids) throws SQLException {
-		return read(connection, READ.replace("{rows}", list("?", ids.size())), List.copyOf(ids));
+		return read(connection, READ, ids);
 	}
 
-	private Snapshot read(Connection connection, String template, List<String> parameters) throws SQLException {
+	private Snapshot read(Connection connection, String select, Collection<String> ids) throws SQLException {
+		List<String> padded = LockTable.padded(List.copyOf(ids), ids.iterator().next());
+		return read(connection, select, "id in (" + list("?", padded.size()) + ")", padded);
+	}
+
+	private Snapshot read(Connection connection, String select, String condition, List<String> parameters)
+			throws SQLException {
+		String template = select.replace("{skipLocked}", skipLocked(connection)).replace("{condition}", condition);
 		Snapshot snapshot = new Snapshot(new TreeMap<>(), new HashSet<>());
 		try (PreparedStatement statement = this.table
 			.limited(connection.prepareStatement(this.table.resolve(template)))) {
@@ -113,19 +134,19 @@ final class MySqlBatch implements BatchStatements {
 
 	@Override
 	public Set<String> replace(Connection connection, List<RowDecision> decisions) throws SQLException {
-		String rows = union("id," + LockStatements.COLUMNS, decisions.size());
+		List<List<@Nullable Object>> rows = padded(decisions.stream().map(BatchStatements::replacement).toList());
+		String sql = REPLACE.replace("{rows}", union("id," + LockStatements.COLUMNS, rows.size()));
 		Set<String> ids = decisions.stream().map(RowDecision::id).collect(Collectors.toCollection(HashSet::new));
 		int written;
-		try (PreparedStatement statement = prepareChange(connection, REPLACE.replace("{rows}", rows))) {
-			LockTable.bind(statement,
-					decisions.stream().map(BatchStatements::replacement).flatMap(List::stream).toList());
+		try (PreparedStatement statement = prepareChange(connection, sql)) {
+			LockTable.bind(statement, rows.stream().flatMap(List::stream).toList());
 			written = statement.executeUpdate();
 		}
 		if (written == decisions.size()) {
 			return ids;
 		}
 		// The count does not say which rows were written.
-		Map<String, Reading> found = this.table.readAll(connection, List.copyOf(ids));
+		Map<String, Reading> found = read(connection, READ_WRITTEN, ids).rows();
 		for (RowDecision decision : decisions) {
 			Reading now = found.get(decision.id());
 			if (now == null || !now.row().equals(RowCodec.row(decision.lock, decision.reading.row().version() + 1))) {
@@ -141,11 +162,12 @@ final class MySqlBatch implements BatchStatements {
 
 	@Override
 	public Map<String, Long> create(Connection connection, List<RowDecision> decisions) throws SQLException {
+		List<List<@Nullable Object>> rows = padded(decisions.stream().map(BatchStatements::creation).toList());
 		String sql = this.table.resolve(CREATE)
-			.replace("{rows}", union("id,lock_name,owner,instance,tokens,lease", decisions.size()));
+			.replace("{rows}", union("id,lock_name,owner,instance,tokens,lease", rows.size()));
 		try (PreparedStatement statement = this.table
 			.halfLimited(connection.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS))) {
-			LockTable.bind(statement, decisions.stream().map(BatchStatements::creation).flatMap(List::stream).toList());
+			LockTable.bind(statement, rows.stream().flatMap(List::stream).toList());
 			statement.executeUpdate();
 			long token = LockTable.generatedKey(statement);
 			return (token == 0) ? Map.of()
@@ -162,23 +184,61 @@ final class MySqlBatch implements BatchStatements {
 	/** Deleting a range would lock its live rows, and the gaps for new ones. */
 	@Override
 	public int delete(Connection connection, String condition, String after, String last) throws SQLException {
-		Snapshot found = read(connection, READ.replace("id in ({rows})", "id>? and id<=? and " + condition),
-				List.of(after, last));
+		Snapshot found = read(connection, READ, "id>? and id<=? and " + condition, List.of(after, last));
 		List<String> ids = found.rows().keySet().stream().filter((id) -> !found.locked().contains(id)).toList();
 		if (ids.isEmpty()) {
 			return 0;
 		}
-		String sql = "delete {table} from {table} force index (primary) where id in (" + list("?", ids.size())
+		List<String> padded = LockTable.padded(ids, ids.get(0));
+		String sql = "delete {table} from {table} force index (primary) where id in (" + list("?", padded.size())
 				+ ") and " + condition;
 		try (PreparedStatement statement = prepareChange(connection, sql)) {
-			LockTable.bind(statement, ids);
+			LockTable.bind(statement, padded);
 			return statement.executeUpdate();
 		}
 	}
 
 	private PreparedStatement prepareChange(Connection connection, String template) throws SQLException {
-		String sql = MARIADB_SETTINGS.formatted(this.table.halfLimitSeconds()) + this.table.resolve(template);
-		return this.table.halfLimited(connection.prepareStatement(sql));
+		String settings = isMariaDb(connection) ? MARIADB_SETTINGS.formatted(this.table.halfLimitSeconds()) : "";
+		return this.table.halfLimited(connection.prepareStatement(settings + this.table.resolve(template)));
+	}
+
+	/** MySQL gets no conditional comment, because SQL firewalls reject comments. */
+	private String skipLocked(Connection connection) throws SQLException {
+		if (isMariaDb(connection)) {
+			return "/*M!100600 for update skip locked */";
+		}
+		return version(connection).startsWith("5.") ? "" : "for update skip locked";
+	}
+
+	private boolean isMariaDb(Connection connection) throws SQLException {
+		return version(connection).contains("MariaDB");
+	}
+
+	/** Asks the server, because the dialect or the driver may describe a proxy. */
+	private String version(Connection connection) throws SQLException {
+		String known = this.version;
+		if (known == null) {
+			try (Statement statement = connection.createStatement();
+					ResultSet row = statement.executeQuery("select version()")) {
+				row.next();
+				known = row.getString(1);
+			}
+			this.version = known;
+		}
+		return known;
+	}
+
+	/**
+	 * Adds rows without an id, which the statements ignore. There are at least four,
+	 * because Druid's SQL firewall takes a union of exactly two for an injection.
+	 */
+	private static List<List<@Nullable Object>> padded(List<List<@Nullable Object>> rows) {
+		List<@Nullable Object> filler = new ArrayList<>(rows.get(0));
+		filler.replaceAll((value) -> (value instanceof Long) ? 0L : null);
+		List<List<@Nullable Object>> all = new ArrayList<>(rows);
+		all.addAll(Collections.nCopies(Math.max(0, MIN_ROWS - rows.size()), filler));
+		return LockTable.padded(all, filler);
 	}
 
 	/** Returns a table of parameters. */

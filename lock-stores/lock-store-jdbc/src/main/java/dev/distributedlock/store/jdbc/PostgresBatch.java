@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PostgresBatch implements BatchStatements {
 
-	private static final String READ = "select {columns},{now},id from {table} where id=any(?)";
+	private static final String READ = JdbcDialect.POSTGRESQL
+		.fromPrimary("select {columns},{now},id from {table} where id=any(?)");
 
 	/** Skips locked rows here, because a locking read would need a commit of its own. */
 	private static final String REPLACE = SqlLayout.compact("""

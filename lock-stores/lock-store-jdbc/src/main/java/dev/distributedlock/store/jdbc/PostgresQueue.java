@@ -142,7 +142,7 @@ final class PostgresQueue {
 			, case when address not like '{nowhere}%' then
 			    pg_notify(address, format(:messageFormat::text,
 			        owner, first_token, last_token, (state is not null)::text, lease * 1000))::text
-			  end told""";
+			  end""";
 
 	/**
 	 * Follows a statement {@code w}. The last column is whether that statement wrote the
@@ -198,17 +198,18 @@ final class PostgresQueue {
 	/**
 	 * Writes the difference between two queues, and keeps what others have changed in the
 	 * meantime.
+	 * @param commandOwners the owners of the commands, which count as affected
 	 * @param stored the waiters in the row
 	 * @param before the same waiters as they were decided on, with possibly later times
 	 * @param after the waiters after the decision
 	 * @return whether the change was written, which requires that an unaffected owner
 	 * holds the lock exclusively
 	 */
-	boolean merge(Connection connection, String id, List<RecordWaiter> stored, List<RecordWaiter> before,
-			List<RecordWaiter> after) throws SQLException {
+	boolean merge(Connection connection, String id, List<String> commandOwners, List<RecordWaiter> stored,
+			List<RecordWaiter> before, List<RecordWaiter> after) throws SQLException {
 		Map<String, RecordWaiter> gone = new HashMap<>();
 		before.forEach((waiter) -> gone.put(waiter.owner(), waiter));
-		List<String> owners = new ArrayList<>();
+		List<String> owners = new ArrayList<>(commandOwners);
 		List<String> lines = new ArrayList<>();
 		for (RecordWaiter waiter : after) {
 			if (!waiter.equals(gone.remove(waiter.owner()))) {

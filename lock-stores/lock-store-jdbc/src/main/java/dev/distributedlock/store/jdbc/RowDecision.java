@@ -116,8 +116,21 @@ final class RowDecision {
 		return RowCodec.row(this.lock, this.reading.row().version());
 	}
 
+	/**
+	 * Returns whether the results require a conditional write. The row may have come from
+	 * a replica, so only a denial is reported without one. If nothing has changed, the
+	 * write proves that the row was current.
+	 */
+	boolean needsWrite() {
+		return this.lock.isChanged() || !this.commands.stream().allMatch(LockCommand::isDenied);
+	}
+
 	boolean needsRow() {
-		return this.lock.isChanged() && this.reading.equals(MISSING);
+		return this.reading.equals(MISSING) && needsWrite();
+	}
+
+	List<String> owners() {
+		return this.commands.stream().flatMap((command) -> command.owners().stream()).toList();
 	}
 
 	/** Returns the attempt that the statement which creates the row can grant, if any. */

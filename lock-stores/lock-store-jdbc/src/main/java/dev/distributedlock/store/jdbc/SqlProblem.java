@@ -102,6 +102,8 @@ enum SqlProblem {
 	// timeout.
 	private static final Set<String> PASSING_CLASSES = Set.of("08", "40", "53", "57", "55", "61", "70");
 
+	private static final int MAX_LINE = 500;
+
 	private final String nextStep;
 
 	SqlProblem(String nextStep) {
@@ -110,6 +112,11 @@ enum SqlProblem {
 
 	String nextStep() {
 		return this.nextStep;
+	}
+
+	/** Returns whether the same statement may succeed later, without an operator. */
+	boolean isTemporary() {
+		return this == PASSING || this == NO_CONNECTION || this == READ_ONLY;
 	}
 
 	/**
@@ -196,13 +203,12 @@ enum SqlProblem {
 	 */
 	static LockStoreException exception(Throwable failure, String table) {
 		SqlProblem problem = of(failure);
-		return new LockStoreException(
-				"The database could not serve locks from the table '" + table + "': " + text(failure) + ". Next step: "
-						+ problem.nextStep,
-				failure, problem == PASSING || problem == NO_CONNECTION || problem == READ_ONLY);
+		return new LockStoreException("The database could not serve locks from the table '" + table + "': "
+				+ text(failure) + ". Next step: " + problem.nextStep, failure, problem.isTemporary());
 	}
 
-	private static String text(Throwable failure) {
+	/** Returns what the database or the driver reports, in one line. */
+	static String text(Throwable failure) {
 		Throwable root = failure;
 		// A pool reports that it has no connection; the reason is in its cause.
 		while (root.getCause() instanceof SQLException cause) {
@@ -215,7 +221,9 @@ enum SqlProblem {
 
 	private static String firstLine(Throwable failure) {
 		String message = (failure.getMessage() != null) ? failure.getMessage() : failure.getClass().getSimpleName();
-		return message.strip().lines().findFirst().orElse("").strip();
+		String line = message.strip().lines().findFirst().orElse("").strip();
+		// SQL firewalls quote the whole statement.
+		return (line.length() > MAX_LINE) ? line.substring(0, MAX_LINE) + "…" : line;
 	}
 
 }

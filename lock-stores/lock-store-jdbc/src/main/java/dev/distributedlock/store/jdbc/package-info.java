@@ -50,8 +50,9 @@
  * first one's next renewal, and only the token tells them apart. The tokens of the lost
  * grants may be repeated, unless the clock has advanced by at least a microsecond. Leases
  * end early if the database clock jumps ahead, as it may in a failover. The data source
- * must lead to the primary, not to a replica that lags behind. A lock with thousands of
- * waiters has a large row, which their instances read many times a second.
+ * must send writes and locking reads to the primary. Other queries may go to a replica
+ * that lags behind, because only a denial is decided by a read alone. A lock with
+ * thousands of waiters has a large row, which their instances read many times a second.
  * <p>
  * <b>Requires</b> PostgreSQL 9.5, MySQL 8, MariaDB 10.5, H2 2, SQL Server 2016 or Oracle
  * 12.2. The contract is tested on PostgreSQL, MySQL, MariaDB and H2. The statements for

@@ -29,6 +29,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -293,6 +294,67 @@ abstract class GroupCommitContract {
 	}
 
 	@Test
+	void rejectedKeyOrSingleFailureDoesNotEndBatches() {
+		this.before.put(WRITE, () -> {
+			throw new SQLException("planned by test");
+		});
+		assertThat(refused(this::acquire)).isEmpty();
+		Long version = this.jdbc.queryForObject("select version from " + this.table + " where id=?", Long.class, id(0));
+		this.jdbc
+			.execute("alter table " + this.table + " add check (lock_name<>'orders:0' or version=" + version + ")");
+		assertOnlyTheFirstFails(batch(this::renew));
+		assertThat(refused((key) -> acquire(LOCKS + key))).isEmpty();
+		assertThat(this.statements).hasValue(2);
+	}
+
+	@Test
+	void outageThatEndsWhileABatchIsSplitDoesNotEndBatches() {
+		for (int statement = 1; statement <= 2; statement++) {
+			this.before.put(statement, () -> {
+				throw new SQLException("planned by test");
+			});
+		}
+		assertThat(refused(this::acquire)).isEmpty();
+		assertThat(refused(this::renew)).isEmpty();
+		assertThat(this.statements).hasValue(2);
+	}
+
+	@Test
+	void rejectedStatementEndsBatches() {
+		AtomicInteger rejected = new AtomicInteger();
+		this.rewrite = (sql) -> sql.contains("n.version") ? "rejected " + rejected.incrementAndGet() : sql;
+		refused(this::acquire);
+		assertThat(refused(this::release)).isEmpty();
+		rejected.set(0);
+		assertThat(refused(this::acquire)).isEmpty();
+		assertThat(refused(this::renew)).isEmpty();
+		assertThat(this.statements).as("each renewal on its own").hasValue(LOCKS);
+		assertThat(refused(this::release)).isEmpty();
+		assertThat(rejected).hasValue(0);
+	}
+
+	@Test
+	void batchesOfAllSizesShareFewStatementTexts() {
+		Set<String> texts = ConcurrentHashMap.newKeySet();
+		this.rewrite = (sql) -> {
+			texts.add(sql);
+			return sql;
+		};
+		for (int size = 2; size <= CommandQueues.MAX_LOCKS; size += 3) {
+			int first = size * 1_000;
+			assertThat(batch(size, (key) -> acquire(first + key))).allMatch(Database::await);
+			assertThat(batch(size, (key) -> release(first + key))).allMatch(Database::await);
+		}
+		assertThat(texts).hasSizeLessThan(25);
+	}
+
+	@Test
+	void releasesOfLocksThatWereNeverGrantedShareTheirStatements() {
+		assertThat(refused(this::release)).hasSize(LOCKS);
+		assertThat(this.statements).hasValue(2);
+	}
+
+	@Test
 	void victimOfADeadlockIsRepeated() throws SQLException {
 		List<Integer> order = IntStream.range(0, LOCKS)
 			.boxed()
@@ -409,8 +471,12 @@ abstract class GroupCommitContract {
 		return IntStream.range(0, LOCKS).filter((key) -> !Database.await(responses.get(key))).boxed().toList();
 	}
 
-	/** Sends a command for each lock while the only worker is busy. */
 	private List<CompletableFuture<Boolean>> batch(IntFunction<CompletionStage<Boolean>> command) {
+		return batch(LOCKS, command);
+	}
+
+	/** Sends a command for each lock while the only worker is busy. */
+	private List<CompletableFuture<Boolean>> batch(int locks, IntFunction<CompletionStage<Boolean>> command) {
 		CountDownLatch busy = new CountDownLatch(1);
 		CountDownLatch sent = new CountDownLatch(1);
 		this.statements.set(-1);
@@ -420,7 +486,7 @@ abstract class GroupCommitContract {
 		});
 		this.store.holder(key(-1));
 		Database.await(busy);
-		List<CompletableFuture<Boolean>> responses = IntStream.range(0, LOCKS)
+		List<CompletableFuture<Boolean>> responses = IntStream.range(0, locks)
 			.mapToObj(command)
 			.map(CompletionStage::toCompletableFuture)
 			.toList();
@@ -465,7 +531,8 @@ abstract class GroupCommitContract {
 			if (this.database != Database.POSTGRESQL) {
 				connection.createStatement().execute("set sql_safe_updates=1");
 			}
-			return this.other.table().purge(connection, Duration.ZERO, LockTable.BEGIN, "g");
+			return new BatchRows(this.other.table(), this.other.lockRows()).purge(connection, Duration.ZERO,
+					LockTable.BEGIN, "g");
 		}
 	}
 

@@ -28,8 +28,13 @@ import dev.distributedlock.internal.concurrent.Timeline;
 import dev.distributedlock.store.jdbc.ConnectionWorkers.Urgency;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,8 +60,7 @@ class HousekeepingTests {
 					+ " from system_range(1,10000)");
 			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
 					"locks", this.time)) {
-				LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
-				new Housekeeping(this.time, workers, table, JdbcLockStoreOptions.defaults().purgeAfter()).start();
+				start(workers);
 				this.time.advance(within, workers);
 			}
 			try (ResultSet left = statement.executeQuery("select count(*) from locks")) {
@@ -64,6 +68,34 @@ class HousekeepingTests {
 				assertThat(left.getInt(1)).isEqualTo(10_000 - 10_000 / nth);
 			}
 		}
+	}
+
+	/** Each pass over a small table ends with an empty range, which does not fail. */
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void purgeThatKeepsFailingIsReportedOnce(CapturedOutput output) throws SQLException {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setURL("jdbc:h2:mem:housekeeping");
+		try (Connection connection = database.getConnection(); Statement statement = connection.createStatement()) {
+			statement.execute(SchemaScript.statement(JdbcDialect.H2, "locks"));
+			statement.execute("insert into locks(id,lock_name,version,first_token,last_token,held_since,held_until)"
+					+ " values('1','orders',1,1,1,0,0)");
+			statement.execute("create user shop password ''");
+			statement.execute("grant select, insert, update on locks to shop");
+			database.setUser("shop");
+			try (ConnectionWorkers workers = new ConnectionWorkers(new SessionSource(database, TIMEOUT, this.time), 1,
+					"locks", this.time)) {
+				start(workers);
+				this.time.advance(Duration.ofMinutes(30), workers);
+			}
+		}
+		assertThat(output).containsOnlyOnce("Rows of unused locks cannot be deleted");
+	}
+
+	private void start(ConnectionWorkers workers) {
+		LockTable table = new LockTable(JdbcDialect.H2, "locks", TIMEOUT);
+		BatchRows rows = new BatchRows(table, new LockRows(table, LockTable.NOWHERE));
+		new Housekeeping(this.time, workers, table, rows, JdbcLockStoreOptions.defaults().purgeAfter()).start();
 	}
 
 	private static final class Time implements Timeline {

@@ -82,7 +82,8 @@ class JdbcDialectTests {
 		assertThat(parameters(statements.write)).isEqualTo(9);
 		assertThat(parameters(statements.writeAndNotify(2))).isEqualTo(13);
 		assertThat(parameters(statements.rangeEnd(10))).isEqualTo(1);
-		assertThat(parameters(statements.purge(5))).isEqualTo(2);
+		assertThat(parameters(statements.findUnused(5))).isEqualTo(2);
+		assertThat(parameters(statements.purge(5, 4))).isEqualTo(4);
 		assertThat(parameters(statements.probe)).isZero();
 	}
 

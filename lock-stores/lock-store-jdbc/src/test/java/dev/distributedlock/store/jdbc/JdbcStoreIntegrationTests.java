@@ -241,7 +241,8 @@ class JdbcStoreIntegrationTests {
 
 	/** Deletes what is unused, and returns whether the row of the lock is gone. */
 	private static boolean purges(JdbcLockStore store, Connection connection, Duration idle) throws SQLException {
-		store.table().purge(connection, idle, LockTable.BEGIN, store.table().rangeEnd(connection, LockTable.BEGIN, 10));
+		new BatchRows(store.table(), store.lockRows()).purge(connection, idle, LockTable.BEGIN,
+				store.table().rangeEnd(connection, LockTable.BEGIN, 10));
 		return store.table().read(connection, NameCodec.id(KEY)) == null;
 	}
 

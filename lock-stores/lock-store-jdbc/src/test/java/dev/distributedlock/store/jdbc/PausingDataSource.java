@@ -34,9 +34,9 @@ final class PausingDataSource extends DelegatingDataSource {
 
 	private final AtomicBoolean armed = new AtomicBoolean();
 
-	private final CountDownLatch paused = new CountDownLatch(1);
+	private volatile CountDownLatch paused = new CountDownLatch(1);
 
-	private final CountDownLatch resumed = new CountDownLatch(1);
+	private volatile CountDownLatch resumed = new CountDownLatch(1);
 
 	PausingDataSource(DataSource target) {
 		super(target);
@@ -44,6 +44,8 @@ final class PausingDataSource extends DelegatingDataSource {
 
 	/** Sends an asynchronous command, and returns when its worker is paused. */
 	void pauseFirstStatementOf(Runnable command) {
+		this.paused = new CountDownLatch(1);
+		this.resumed = new CountDownLatch(1);
 		this.armed.set(true);
 		command.run();
 		Database.await(this.paused);
