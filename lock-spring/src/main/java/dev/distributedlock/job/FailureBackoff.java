@@ -23,10 +23,10 @@ final class FailureBackoff {
 
 	/*-
 	 * The same instance tends to win every run: its clock is ahead, or its claim of an interval
-	 * ends just before its own next call. It cannot simply skip runs after a failure, because
-	 * the others may be gone by then. Instead, it gives them a HeadStart. That is too short for
-	 * an interval whose instances are out of phase, so from the second failure on, it keeps
-	 * the claim of an interval only once the run has succeeded.
+	 * ends just before its own next call. It cannot simply stop running the job after a failure,
+	 * because the others may be gone by then. Instead, it gives them a HeadStart. That is too short
+	 * for an interval whose instances are out of phase, so from the second failure on, it also
+	 * skips one turn. A run that has begun always keeps its claims.
 	 */
 
 	/**
@@ -41,6 +41,8 @@ final class FailureBackoff {
 	/** The runs of other instances since the last failure. */
 	private long elsewhere;
 
+	private boolean skipsNextTurn;
+
 	synchronized void record(JobOutcome outcome) {
 		if (outcome == JobOutcome.SUCCEEDED) {
 			this.failures = 0;
@@ -52,6 +54,7 @@ final class FailureBackoff {
 		else if (outcome == JobOutcome.ELSEWHERE) {
 			this.elsewhere++;
 		}
+		this.skipsNextTurn = outcome == JobOutcome.FAILED && this.failures > 1;
 	}
 
 	synchronized boolean isActive() {
@@ -62,8 +65,8 @@ final class FailureBackoff {
 		return this.elsewhere > 0;
 	}
 
-	synchronized boolean defersIntervalClaims() {
-		return this.failures > 1;
+	synchronized boolean skipsNextTurn() {
+		return this.skipsNextTurn;
 	}
 
 }

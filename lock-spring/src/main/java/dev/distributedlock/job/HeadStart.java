@@ -22,12 +22,14 @@ import java.util.function.BooleanSupplier;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
-import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.call.LeaseGroup;
+import dev.distributedlock.job.ClaimOutcome.NotNeeded;
+import dev.distributedlock.job.ClaimOutcome.Skipped;
 
 /**
- * Delays a run during a {@link FailureBackoff}, so that another instance can claim it.
+ * Delays or skips a run during a {@link FailureBackoff}, so that another instance can
+ * claim it.
  */
 final class HeadStart {
 
@@ -39,7 +41,8 @@ final class HeadStart {
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
-	private static final int STANDBY_PERIODS = 5;
+	/** Just under five periods, so that the claim ends before a call and not after it. */
+	private static final int STANDBY_PERCENT = 490;
 
 	private final Job job;
 
@@ -66,7 +69,7 @@ final class HeadStart {
 			return;
 		}
 		Duration time = standbyTime();
-		try (LeaseGroup held = call.acquire(this.job.options().claim(standbyKey(call)).waitTime(Duration.ZERO))) {
+		try (LeaseGroup held = call.acquire(this.job.options().claim(call.standbyKey()).waitTime(Duration.ZERO))) {
 			held.all().get(0).holdAtLeast(time);
 		}
 		catch (LockBusyException ex) {
@@ -80,28 +83,36 @@ final class HeadStart {
 		this.job.activity().standbyUntil(this.clock.now().plus(time));
 	}
 
-	/** Waits for another instance to claim the run, and returns whether one has. */
-	boolean give(JobCall call, RunClaims claims) {
-		if (!this.job.backoff().isActive()) {
-			return false;
+	/**
+	 * Waits for another instance to claim the run.
+	 * @return whether the run is skipped, or may be claimed here
+	 */
+	ClaimOutcome give(JobCall call, RunClaims claims) {
+		if (claims.areAcquired() || !this.job.backoff().isActive()) {
+			return new NotNeeded();
 		}
 		try {
-			boolean alone = usesStandbyClaim() && !this.job.backoff().isTakenOver()
-					&& call.holders().apply(standbyKey(call)).isEmpty();
+			boolean standby = usesStandbyClaim() && call.lookUpStandby();
+			boolean alone = usesStandbyClaim() && !standby && !this.job.backoff().isTakenOver();
 			Duration left = alone ? Duration.ZERO : this.schedule.headStart(this.clock.now());
 			while (left.compareTo(Duration.ZERO) > 0 && !this.schedulerIsLate.getAsBoolean()) {
 				Instant asked = this.clock.now();
 				if (claims.lookUpOtherClaimant(call)) {
-					return true;
+					return new Skipped(JobOutcome.ELSEWHERE);
 				}
 				left = left.minus(Duration.between(asked, this.clock.now()));
 				left = this.clock.pause(Schedule.shorter(left, STEP)) ? left.minus(STEP) : Duration.ZERO;
+			}
+			if (standby && this.schedule.hasOnlyIntervals() && this.job.backoff().skipsNextTurn()) {
+				Job.logger.warn("Skipped a run of job {}, because it keeps failing on this instance. Another instance "
+						+ "can take over; otherwise the next run happens here", this.job.site().label());
+				return new Skipped(JobOutcome.SKIPPED);
 			}
 		}
 		catch (LockStoreException ex) {
 			// The claim is retried while the store is unavailable.
 		}
-		return false;
+		return new NotNeeded();
 	}
 
 	/**
@@ -112,11 +123,8 @@ final class HeadStart {
 	}
 
 	private Duration standbyTime() {
-		return this.job.options().allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERIODS));
-	}
-
-	private static LockKey standbyKey(JobCall call) {
-		return call.key().with(Job.CLAIM_PART).with("standby");
+		return this.job.options()
+			.allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERCENT).dividedBy(100));
 	}
 
 }

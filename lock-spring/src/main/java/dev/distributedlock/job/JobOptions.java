@@ -66,12 +66,6 @@ final class JobOptions {
 		return Objects.requireNonNullElseGet(explicit().leaseTime(), () -> defaultLease(schedule));
 	}
 
-	/** Returns how much longer a crash blocks the job than it blocks other locks. */
-	Duration crashDelay(Schedule schedule) {
-		Duration lease = Schedule.shorter(leaseTime(schedule), defaultLease(schedule));
-		return Schedule.longer(lease.minus(ordinaryLease()), Duration.ZERO);
-	}
-
 	private Duration defaultLease(Schedule schedule) {
 		LockOptions options = this.settings.get().resolve(this.declared.name(), this.declared.options());
 		Duration lease = allowed(schedule.lease(holdAtLeast()));
@@ -94,8 +88,7 @@ final class JobOptions {
 
 	/** Returns the request for the job's lock, with the default wait time. */
 	LockRequest lock(LockKey key, Schedule schedule, Schedule confirmed) {
-		// If a call just before the next time crashes, that run would block its
-		// scheduler.
+		// Otherwise a call that crashes just before the next time would prevent that run.
 		Duration lease = Objects.requireNonNullElseGet(explicit().leaseTime(),
 				() -> Schedule.longer(ordinaryLease(), confirmed.untilNextTime(defaultLease(schedule))));
 		return new LockRequest(this.declared.name(), key,

@@ -78,9 +78,6 @@ final class RunClaims {
 	/** The claims that are renewed during the run. */
 	private final Map<Taken, LeaseGroup> open = new LinkedHashMap<>();
 
-	/** The claims that are acquired again if the run succeeds. */
-	private final List<Taken> missing = new ArrayList<>();
-
 	private boolean acquired;
 
 	RunClaims(Job job, Schedule schedule, JobClock clock, BooleanSupplier synchronous) {
@@ -112,20 +109,14 @@ final class RunClaims {
 	 */
 	ClaimOutcome acquire(JobCall call, Duration interval, StoreRetry retry) {
 		Map<LockKey, Claim> claims = this.acquired ? Map.of() : this.job.claims(call.key(), this.schedule);
-		boolean backsOff = this.job.backoff().defersIntervalClaims();
 		for (Map.Entry<LockKey, Claim> claim : claims.entrySet()) {
-			boolean deferred = backsOff && claim.getValue().kind() == Kind.INTERVAL;
 			ClaimOutcome outcome = claim(call, claim.getKey(), claim.getValue(), interval, retry);
 			if (outcome instanceof Skipped) {
 				return outcome;
 			}
 			if (outcome instanceof Claimed claimed) {
 				Taken taken = new Taken(claim.getKey(), claim.getValue(), this.clock.now());
-				if (deferred) {
-					release(claimed.held());
-					this.missing.add(taken);
-				}
-				else if (isHeldDuringTheRun(taken.claim(), interval)) {
+				if (isHeldDuringTheRun(taken.claim(), interval)) {
 					claimed.held().all().forEach(CallContext::detach);
 					this.open.put(taken, claimed.held());
 				}
@@ -180,7 +171,7 @@ final class RunClaims {
 					wait = RELEASE.plus(own);
 				}
 				else {
-					return claimedHere(claim);
+					return claimedHere(call, claim);
 				}
 			}
 		}
@@ -255,20 +246,18 @@ final class RunClaims {
 	}
 
 	/** Leaves the claims to the store after an attempt. Never fails the run. */
-	void end(JobCall call, JobOutcome outcome) {
+	void end(JobCall call) {
+		List<Taken> lost = new ArrayList<>();
 		this.open.forEach((taken, held) -> {
 			if (!prolong(taken, () -> held)) {
-				this.missing.add(taken);
+				lost.add(taken);
 			}
 		});
 		this.open.clear();
-		if (outcome == JobOutcome.SUCCEEDED) {
-			for (Taken taken : this.missing) {
-				if (!prolong(taken, () -> call.acquire(this.options.claim(taken.key()).waitTime(Duration.ZERO)))) {
-					break;
-				}
+		for (Taken taken : lost) {
+			if (!prolong(taken, () -> call.acquire(this.options.claim(taken.key()).waitTime(Duration.ZERO)))) {
+				break;
 			}
-			this.missing.clear();
 		}
 	}
 
@@ -302,7 +291,7 @@ final class RunClaims {
 		return new Skipped(JobOutcome.ELSEWHERE);
 	}
 
-	private ClaimOutcome claimedHere(Claim claim) {
+	private ClaimOutcome claimedHere(JobCall call, Claim claim) {
 		if (claim.kind() == Kind.MINIMUM) {
 			if (this.job.activity().markReported("holdAtLeast", true)) {
 				Job.logger.info("Skipped a run of job {}, because its previous run was more recent than holdAtLeast. "
@@ -310,10 +299,18 @@ final class RunClaims {
 			}
 			return new Skipped(JobOutcome.SKIPPED);
 		}
-		// After a late run at a fixed rate, its claim still blocks the others.
-		return (claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()) ? new NotNeeded() : skip(
-				"its previous run on this instance was too recent for its @Scheduled. For additional runs, call the "
-						+ "method directly instead of through a ScheduledMethodRunnable");
+		if (claim.kind() != Kind.INTERVAL || !this.schedule.hasFixedRate()) {
+			return skip("its previous run on this instance was too recent for its @Scheduled. For additional runs, "
+					+ "call the method directly instead of through a ScheduledMethodRunnable");
+		}
+		// The claim of the late run cannot be extended, so another instance would repeat
+		// this run as soon as that claim ends.
+		if (call.lookUpStandby()) {
+			Job.logger.info("Left a run of job {} to the other instances, because its previous run here was late",
+					this.job.site().label());
+			return new Skipped(JobOutcome.SKIPPED);
+		}
+		return new NotNeeded();
 	}
 
 	private ClaimOutcome skipLate() {

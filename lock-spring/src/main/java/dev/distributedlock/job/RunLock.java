@@ -32,21 +32,16 @@ import dev.distributedlock.internal.call.LeaseGroup;
  */
 final class RunLock {
 
-	private static final Duration POLL = Duration.ofSeconds(5);
-
 	private final Job job;
 
 	private final JobCall call;
 
 	private final StoreRetry retry;
 
-	private final JobClock clock;
-
-	RunLock(Job job, JobCall call, StoreRetry retry, JobClock clock) {
+	RunLock(Job job, JobCall call, StoreRetry retry) {
 		this.job = job;
 		this.call = call;
 		this.retry = retry;
-		this.clock = clock;
 	}
 
 	// A manual call does not throw either: a call from a startup listener would otherwise
@@ -62,13 +57,13 @@ final class RunLock {
 	}
 
 	/**
-	 * Waiting long for an earlier run would block the schedulers of all instances, but
-	 * jobs that share a name must take turns.
+	 * Waiting long for an earlier run, or for the lease of a crashed one, would block the
+	 * schedulers of all instances, but jobs that share a name must take turns.
 	 * @param interval the time until the next run
 	 */
 	Optional<LeaseGroup> acquireForSchedule(Duration interval) {
 		try {
-			return Optional.of(this.job.sharesName() ? acquire(interval) : acquireAfterEarlierRun(interval));
+			return Optional.of(acquire(this.job.sharesName() ? interval : Schedule.maxWait(interval)));
 		}
 		catch (LockBusyException ex) {
 			if (ex.holder().map((holder) -> this.job.activity().markReported("busy", holder.token())).orElse(true)) {
@@ -78,39 +73,6 @@ final class RunLock {
 				Job.logger.debug("Skipped another run of job {} for the same holder", this.job.site().label());
 			}
 			return Optional.empty();
-		}
-	}
-
-	private LeaseGroup acquireAfterEarlierRun(Duration interval) {
-		try {
-			return acquire(Schedule.maxWait(interval));
-		}
-		catch (LockBusyException ex) {
-			Duration delay = this.job.options().crashDelay(this.job.declaredSchedule());
-			if (delay.isZero()) {
-				throw ex;
-			}
-			return awaitExpiry(delay);
-		}
-	}
-
-	/**
-	 * The long lease of a crashed run must not cost this run. Waits for a lease that ends
-	 * within the given time, until a renewal shows that its holder is alive.
-	 */
-	private LeaseGroup awaitExpiry(Duration limit) {
-		for (Duration previous = limit;;) {
-			try {
-				return acquire(Duration.ZERO);
-			}
-			catch (LockBusyException ex) {
-				Duration remaining = ex.holder().map(LockHolder::remaining).orElse(previous);
-				if (remaining.compareTo(previous) >= 0
-						|| !this.clock.pause(Schedule.shorter(POLL, remaining.plusSeconds(1)))) {
-					throw ex;
-				}
-				previous = remaining;
-			}
 		}
 	}
 

@@ -220,6 +220,10 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		return areAll(FixedRateTask.class);
 	}
 
+	boolean hasOnlyIntervals() {
+		return areAll(IntervalTask.class);
+	}
+
 	private boolean areAll(Class<?> type) {
 		return !this.tasks.isEmpty() && this.tasks.stream().allMatch(type::isInstance);
 	}
@@ -245,10 +249,7 @@ record Schedule(List<Task> tasks, Instant triggered) {
 			.map((task) -> ((IntervalTask) task).getIntervalDuration());
 	}
 
-	/**
-	 * Returns a lease for which the next run can wait after a crash, and still begin well
-	 * before the run after it.
-	 */
+	/** Returns a lease with which a crash prevents at most one further run. */
 	Duration lease(Duration fallbackPeriod) {
 		return shorter(period(fallbackPeriod).dividedBy(2), MAX_LEASE);
 	}

@@ -16,6 +16,7 @@
 package dev.distributedlock.job;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -95,6 +96,47 @@ class FailureBackoffTests {
 		cluster.start(Duration.ofSeconds(3), WORKS);
 		cluster.time.run();
 		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "rate PT1M", "delay PT1M" })
+	void runsAreAnIntervalApartWhateverTheNumberOfFailures(String schedule) {
+		for (int failures : new int[] { 1, 2, 3, 5, Integer.MAX_VALUE }) {
+			for (int lag : new int[] { 0, 1, 5, 20 }) {
+				JobCluster cluster = new JobCluster(schedule, TWENTY_RUNS);
+				List<Duration> starts = new ArrayList<>();
+				for (int i = 0; i < 3; i++) {
+					cluster.start(Duration.ofSeconds((long) i * lag), (it) -> {
+						starts.add(Duration.ofNanos(cluster.time.nanos()));
+						if (starts.size() <= failures) {
+							it.failAfter(Duration.ZERO);
+						}
+						it.clock.pause(Duration.ofSeconds(5));
+					});
+				}
+				cluster.time.run();
+				assertThat(starts).as("%d failures, lag of %d s", failures, lag).hasSizeGreaterThanOrEqualTo(17);
+				for (int i = 1; i < starts.size(); i++) {
+					assertThat(starts.get(i).minus(starts.get(i - 1))).as("%d failures, lag of %d s", failures, lag)
+						.isGreaterThan(Duration.ofSeconds(58));
+				}
+			}
+		}
+	}
+
+	@Test
+	void instanceSkipsOnlyOneTurnIfTheOtherOneIsGone() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(210));
+		Instance other = cluster.start(Duration.ofSeconds(20), WORKS);
+		Instance instance = cluster.start(Duration.ZERO, (it) -> {
+			other.crashed = it.runs.size() > 1;
+			if (it.runs.size() <= 2) {
+				it.failAfter(Duration.ZERO);
+			}
+		});
+		cluster.time.run();
+		assertThat(instance.count(JobOutcome.SKIPPED)).isOne();
+		assertThat(instance.count(JobOutcome.SUCCEEDED)).isOne();
 	}
 
 	@ParameterizedTest

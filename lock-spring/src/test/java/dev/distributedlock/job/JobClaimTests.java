@@ -53,4 +53,26 @@ class JobClaimTests {
 		assertThat(late.count(JobOutcome.ELSEWHERE)).isOne();
 	}
 
+	@Test
+	void lateRunAtAFixedRateCostsASingleInstanceNoRun() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(270));
+		JobCluster.Instance instance = cluster.start(Duration.ZERO, JobClaimTests::delaySecondCall);
+		cluster.time.run();
+		assertThat(instance.runs).hasSize(5);
+	}
+
+	@Test
+	void lateRunAtAFixedRateIsNotFollowedByTwoInOneInterval() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(270));
+		cluster.start(Duration.ZERO, JobClaimTests::delaySecondCall);
+		cluster.start(Duration.ofSeconds(10), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isEqualTo(5);
+	}
+
+	private static void delaySecondCall(JobCluster.Instance instance) {
+		instance.nextCallDelay = Duration.ofSeconds((instance.runs.size() == 1) ? 8 : 0);
+	}
+
 }

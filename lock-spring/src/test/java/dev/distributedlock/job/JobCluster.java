@@ -100,6 +100,12 @@ final class JobCluster {
 
 		boolean crashed;
 
+		/** How long the scheduler thread is busy with other jobs before the next call. */
+		Duration nextCallDelay = Duration.ZERO;
+
+		/** The longest time for which a call has occupied the scheduler thread. */
+		Duration longestCall = Duration.ZERO;
+
 		Instance(Duration lag, Consumer<Instance> work) {
 			JobCluster cluster = JobCluster.this;
 			this.work = work;
@@ -126,6 +132,9 @@ final class JobCluster {
 			if (this.crashed) {
 				return;
 			}
+			this.clock.pause(this.nextCallDelay);
+			this.nextCallDelay = Duration.ZERO;
+			Instant called = this.clock.now();
 			LockTemplate locks = new LockTemplate(this.registry);
 			try (JobRun run = this.jobs.begin(this.job)) {
 				run.proceed(new JobCall(this.job.key(), (request) -> locks.acquire("job", List.of(request)),
@@ -141,6 +150,7 @@ final class JobCluster {
 			catch (Throwable ex) {
 				throw new AssertionError(ex);
 			}
+			this.longestCall = Schedule.longer(this.longestCall, Duration.between(called, this.clock.now()));
 		}
 
 	}

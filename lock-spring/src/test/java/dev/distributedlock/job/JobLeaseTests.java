@@ -16,19 +16,21 @@
 package dev.distributedlock.job;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 
 import dev.distributedlock.LockContext;
 import dev.distributedlock.LockLease;
 import dev.distributedlock.job.JobCluster.Instance;
 import dev.distributedlock.store.StoreTraits;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the lease of a run outlasts an outage, but costs no run after a crash.
+ * Tests that the lease of a run outlasts an outage, and what it costs after a crash.
  */
 class JobLeaseTests {
 
@@ -51,49 +53,62 @@ class JobLeaseTests {
 		}
 	}
 
-	@Test
-	void delayCountsFromTheEndOfARunThatHasLostItsClaim() {
+	@ParameterizedTest
+	@EnumSource(names = { "SUCCEEDED", "FAILED" })
+	void delayCountsFromTheEndOfARunThatHasLostItsClaim(JobOutcome outcome) {
 		JobCluster cluster = new JobCluster("delay PT1H", Duration.ofMinutes(100));
 		cluster.start(Duration.ZERO, (it) -> {
 			it.clock.pause(Duration.ofMinutes(62));
 			cluster.store.disconnect(Duration.ofMinutes(5));
 			it.clock.pause(Duration.ofMinutes(8));
+			if (outcome == JobOutcome.FAILED) {
+				it.failAfter(Duration.ZERO);
+			}
 		});
 		Instance other = cluster.start(Duration.ofMinutes(20), (it) -> {
 		});
 		cluster.time.run();
-		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isOne();
+		assertThat(cluster.count(outcome)).isOne();
 		assertThat(other.count(JobOutcome.ELSEWHERE)).isEqualTo(2);
 	}
 
-	/** With a lease of 30 seconds, each of these crashes lets the next run happen. */
 	@ParameterizedTest
-	@CsvSource({ "0 0 * * * *, PT1H, PT1M", "0 0 * * * *, PT1H, PT58M", "0 0 * * * *, PT1H, PT65M",
-			"0 */5 * * * *, PT5M, PT290S", "0 */2 * * * *, PT2M, PT95S", "rate PT1H, PT1H, PT59M",
-			"delay PT1H, PT1H, PT59M", "'0 0,2 3 * * *', PT2M, PT90S" })
-	void crashDoesNotCostTheNextRun(String schedule, Duration period, Duration crash) {
-		JobCluster cluster = new JobCluster(schedule, period.plusSeconds(20));
-		cluster.start(Duration.ZERO, (it) -> {
-			it.clock.pause(crash);
-			it.crashed = true;
-		});
+	@CsvSource({ "0 0 * * * *, PT1H, PT1M, 0", "0 0 * * * *, PT1H, PT52M, 0", "0 0 * * * *, PT1H, PT58M, 1",
+			"0 */5 * * * *, PT5M, PT290S, 1", "0 */2 * * * *, PT2M, PT95S, 1", "rate PT1H, PT1H, PT59M, 1",
+			"delay PT1H, PT1H, PT59M, 1" })
+	void crashCostsAtMostTheNextRun(String schedule, Duration period, Duration crash, long skipped) {
+		JobCluster cluster = new JobCluster(schedule, period.multipliedBy(5).dividedBy(2));
+		cluster.start(Duration.ZERO, crashAfter(crash));
 		Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
 		});
 		cluster.time.run();
-		assertThat(other.runs).hasSize(1);
+		assertThat(other.count(JobOutcome.SKIPPED)).isEqualTo(skipped);
+		assertThat(other.count(JobOutcome.SUCCEEDED)).isEqualTo(2 - skipped);
 	}
 
-	@Test
-	void runStopsWaitingOnceTheEarlierRunRenewsItsLease() {
-		JobCluster cluster = new JobCluster("0 0 * * * *", Duration.ofMinutes(61));
-		cluster.start(Duration.ZERO, (it) -> {
-			it.clock.pause(Duration.ofMinutes(70));
-			assertThat(cluster.count(JobOutcome.SKIPPED)).isOne();
-		});
-		Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
-		});
-		cluster.time.run();
-		assertThat(other.runs).isEmpty();
+	/**
+	 * The instance has a single scheduler thread, which is not available to other jobs
+	 * during a call. A call may wait a tenth of the period for any earlier run.
+	 */
+	@ParameterizedTest
+	@ValueSource(strings = { "0 */10 * * * *", "rate PT10M", "delay PT10M" })
+	void crashedRunDoesNotKeepTheSchedulerThreadOfAnotherInstanceUntilItsLeaseEnds(String schedule) {
+		for (int seconds = 30; seconds < 1_200; seconds += 70) {
+			JobCluster cluster = new JobCluster(schedule, Duration.ofMinutes(35));
+			cluster.start(Duration.ZERO, crashAfter(Duration.ofSeconds(seconds)));
+			Instance other = cluster.start(Duration.ofSeconds(1), (it) -> {
+			});
+			cluster.time.run();
+			assertThat(other.longestCall).as("crash after %d s", seconds).isLessThan(Duration.ofSeconds(61));
+			assertThat(other.runs).isNotEmpty();
+		}
+	}
+
+	private static Consumer<Instance> crashAfter(Duration time) {
+		return (it) -> {
+			it.clock.pause(time);
+			it.crashed = true;
+		};
 	}
 
 	@ParameterizedTest

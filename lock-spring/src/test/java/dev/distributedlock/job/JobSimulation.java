@@ -56,7 +56,8 @@ import org.springframework.util.ReflectionUtils;
  * Three instances that run two jobs with the real advice and engine, for one seed.
  * Halfway through, a rolling deployment changes the schedules, renames a job, or adds one
  * with the same name. Each instance has its own clock, and a thread for each job. For
- * half of the seeds, the jobs always fail on one instance.
+ * some seeds, the jobs always fail on one instance, and for others they often fail on
+ * all.
  */
 final class JobSimulation {
 
@@ -121,12 +122,14 @@ final class JobSimulation {
 		Release before = release(null);
 		Release after = release(before);
 		int broken = this.random.nextInt(6);
+		double failures = (this.random.nextInt(3) == 0) ? 0.7 : 0;
 		for (int i = 0; i < 3; i++) {
+			double failureRate = (i == broken) ? 1 : failures;
 			Duration replaced = between(Duration.ofMinutes(8), Duration.ofMinutes(13));
 			Duration restarted = between(Duration.ofMinutes(15), Duration.ofMinutes(20));
-			new Instance(before, Duration.ZERO, replaced, i == broken);
-			new Instance(after, replaced, restarted, i == broken);
-			new Instance(after, restarted, LENGTH, i == broken);
+			new Instance(before, Duration.ZERO, replaced, failureRate);
+			new Instance(after, replaced, restarted, failureRate);
+			new Instance(after, restarted, LENGTH, failureRate);
 		}
 		if (this.outage) {
 			Duration length = between(Duration.ofSeconds(35), Duration.ofMinutes(5));
@@ -147,6 +150,7 @@ final class JobSimulation {
 		this.time.run();
 		checkCronRuns();
 		checkIntervalRuns();
+		checkIntervalSpacing();
 		return this.violations;
 	}
 
@@ -205,6 +209,27 @@ final class JobSimulation {
 		}
 	}
 
+	/**
+	 * No run begins within the interval of another, whether that one has failed or not.
+	 * Only a scheduler that catches up with its own fixed rate may do that. Such a run
+	 * has no claim of its own, so the interval still counts from the late run before it.
+	 */
+	private void checkIntervalSpacing() {
+		Map<String, Call> latest = new HashMap<>();
+		List<Call> runs = this.calls.stream().filter((call) -> call.due == null && call.ran).toList();
+		for (Call run : runs) {
+			Call previous = latest.get(run.job + run.schedule);
+			long claimed = SimulatedClock.interval(run.schedule).minusSeconds(1).toNanos();
+			if (previous == null || run.started - previous.began >= claimed) {
+				latest.put(run.job + run.schedule, run);
+			}
+			else if (previous.instance != run.instance || !run.schedule.startsWith("rate")) {
+				this.violations.add("twice: job " + run.job + " with " + run.schedule + " after "
+						+ Duration.ofNanos(previous.began) + " and " + Duration.ofNanos(run.started));
+			}
+		}
+	}
+
 	private Duration between(Duration min, Duration max) {
 		return Duration.ofMillis(this.random.nextLong(min.toMillis(), max.toMillis()));
 	}
@@ -218,7 +243,7 @@ final class JobSimulation {
 
 		private final Map<Class<?>, Task> tasks = new HashMap<>();
 
-		private final boolean broken;
+		private final double failureRate;
 
 		private final long stop;
 
@@ -226,8 +251,8 @@ final class JobSimulation {
 
 		private final DefaultLockRegistry registry;
 
-		Instance(Release release, Duration start, Duration stop, boolean broken) {
-			this.broken = broken;
+		Instance(Release release, Duration start, Duration stop, double failureRate) {
+			this.failureRate = failureRate;
 			this.stop = stop.toNanos();
 			this.crashes = JobSimulation.this.faults && JobSimulation.this.random.nextBoolean();
 			this.registry = DefaultLockRegistry.builder(JobSimulation.this.store.connect(this::isAlive))
@@ -302,7 +327,10 @@ final class JobSimulation {
 			if (!isAlive()) {
 				return;
 			}
-			Optional.ofNullable(current.get()).ifPresent((call) -> call.ran = true);
+			Optional.ofNullable(current.get()).ifPresent((call) -> {
+				call.ran = true;
+				call.started = this.time.nanos();
+			});
 			if (JobSimulation.this.holders.stream().anyMatch(Instance::isAlive)) {
 				JobSimulation.this.violations.add("overlap after " + Duration.ofNanos(this.time.nanos()));
 			}
@@ -323,7 +351,7 @@ final class JobSimulation {
 					&& !LockContext.leases().stream().allMatch(LockLease::isValid)) {
 				JobSimulation.this.violations.add("lost after " + Duration.ofNanos(this.time.nanos()));
 			}
-			if (this.broken) {
+			if (JobSimulation.this.random.nextDouble() < this.failureRate) {
 				throw new UncheckedIOException(new IOException("planned by test"));
 			}
 		}
@@ -366,6 +394,9 @@ final class JobSimulation {
 		private final @Nullable Instant due;
 
 		private final long began;
+
+		/** When the method was entered. */
+		private long started;
 
 		private long ended;
 

@@ -37,9 +37,9 @@ import org.slf4j.LoggerFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that jobs never overlap, that no scheduled time runs twice, and that a missing
- * run has a warning unless its instance has crashed. Set {@code test.job.seeds} for more
- * simulations.
+ * Tests that jobs never overlap, that no scheduled time or interval runs twice even if
+ * runs fail, and that a missing run has a warning unless its instance has crashed. Set
+ * {@code test.job.seeds} for more simulations.
  */
 @Tag("merge")
 class JobSimulationTests {
