@@ -79,9 +79,10 @@ final class KeyPartType {
 		this.rejection = UnstableKeyTypes.rejection(type, text);
 		// The toString() that the compiler generates is final; a handwritten one hardly
 		// ever is.
-		this.accessors = (type.isRecord() && Modifier.isFinal(text.getModifiers()))
-				? Stream.of(type.getRecordComponents()).map(KeyPartType::reader).toList()
-				: methods(type, Pattern.compile("unbox-impl")).toList();
+		this.accessors = (type.isRecord() && Modifier.isFinal(text.getModifiers())
+				&& !UnstableKeyTypes.hasUnstableComponents(type))
+						? Stream.of(type.getRecordComponents()).map(KeyPartType::reader).toList()
+						: methods(type, Pattern.compile("unbox-impl")).toList();
 		this.properties = methods(type, COMPONENT)
 			.sorted(Comparator.comparing((it) -> Integer.valueOf(COMPONENT.matcher(it.getName()).replaceFirst("$1"))))
 			.toList();

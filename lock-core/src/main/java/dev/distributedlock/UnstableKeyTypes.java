@@ -100,6 +100,11 @@ final class UnstableKeyTypes {
 				: null;
 	}
 
+	/** Returns whether even the components of a class change without a new identity. */
+	static boolean hasUnstableComponents(Class<?> type) {
+		return reasonByName(type) != null;
+	}
+
 	private static @Nullable String reason(Class<?> type) {
 		for (Map.Entry<Class<?>, String> unfit : UNFIT.entrySet()) {
 			if (unfit.getKey().isAssignableFrom(type)) {

@@ -70,6 +70,15 @@ class LockKeyDeclarationTests {
 	}
 
 	@Test
+	void entityThatIsARecordIsRejectedWhereverItIs() {
+		Account account = new Account(7, 10);
+		for (Object part : List.of(account, Optional.of(account), Map.entry("eu", List.of(account)))) {
+			assertThatExceptionOfType(InvalidLockKeyException.class).isThrownBy(() -> LockKey.of("accounts", part))
+				.withMessageContaining("Use its id");
+		}
+	}
+
+	@Test
 	void miswrittenConstantsAreRejectedWithAHint() {
 		refused(Dash.class, "property 'my'", "in quotes");
 		refused(Colon.class, "not a valid expression", "in quotes");
@@ -151,6 +160,10 @@ class LockKeyDeclarationTests {
 	}
 
 	record Composite(String tenant, UUID id, LocalDate day) {
+	}
+
+	@Entity
+	record Account(long id, long balance) {
 	}
 
 	@Entity
