@@ -74,9 +74,9 @@ public interface LockOperations {
 	 * @param <X> the type of the exception thrown by the code
 	 * @param request what to lock
 	 * @param body the code
-	 * @return what the code returned, or empty if it did not run
-	 * @throws IllegalStateException after the code has run, if it returned {@code null}:
-	 * use {@code tryRun}, or return an {@link Optional}
+	 * @return what the code returned, or empty if it did not run. It is also empty if the
+	 * code returned {@code null}, which causes one warning: use {@code tryRun}, or return
+	 * an {@link Optional}
 	 * @throws X what the code threw
 	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
 	 * {@link LockLostException}
@@ -105,9 +105,9 @@ public interface LockOperations {
 	 * @param <T> the type of the result
 	 * @param request what to lock
 	 * @param body the code
-	 * @return what the code returned, or empty if it did not run
-	 * @throws IllegalStateException after the code has run, if it returned {@code null}:
-	 * use {@code tryRun}, or return an {@link Optional}
+	 * @return what the code returned, or empty if it did not run. It is also empty if the
+	 * code returned {@code null}, which causes one warning: use {@code tryRun}, or return
+	 * an {@link Optional}
 	 * @throws DistributedLockException as for {@link LockRegistry#tryAcquire}, and
 	 * {@link LockLostException}
 	 */

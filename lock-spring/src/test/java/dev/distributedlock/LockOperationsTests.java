@@ -19,17 +19,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.store.memory.InMemoryLockStore;
 import dev.distributedlock.support.LockTemplate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link LockOperations}.
@@ -68,9 +72,13 @@ class LockOperationsTests {
 	}
 
 	@Test
-	void nullDoesNotLookLikeABusyLock() {
-		assertThatIllegalStateException().isThrownBy(() -> this.locks.tryExecute(MAILS, (lease) -> null))
-			.withMessageContaining("tryRun");
+	@ExtendWith(OutputCaptureExtension.class)
+	void nullLooksLikeABusyLockAndCausesOneWarning(CapturedOutput output) {
+		for (int call = 0; call < 2; call++) {
+			Optional<Object> result = this.locks.tryExecute(MAILS, (lease) -> null);
+			assertThat(result).isEmpty();
+		}
+		assertThat(output).containsOnlyOnce("tryRun").contains("'mails'");
 		assertThat(this.registry.held()).isEmpty();
 	}
 

@@ -32,6 +32,7 @@ import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.call.LockSequence;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * {@link LockOperations} based on a {@link LockRegistry}.
@@ -41,6 +42,8 @@ public final class LockTemplate implements LockOperations {
 	private final LockRegistry registry;
 
 	private final LockTransactions transactions;
+
+	private volatile boolean warnedOfNull;
 
 	/**
 	 * Creates operations that ignore transactions.
@@ -73,10 +76,12 @@ public final class LockTemplate implements LockOperations {
 		this.transactions.beforeAcquire(describe(request), List.of(request));
 		Optional<LockLease> granted = requireResult(request, this.registry.tryAcquire(request));
 		T result = granted.isPresent() ? runUnder(granted.get(), body) : null;
-		if (granted.isPresent() && result == null) {
-			throw new IllegalStateException(
-					"The code under the lock '" + request.name() + "' has run, but returned null, "
-							+ "which would look like a busy lock. Use tryRun, or return an Optional");
+		if (granted.isPresent() && result == null && !this.warnedOfNull) {
+			this.warnedOfNull = true;
+			LoggerFactory.getLogger(LockTemplate.class)
+				.warn("The code under the lock '{}' has run, but returned null, so the result of tryExecute is empty, "
+						+ "as for a busy lock. Use tryRun, or return an Optional. This is reported once",
+						request.name());
 		}
 		return Optional.ofNullable(result);
 	}
