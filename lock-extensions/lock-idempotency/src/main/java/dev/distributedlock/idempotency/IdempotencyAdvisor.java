@@ -98,7 +98,14 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	}
 
 	private Optional<IdempotentMethod> idempotent(LockedMethod operation) {
-		return this.parsed.computeIfAbsent(operation, (key) -> IdempotentMethod.of(key, this.operations.strings()));
+		// Not computeIfAbsent: an expression may create a bean, which is then checked
+		// too.
+		Optional<IdempotentMethod> method = this.parsed.get(operation);
+		if (method == null) {
+			method = IdempotentMethod.of(operation, this.operations.strings());
+			this.parsed.put(operation, method);
+		}
+		return method;
 	}
 
 	private @Nullable Object invoke(MethodInvocation call) throws Throwable {
@@ -113,9 +120,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 		IdempotentCalls calls = this.calls.get();
 		calls.results().checkIncludedIn(transaction);
 		List<LockKey> keys = new ArrayList<>(method.lock().keys().of(call));
-		// The order of a set differs between instances, whereas {#tenant, #id} has a
-		// meaning.
-		if (!method.lock().definition().key().strip().startsWith("{")) {
+		if (keys.size() > 1 && !method.lock().keys().areOrdered(call)) {
 			keys.sort(Comparator.comparing(LockKey::value));
 		}
 		return calls.result(keys, method, call, transaction);

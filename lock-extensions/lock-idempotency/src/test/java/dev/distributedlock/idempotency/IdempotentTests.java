@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,24 @@ class IdempotentTests {
 	}
 
 	@Test
+	void orderOfAListOrArrayIsPartOfTheKey() {
+		this.runner.run((context) -> {
+			Payments payments = context.getBean(Payments.class);
+			assertThat(
+					Stream.of(List.of(1, 2), List.of(2, 1), new int[] { 3, 4 }, new int[] { 4, 3 }).map(payments::book))
+				.doesNotHaveDuplicates();
+			assertThat(payments.bookPositive(List.of(1, 2))).isNotEqualTo(payments.bookPositive(List.of(2, 1)));
+		});
+	}
+
+	@Test
+	void orderOfAProjectedSetIsNotPartOfTheKey() {
+		this.runner.run((context) -> assertThat(Stream.of(List.of(1, 2), List.of(2, 1))
+			.map((ids) -> context.getBean(Payments.class).bookPositive(new LinkedHashSet<>(ids)))
+			.distinct()).hasSize(1));
+	}
+
+	@Test
 	void deadlockReachesTheCallerUnchanged() {
 		this.runner.run((context) -> {
 			Payments payments = context.getBean(Payments.class);
@@ -169,6 +188,18 @@ class IdempotentTests {
 		@Transactional
 		@Idempotent(name = "all", key = "#ids")
 		public UUID payAll(Set<Integer> ids) {
+			return UUID.randomUUID();
+		}
+
+		@Transactional
+		@Idempotent(name = "book", key = "#position")
+		public UUID book(Object position) {
+			return UUID.randomUUID();
+		}
+
+		@Transactional
+		@Idempotent(name = "positive", key = " (#ids)?.?[#this > 0] . ![#this * 2] ")
+		public UUID bookPositive(Collection<Integer> ids) {
 			return UUID.randomUUID();
 		}
 

@@ -37,6 +37,16 @@ public interface LockKeys {
 	List<LockKey> of(MethodInvocation invocation);
 
 	/**
+	 * Returns whether the order of a call's keys has a meaning. That of a set, or of a
+	 * projection of a set or map, differs between equal calls.
+	 * @param invocation the call
+	 * @return {@code false} if the keys come from a collection without a defined order
+	 */
+	default boolean areOrdered(MethodInvocation invocation) {
+		return true;
+	}
+
+	/**
 	 * Returns the constant text of the key expression, with {@code *} for its other
 	 * parts.
 	 * @return a pattern such as {@code user:*}, empty if there is no expression
