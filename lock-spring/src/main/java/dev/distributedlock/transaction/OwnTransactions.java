@@ -29,7 +29,10 @@ import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.ResourceHolder;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Lets a method that suspends the caller's transaction release its locks when it ends,
@@ -47,6 +50,8 @@ import org.springframework.transaction.support.ResourceHolder;
 final class OwnTransactions {
 
 	private static final String CHECK = OwnTransactions.class.getName();
+
+	private static final String COMMITTED = CHECK + ".committed";
 
 	private final AnnotationTransactionAttributeSource attributes = new AnnotationTransactionAttributeSource(false);
 
@@ -67,12 +72,15 @@ final class OwnTransactions {
 		return areDeclared(invocation.getMethod(), (target != null) ? AopUtils.getTargetClass(target) : null);
 	}
 
-	/** Returns whether a method always runs in a transaction. */
-	boolean enclose(MethodInvocation invocation) {
-		TransactionDefinition declared = this.attributes.getTransactionAttribute(invocation.getMethod(),
+	/**
+	 * Returns whether a method always runs in a transaction that a failure rolls back.
+	 */
+	boolean isUndoneBy(MethodInvocation invocation, Throwable failure) {
+		TransactionAttribute declared = this.attributes.getTransactionAttribute(invocation.getMethod(),
 				AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
-		return declared != null && (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
-				|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		return declared != null && declared.rollbackOn(failure)
+				&& (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
+						|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
 	}
 
 	/**
@@ -102,6 +110,22 @@ final class OwnTransactions {
 		if (((ProxyMethodInvocation) invocation).getUserAttribute(CHECK) instanceof Runnable check) {
 			check.run();
 		}
+	}
+
+	/** Records the outcome of the active transaction, which a call has begun. */
+	static void observeCompletion(MethodInvocation invocation) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void afterCompletion(int status) {
+				((ProxyMethodInvocation) invocation).setUserAttribute(COMMITTED, status != STATUS_ROLLED_BACK);
+			}
+
+		});
+	}
+
+	static boolean mayHaveCommitted(MethodInvocation invocation) {
+		return Boolean.TRUE.equals(((ProxyMethodInvocation) invocation).getUserAttribute(COMMITTED));
 	}
 
 }

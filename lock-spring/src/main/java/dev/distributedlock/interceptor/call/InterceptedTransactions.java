@@ -44,10 +44,20 @@ public interface InterceptedTransactions extends LockTransactions {
 	void lockedInTransaction(MethodInvocation invocation, String call, List<LockRequest> requests, boolean nested);
 
 	/**
-	 * Returns whether a method declares a transaction around its whole body.
+	 * Returns whether a method declares a transaction around its whole body, which a
+	 * failure rolls back.
 	 * @param invocation the call
-	 * @return whether a rollback undoes all of its writes
+	 * @param failure the failure
+	 * @return whether all of its writes are undone
 	 */
-	boolean enclose(MethodInvocation invocation);
+	boolean isUndoneBy(MethodInvocation invocation, Throwable failure);
+
+	/**
+	 * Returns whether a call with transaction-scoped locks may have committed a
+	 * transaction of its own.
+	 * @param invocation the call, which has left the transaction advice
+	 * @return {@code false} if it has not begun one, or that was rolled back
+	 */
+	boolean mayHaveCommitted(MethodInvocation invocation);
 
 }

@@ -25,6 +25,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
+import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
 import dev.distributedlock.LockKeyDisplay;
@@ -34,6 +35,7 @@ import dev.distributedlock.LockSettings;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
+import dev.distributedlock.internal.call.LockLosses;
 import dev.distributedlock.internal.hook.LockTracer;
 import dev.distributedlock.internal.hook.LockTransactions;
 import dev.distributedlock.internal.hook.RequestThreads;
@@ -110,10 +112,20 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	/** Runs a call, which waits in the line unless it has a transaction already. */
 	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation) throws Throwable {
-		// The first call in the line may be waiting for that transaction to end.
-		if (TransactionSynchronizationManager.isActualTransactionActive()) {
-			return invocation.proceed();
+		try {
+			// The first call in the line may be waiting for that transaction to end.
+			return TransactionSynchronizationManager.isActualTransactionActive() ? invocation.proceed()
+					: waitAndProceed(operation, invocation);
 		}
+		// A callback after the commit may fail to get another lock.
+		catch (DistributedLockException ex) {
+			boolean committed = this.transactions.get() instanceof InterceptedTransactions intercepted
+					&& intercepted.mayHaveCommitted(invocation);
+			throw committed ? LockLosses.outOfBody(ex) : ex;
+		}
+	}
+
+	private @Nullable Object waitAndProceed(LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		Call call = call(operation, invocation);
 		this.transactions.get().beforeAcquire(operation.location(), call.requests(), invocation.getArguments());
 		Wait wait = startWait(call);
