@@ -24,10 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.Advisor;
+import org.springframework.aop.support.AbstractPointcutAdvisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.Ordered;
-import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
  * Warns at startup if transactions begin outside locks, or if locks are acquired before
@@ -59,7 +60,10 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 
 	private void compare(int locks) {
 		OptionalInt security = security();
-		all(BeanFactoryTransactionAttributeSourceAdvisor.class).mapToInt(Ordered::getOrder)
+		// Includes advisors with their own pointcut, such as those for <tx:advice>.
+		all(AbstractPointcutAdvisor.class).filter((advisor) -> advisor.getAdvice() instanceof TransactionInterceptor)
+			.mapToInt(Ordered::getOrder)
+			.distinct()
 			.filter((order) -> order < locks)
 			.forEach((order) -> logger
 				.warn("Transaction advice has order {} and lock advice has order {}: when a method has both, its "
@@ -78,7 +82,7 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 			return orders(security.getAsInt());
 		}
 		return (transactions > Ordered.HIGHEST_PRECEDENCE) ? "set distributed-lock.aop.order=" + (transactions - 1)
-				: "remove the order from @EnableTransactionManagement";
+				: "remove the order from @EnableTransactionManagement, or from your own transaction advisor";
 	}
 
 	// Close to the checks before the call, so that @PostAuthorize stays inside the

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -34,6 +35,7 @@ import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -77,6 +79,14 @@ class TransactionOrderTests {
 	void lockOutlivesTransactionsThatAreOrderedBeforeIt(CapturedOutput output) {
 		assertLockOutlivesTransaction(this.runner.withUserConfiguration(Early.class));
 		assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=99");
+	}
+
+	@Test
+	void transactionAdvisorOfTheApplicationThatIsOrderedBeforeTheLockIsReported(CapturedOutput output) {
+		NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(new TransactionInterceptor());
+		advisor.setOrder(2);
+		this.runner.withBean(NameMatchMethodPointcutAdvisor.class, () -> advisor)
+			.run((context) -> assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=1"));
 	}
 
 	@Test
