@@ -20,9 +20,12 @@ import java.util.Arrays;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
+import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException.Mistake;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -42,6 +45,14 @@ public record DeclarationSite(Method method, Class<?> type, String annotation) {
 		String qualified = declaring.getName() + "." + KotlinFunctions.sourceName(this.method)
 				+ parameters(this.method, ClassUtils::getShortName);
 		return (declaring != this.type) ? qualified + " of bean class " + this.type.getName() : qualified;
+	}
+
+	/**
+	 * Returns whether the method has {@link ScheduledLock}, which lacks most attributes
+	 * that a message could recommend.
+	 */
+	public boolean isJob() {
+		return MergedAnnotations.from(this.method, SearchStrategy.TYPE_HIERARCHY).isPresent(ScheduledLock.class);
 	}
 
 	/** Returns the name of a lock without a declared name: {@code OrderService.pay}. */

@@ -41,7 +41,7 @@ final class ActiveTransactionNotice {
 	private static final String FIX = "Begin the transaction inside the lock: call the method outside of "
 			+ "transactions, or, if its own @Transactional began the transaction, follow the startup warning about "
 			+ "the transaction advice order. If a listener or a framework begins it, and the lock protects only "
-			+ "the database of that transaction, add inTransaction = true and acquire the lock before the first query.";
+			+ "the database of that transaction, use @DistributedLock(inTransaction = true) and acquire the lock before the first query.";
 
 	// Bounds memory use if the application generates lock names dynamically.
 	private static final int LIMIT = 1_000;

@@ -56,6 +56,11 @@ public record BusyPolicy(boolean skips, @Nullable Object value) {
 		boolean zero = returned.isPrimitive() && returned != void.class;
 		Object value = (zero) ? Array.get(Array.newInstance(returned, 1), 0) : EMPTY.get(returned);
 		if (value == null && !canBeEmpty(returned, style, declaration.method())) {
+			if (declaration.isJob()) {
+				throw declaration.invalid(
+						"has no result for a skipped run: a " + returned.getName() + " cannot be empty",
+						"Return nothing, or a type that can be empty.");
+			}
 			throw declaration.invalid("whenBusy", "SKIP",
 					"is not possible: a " + returned.getName() + " cannot be empty",
 					"Return a type that can be empty, or catch the LockBusyException.");

@@ -84,6 +84,11 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 			.toList();
 	}
 
+	/** Returns whether the annotation could declare a shared lock or a semaphore. */
+	public boolean canBeShared() {
+		return !this.inTransaction && !this.declaration.isJob();
+	}
+
 	/**
 	 * Returns the attribute that distinguishes this lock from a plain one, as written in
 	 * the source.

@@ -25,10 +25,14 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.interceptor.DeclarationSite;
+import dev.distributedlock.internal.Guides;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanExpressionException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.PropertyResolver;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 
@@ -57,7 +61,11 @@ public final class DeclaredStrings {
 			throw declaration.invalid("name", declared,
 					"is an expression, but names are constants: they are used to look up configuration and to tag "
 							+ "meters",
-					"Move the part that varies between calls to 'key'.");
+					declaration.isJob()
+							? "Use a placeholder, as in job-${shop.region}. If the name varies between calls, use "
+									+ "@DistributedLock with a key instead: see " + Guides.URL
+									+ "recipes/scheduled-jobs.md#a-job-for-each-tenant"
+							: "Move the part that varies between calls to 'key'.");
 		}
 		String name = resolve("name", declared, declaration);
 		try {
@@ -66,12 +74,15 @@ public final class DeclaredStrings {
 		}
 		catch (InvalidLockKeyException ex) {
 			throw declaration.invalid("name", declared,
-					(name.isBlank()) ? "is blank" : "cannot name a lock: " + ex.getMessage(),
-					"Give the lock a name, or omit the attribute.", ex);
+					(name.isBlank()) ? "is blank" : "cannot name a lock: " + ex.getMessage(), "Give the lock a name.",
+					ex);
 		}
 	}
 
-	/** Reads the options. Durations are {@code 500ms}, {@code PT5S} or a placeholder. */
+	/**
+	 * Reads the options. Durations are {@code 500ms}, {@code PT5S}, a placeholder or an
+	 * expression.
+	 */
 	LockOptions options(DistributedLock lock, DeclarationSite declaration) {
 		LockOptions.Builder options = LockOptions.builder()
 			.maxWaiting((lock.maxWaiting() >= 0) ? lock.maxWaiting() : null);
@@ -97,7 +108,7 @@ public final class DeclaredStrings {
 		if (declared.isEmpty()) {
 			return null;
 		}
-		String resolved = resolve(attribute, declared, declaration).trim();
+		String resolved = evaluate(attribute, declared, declaration).trim();
 		String subject = resolved.equals(declared) ? "" : "(resolved to \"" + resolved + "\") ";
 		Duration duration;
 		try {
@@ -113,6 +124,24 @@ public final class DeclaredStrings {
 		catch (IllegalArgumentException ex) {
 			throw declaration.invalid(attribute, declared, subject + "cannot be used: " + ex.getMessage(),
 					withinBounds(attribute), ex);
+		}
+	}
+
+	/** Resolves placeholders, and then expressions, once, as for {@code @Value}. */
+	private String evaluate(String attribute, String declared, DeclarationSite declaration) {
+		String resolved = resolve(attribute, declared, declaration);
+		if (!resolved.contains("#{") || !(this.beans instanceof ConfigurableBeanFactory factory)) {
+			return resolved;
+		}
+		try {
+			return String.valueOf(new EmbeddedValueResolver(factory).resolveStringValue(resolved));
+		}
+		catch (BeanExpressionException ex) {
+			throw declaration.invalid(attribute, declared,
+					"cannot be evaluated: " + NestedExceptionUtils.getMostSpecificCause(ex).getMessage(),
+					"It is evaluated once, before this bean is created. Refer to a bean that does not depend on this "
+							+ "one, as in #{@settings.lease}, or use a placeholder.",
+					ex);
 		}
 	}
 

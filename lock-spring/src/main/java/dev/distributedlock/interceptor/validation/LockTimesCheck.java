@@ -58,9 +58,10 @@ final class LockTimesCheck implements StartupCheck {
 			.noneMatch((other) -> other.definition().name().equals(name) && other.maxHolders() > 1
 					&& other.maxHolders() != LockRequest.SHARED)) {
 			logger.warn(
-					"distributed-lock.locks.{}.permits does not apply to {}, which does not declare a semaphore. If "
-							+ "it may run concurrently, give its annotation permits = 2 or more",
-					name, lock.definition().location());
+					"distributed-lock.locks.{}.permits does not apply to {}, which does not declare a semaphore. {}",
+					name, lock.definition().location(),
+					lock.canBeShared() ? "If it may run concurrently, give its annotation permits = 2 or more"
+							: "Remove the property");
 		}
 		try {
 			LockOptions options = settings.resolve(name, lock.definition().options());

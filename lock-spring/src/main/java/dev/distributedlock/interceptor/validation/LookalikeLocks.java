@@ -58,9 +58,8 @@ final class LookalikeLocks implements StartupCheck {
 	private static void reportTwoPlaces(String name, List<DeclaredLock> locks) {
 		List<String> inTransaction = locations(locks.stream().filter(DeclaredLock::inTransaction));
 		if (!inTransaction.isEmpty() && inTransaction.size() < locks.size()) {
-			logger.warn(
-					"The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
-							+ "NOT exclude each other. Specify 'inTransaction' on all of them, or use different names.",
+			logger.warn("The lock '{}' is scoped to the transaction of {}, but has a lease on other methods: they do "
+					+ "NOT exclude each other. Use different names, or @DistributedLock(inTransaction = true) on all of them.",
 					name, inTransaction);
 		}
 	}

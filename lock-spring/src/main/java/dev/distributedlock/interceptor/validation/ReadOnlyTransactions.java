@@ -62,9 +62,9 @@ final class ReadOnlyTransactions {
 		if (!methods.isEmpty()) {
 			logger.warn("These methods take an exclusive lock, but their transaction is read-only: {}. Changes to "
 					+ "JPA entities are NOT saved, and there is no error. If a method writes, annotate it with "
-					+ "@Transactional, which overrides readOnly = true on its class. If it only reads, use mode = "
-					+ "SHARED, or put @Transactional(readOnly = true) on the method itself and return a result. "
-					+ "See " + Guides.URL + "transactions.md", methods);
+					+ "@Transactional, which overrides readOnly = true on its class. If it only reads, put "
+					+ "@Transactional(readOnly = true) on the method itself and return a result, or, with @DistributedLock, "
+					+ "use mode = SHARED. See " + Guides.URL + "transactions.md", methods);
 		}
 	}
 

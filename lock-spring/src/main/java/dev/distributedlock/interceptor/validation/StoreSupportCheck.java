@@ -75,8 +75,8 @@ final class StoreSupportCheck implements StartupCheck {
 			if (hasNoStore()) {
 				throw lock.declaration()
 					.invalid("the lock '" + lock.definition().name() + "'",
-							"has a lease, but 'distributed-lock.store' is 'none'",
-							"Set that property to a store, or add inTransaction = true.");
+							"has a lease, but 'distributed-lock.store' is 'none'", "Set that property to a store"
+									+ (lock.declaration().isJob() ? "." : ", or add inTransaction = true."));
 			}
 			return;
 		}

@@ -18,6 +18,7 @@ package dev.distributedlock.interceptor;
 import java.io.InputStream;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -41,12 +42,18 @@ import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.EventListener;
+import org.springframework.core.Ordered;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -956,6 +963,64 @@ public final class MistakenBeans {
 		public void on(ContextRefreshedEvent event) {
 			work();
 		}
+
+	}
+
+	static class JobForTenant {
+
+		@ScheduledLock(name = "export", holdAtLeast = "30s")
+		public void export(String tenant) {
+		}
+
+	}
+
+	static class JobsWithOtherParameters {
+
+		@ScheduledLock(holdAtLeast = "30s")
+		public void report(LocalDate day, boolean full) {
+		}
+
+		@EventListener
+		@ScheduledLock(holdAtLeast = "30s")
+		public void on(Order event) {
+		}
+
+		@ScheduledLock(holdAtLeast = "30s")
+		public void start(ApplicationArguments arguments) {
+		}
+
+		@ScheduledLock(holdAtLeast = "30s")
+		public void run(String... arguments) {
+		}
+
+	}
+
+	static class JobWithExpressionInName {
+
+		@ScheduledLock(name = "export-#{#tenant}", holdAtLeast = "30s")
+		public void export(String tenant) {
+		}
+
+	}
+
+	static class Cached {
+
+		@CacheEvict("prices")
+		@DistributedLock(name = "prices")
+		public void update() {
+		}
+
+	}
+
+	@EnableCaching(order = Ordered.LOWEST_PRECEDENCE - 2)
+	@Import(NoOpCacheManager.class)
+	static class CacheOutside {
+
+	}
+
+	@EnableCaching(order = Ordered.LOWEST_PRECEDENCE - 1)
+	@Import(NoOpCacheManager.class)
+	static class CacheInside {
 
 	}
 

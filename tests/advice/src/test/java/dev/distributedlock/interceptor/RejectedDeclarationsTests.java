@@ -15,6 +15,9 @@
  */
 package dev.distributedlock.interceptor;
 
+import java.time.Duration;
+import java.util.List;
+
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.LockMode;
 import dev.distributedlock.annotation.ScheduledLock;
@@ -54,6 +57,37 @@ class RejectedDeclarationsTests {
 	void leaseNeedsAStore() {
 		LockedBeans.startFails(LockedBeans.engine().withPropertyValues("distributed-lock.store=none"), Later.class,
 				"is 'none'");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void jobIsNotAdvisedToUseAttributesThatItLacks(CapturedOutput output) {
+		LockedBeans.startFails(LockedBeans.engine().withPropertyValues("distributed-lock.store=none"), Report.class,
+				"Set that property to a store.");
+		LockedBeans.engine()
+			.withPropertyValues("distributed-lock.locks[Report.write].permits=3")
+			.withBean(Report.class)
+			.run((context) -> assertThat(output).contains("permits does not apply", "Remove the property"));
+	}
+
+	@Test
+	void durationMayComeFromABean() {
+		for (Object lease : List.of("PT1M", Duration.ofMinutes(1))) {
+			LockedBeans.with(LockedBeans.context().withBean("settings", Settings.class, () -> new Settings(lease)),
+					Configured.class, Configured.class, (bean, locks) -> {
+						bean.pay();
+						assertThat(locks.last().options().leaseTime()).isEqualTo(Duration.ofMinutes(1));
+					});
+		}
+	}
+
+	@Test
+	void durationFromABeanMustBeAvailableAtStartup() {
+		LockedBeans.startFails(LockedBeans.context(), Configured.class, "leaseTime", "'settings'", "placeholder");
+		LockedBeans.startFails(LockedBeans.context().withBean("settings", Settings.class, () -> new Settings(60_000)),
+				Configured.class, "resolved to \"60000\"", "no unit");
+		LockedBeans.startFails(LockedBeans.context().withBean("settings", Configured.class), Object.class, "leaseTime",
+				"does not depend on this one");
 	}
 
 	@Test
@@ -102,6 +136,17 @@ class RejectedDeclarationsTests {
 
 		@DistributedLock
 		public void pay() {
+		}
+
+	}
+
+	record Settings(Object lease) {
+	}
+
+	static class Configured {
+
+		@DistributedLock(leaseTime = "#{@settings.lease}")
+		void pay() {
 		}
 
 	}

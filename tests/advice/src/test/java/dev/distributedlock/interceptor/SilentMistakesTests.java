@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.interceptor.MistakenBeans.Assigns;
 import dev.distributedlock.interceptor.MistakenBeans.AwareSetter;
+import dev.distributedlock.interceptor.MistakenBeans.CacheInside;
+import dev.distributedlock.interceptor.MistakenBeans.CacheOutside;
+import dev.distributedlock.interceptor.MistakenBeans.Cached;
 import dev.distributedlock.interceptor.MistakenBeans.CallsFinalAtStartup;
 import dev.distributedlock.interceptor.MistakenBeans.CallsSuper;
 import dev.distributedlock.interceptor.MistakenBeans.CallsTypoAtStartup;
@@ -54,7 +57,10 @@ import dev.distributedlock.interceptor.MistakenBeans.InferredClose;
 import dev.distributedlock.interceptor.MistakenBeans.InheritsSelfCall;
 import dev.distributedlock.interceptor.MistakenBeans.InitMethod;
 import dev.distributedlock.interceptor.MistakenBeans.InjectedMethod;
+import dev.distributedlock.interceptor.MistakenBeans.JobForTenant;
 import dev.distributedlock.interceptor.MistakenBeans.JobInCircle;
+import dev.distributedlock.interceptor.MistakenBeans.JobWithExpressionInName;
+import dev.distributedlock.interceptor.MistakenBeans.JobsWithOtherParameters;
 import dev.distributedlock.interceptor.MistakenBeans.Keys;
 import dev.distributedlock.interceptor.MistakenBeans.LazyTypo;
 import dev.distributedlock.interceptor.MistakenBeans.ListenerInCircle;
@@ -246,8 +252,16 @@ class SilentMistakesTests {
 				row(SkipsMessages.class).warns("@JmsListener", "is lost"), row(SkipsStartup.class).locks("o"));
 	}
 
+	static Stream<Row> jobsAndCaches() {
+		return Stream.of(row(JobForTenant.class).warns("export(String)", "@DistributedLock with a key"),
+				row(JobsWithOtherParameters.class).locks(),
+				row(JobWithExpressionInName.class).failsAtStartup("placeholder", "@DistributedLock with a key"),
+				row(Cached.class, CacheOutside.class).warns("Cached.update()", "@EnableCaching"),
+				row(Cached.class, CacheInside.class).locks(), row(Keys.class, CacheOutside.class).locks());
+	}
+
 	@ParameterizedTest(name = "{0}")
-	@MethodSource({ "keys", "results", "proxies" })
+	@MethodSource({ "keys", "results", "proxies", "jobsAndCaches" })
 	void userFindsOut(Row row, CapturedOutput output) {
 		row.runner.run((context) -> {
 			Throwable atStartup = context.getStartupFailure();

@@ -16,11 +16,14 @@
 package dev.distributedlock.migration;
 
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -28,6 +31,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 import dev.distributedlock.LockMonitor;
+import dev.distributedlock.LockRegistry;
+import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.annotation.WhenBusy;
@@ -74,7 +79,8 @@ class JobRobustnessTests {
 	void createTables() {
 		this.deployment.jdbc()
 			.sql("create table shedlock (name text primary key, lock_until timestamp, locked_at timestamp, locked_by text);"
-					+ "create table export_schedule (cron text); create table invoice (job text)")
+					+ "create table export_schedule (cron text); create table invoice (job text);"
+					+ "create table tenant_schedule (tenant text, cron text)")
 			.update();
 	}
 
@@ -120,6 +126,25 @@ class JobRobustnessTests {
 	}
 
 	@Test
+	void crashedJobsDoNotHoldUpTheOnlySchedulerThread() {
+		// What a crashed instance leaves behind, with either library.
+		this.deployment.jdbc().sql("insert into shedlock values ('import', '2999-01-01', now(), 'crashed')").update();
+		ConfigurableApplicationContext crashed = start(List.of(), Export.class);
+		crashed.getBean(LockRegistry.class)
+			.acquire(LockRequest.of("import").leaseTime(Duration.ofSeconds(30)).holdAtLeast(Duration.ofSeconds(30)))
+			.close();
+		ConfigurableApplicationContext survivor = start(List.of("distributed-lock.defaults.lease-time=3s"),
+				OneThread.class);
+		Queue<String> runs = survivor.getBean(OneThread.class).runs();
+		Deployment.until("the import has been called",
+				() -> survivor.getBean(JobLocks.class).all().get(0).activity().count(JobOutcome.SKIPPED) > 0
+						|| runs.contains("import"));
+		int before = runs.size();
+		Deployment.until("the other job runs", () -> runs.size() > before + 3);
+		assertThat(runs).containsOnly("outbox");
+	}
+
+	@Test
 	void pollerRunsOnEachInstanceAsWithShedLock() {
 		List<String> runs = new ArrayList<>();
 		for (ConfigurableApplicationContext instance : List.of(start(List.of(), Jobs.class),
@@ -150,6 +175,20 @@ class JobRobustnessTests {
 					.stream()
 					.map(ScheduledTask::nextExecution)
 					.anyMatch((next) -> next != null && next.isAfter(Instant.now().plusSeconds(5))));
+	}
+
+	@Test
+	void jobForEachTenantRunsOnceForEach() {
+		this.deployment.jdbc()
+			.sql("insert into tenant_schedule select unnest(array['a', 'b', 'c']), '0 0 3 29 2 *'")
+			.update();
+		for (ConfigurableApplicationContext instance : List.of(start(List.of(), TenantSchedules.class),
+				start(List.of(), TenantSchedules.class))) {
+			assertThat(instance.getBean(ScheduledTaskHolder.class).getScheduledTasks()).hasSize(3)
+				.allSatisfy((task) -> task.getTask().getRunnable().run());
+		}
+		assertThat(this.deployment.jdbc().sql("select job from invoice").query(String.class).list())
+			.containsExactlyInAnyOrder("a", "b", "c");
 	}
 
 	private ConfigurableApplicationContext start(List<String> properties, Class<?> jobs) {
@@ -212,6 +251,33 @@ class JobRobustnessTests {
 
 	}
 
+	static class OneThread {
+
+		private final Queue<String> runs = new ConcurrentLinkedQueue<>();
+
+		public Queue<String> runs() {
+			return this.runs;
+		}
+
+		@Scheduled(fixedRate = 60_000)
+		@ScheduledLock(name = "import")
+		public void importAll() {
+			this.runs.add("import");
+		}
+
+		@Scheduled(fixedRate = 60_000)
+		@SchedulerLock(name = "import")
+		public void importWithShedLock() {
+			this.runs.add("import with ShedLock");
+		}
+
+		@Scheduled(fixedDelay = 100)
+		public void outbox() {
+			this.runs.add("outbox");
+		}
+
+	}
+
 	static class Export {
 
 		@ScheduledLock(name = "export", holdAtLeast = "10m", leaseTime = "10m")
@@ -240,6 +306,39 @@ class JobRobustnessTests {
 			});
 		}
 		// end::database[]
+
+	}
+
+	static class TenantExport {
+
+		private final JdbcClient jdbc;
+
+		TenantExport(JdbcClient jdbc) {
+			this.jdbc = jdbc;
+		}
+
+		// tag::tenant[]
+		@DistributedLock(name = "export", key = "#tenant", holdAtLeast = "30s", leaseTime = "10m", waitTime = "0",
+				whenBusy = WhenBusy.SKIP)
+		public void run(String tenant) {
+			this.jdbc.sql("insert into invoice values (?)").param(tenant).update();
+		}
+		// end::tenant[]
+
+	}
+
+	@Import(TenantExport.class)
+	static class TenantSchedules {
+
+		// tag::tenants[]
+		@Bean
+		SchedulingConfigurer tenantSchedules(TenantExport export, JdbcClient jdbc) {
+			return (tasks) -> jdbc.sql("select tenant, cron from tenant_schedule").query((row) -> {
+				String tenant = row.getString("tenant");
+				tasks.addCronTask(() -> export.run(tenant), row.getString("cron"));
+			});
+		}
+		// end::tenants[]
 
 	}
 

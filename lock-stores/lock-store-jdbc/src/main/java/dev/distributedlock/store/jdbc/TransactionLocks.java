@@ -331,7 +331,7 @@ public final class TransactionLocks {
 	public static LockStoreException exception(SQLException failure) {
 		String nextStep = switch (SqlProblem.of(failure)) {
 			case READ_ONLY -> ". Next step: run the method in a read-write transaction on the primary (remove "
-					+ "readOnly = true from its @Transactional, or from that of its caller), or remove "
+					+ "readOnly = true from its @Transactional, or from that of its caller). With @DistributedLock, you can also remove "
 					+ "inTransaction = true to use a lock in the store";
 			case NO_TABLE ->
 				". Next step: create the table in this database, as " + Guides.URL + "transactions.md shows";

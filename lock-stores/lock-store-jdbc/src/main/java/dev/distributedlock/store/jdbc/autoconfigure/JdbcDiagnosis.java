@@ -44,7 +44,7 @@ final class JdbcDiagnosis {
 			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it at startup. "
 			+ "If it is in another schema, set 'distributed-lock.jdbc.schema'. "
 			+ "If the database rejects the statement, use a later version (MariaDB has such locks from 10.6 on), or "
-			+ "remove inTransaction = true.";
+			+ "remove inTransaction = true from @DistributedLock. @Idempotent always needs such locks.";
 
 	private JdbcDiagnosis() {
 	}
