@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockHolder;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.call.LeaseGroup;
 import dev.distributedlock.job.ClaimOutcome.NotNeeded;
@@ -41,8 +42,7 @@ final class HeadStart {
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
-	/** Just under five periods, so that the claim ends before a call and not after it. */
-	private static final int STANDBY_PERCENT = 490;
+	private static final int STANDBY_PERIODS = 5;
 
 	private final Job job;
 
@@ -69,7 +69,7 @@ final class HeadStart {
 			return;
 		}
 		Duration time = standbyTime();
-		try (LeaseGroup held = call.acquire(this.job.options().claim(call.standbyKey()).waitTime(Duration.ZERO))) {
+		try (LeaseGroup held = call.acquire(this.job.options().claim(standbyKey(call)).waitTime(Duration.ZERO))) {
 			held.all().get(0).holdAtLeast(time);
 		}
 		catch (LockBusyException ex) {
@@ -92,7 +92,7 @@ final class HeadStart {
 			return new NotNeeded();
 		}
 		try {
-			boolean standby = usesStandbyClaim() && call.lookUpStandby();
+			boolean standby = usesStandbyClaim() && call.holders().apply(standbyKey(call)).isPresent();
 			boolean alone = usesStandbyClaim() && !standby && !this.job.backoff().isTakenOver();
 			Duration left = alone ? Duration.ZERO : this.schedule.headStart(this.clock.now());
 			while (left.compareTo(Duration.ZERO) > 0 && !this.schedulerIsLate.getAsBoolean()) {
@@ -123,8 +123,11 @@ final class HeadStart {
 	}
 
 	private Duration standbyTime() {
-		return this.job.options()
-			.allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERCENT).dividedBy(100));
+		return this.job.options().allowed(this.schedule.period(Duration.ZERO).multipliedBy(STANDBY_PERIODS));
+	}
+
+	private static LockKey standbyKey(JobCall call) {
+		return call.key().with(Job.CLAIM_PART).with("standby");
 	}
 
 }

@@ -66,16 +66,6 @@ public final class JobCall {
 		return this.holders;
 	}
 
-	/** Returns the key of the standby claim (see {@link HeadStart}). */
-	LockKey standbyKey() {
-		return this.key.with(Job.CLAIM_PART).with("standby");
-	}
-
-	/** Asks the store whether several instances have recently called the job. */
-	boolean lookUpStandby() {
-		return this.holders.apply(standbyKey()).isPresent();
-	}
-
 	Body body() {
 		return this.body;
 	}

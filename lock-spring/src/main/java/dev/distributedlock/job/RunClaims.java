@@ -57,6 +57,10 @@ final class RunClaims {
 	 *
 	 * Only the job's lock protects the work. A claim that is lost during the run therefore
 	 * fails neither the run nor its transactions, and is acquired again afterwards.
+	 *
+	 * After a late run at a fixed rate, Spring returns to its schedule, so the next run begins
+	 * while the claim is still taken. A claim cannot be extended, so that run takes a second
+	 * key, which other instances look up once they have the first.
 	 */
 
 	/** The time that a store may need to expire a claim. */
@@ -64,6 +68,8 @@ final class RunClaims {
 
 	/** How long one attempt waits for an abandoned claim to be released. */
 	private static final Duration ABANDONED = Duration.ofSeconds(2);
+
+	private static final String CATCH_UP = "catch-up";
 
 	private final Job job;
 
@@ -94,7 +100,10 @@ final class RunClaims {
 
 	/** Asks the store whether another instance has the first claim, without taking it. */
 	boolean lookUpOtherClaimant(JobCall call) {
-		LockKey key = this.job.claims(call.key(), this.schedule).keySet().iterator().next();
+		return lookUpOtherClaimant(call, this.job.claims(call.key(), this.schedule).keySet().iterator().next());
+	}
+
+	private boolean lookUpOtherClaimant(JobCall call, LockKey key) {
 		Optional<LockHolder> other = call.holders()
 			.apply(key)
 			.filter((holder) -> timeLeftOfOwnClaim(key, holder) == null);
@@ -149,7 +158,7 @@ final class RunClaims {
 				return new NotNeeded();
 			}
 			try {
-				return confirm(call.acquire(this.options.claim(key).waitTime(wait)), claim);
+				return confirm(call, call.acquire(this.options.claim(key).waitTime(wait)), claim);
 			}
 			catch (LockStoreException ex) {
 				retry.pauseOrThrow(ex);
@@ -170,8 +179,15 @@ final class RunClaims {
 				else if (own != null && wait.isZero() && endsSoon(claim, own, interval)) {
 					wait = RELEASE.plus(own);
 				}
+				else if (own != null && claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()) {
+					// Runs that follow each other at once are covered well enough by one
+					// claim.
+					return (interval.minus(own).compareTo(Schedule.maxWait(interval)) <= 0) ? new NotNeeded()
+							: claim(call, key.with(CATCH_UP), new Claim(claim.id(), Kind.CATCH_UP, claim.end()),
+									interval, retry);
+				}
 				else {
-					return claimedHere(call, claim);
+					return claimedHere(claim);
 				}
 			}
 		}
@@ -211,11 +227,16 @@ final class RunClaims {
 	 * that have not received a response yet retry later, possibly after the lease has
 	 * expired.
 	 */
-	private ClaimOutcome confirm(LeaseGroup held, Claim claim) {
+	private ClaimOutcome confirm(JobCall call, LeaseGroup held, Claim claim) {
 		try {
 			if (this.schedule.isTooLate(this.clock.now())) {
 				held.close();
 				return skipLate();
+			}
+			if (claim.kind() == Kind.INTERVAL && this.schedule.hasFixedRate()
+					&& lookUpOtherClaimant(call, held.all().get(0).key().with(CATCH_UP))) {
+				release(held);
+				return new Skipped(JobOutcome.ELSEWHERE);
 			}
 			keep(held, claim, this.clock.now());
 			return new Claimed(held);
@@ -291,7 +312,7 @@ final class RunClaims {
 		return new Skipped(JobOutcome.ELSEWHERE);
 	}
 
-	private ClaimOutcome claimedHere(JobCall call, Claim claim) {
+	private ClaimOutcome claimedHere(Claim claim) {
 		if (claim.kind() == Kind.MINIMUM) {
 			if (this.job.activity().markReported("holdAtLeast", true)) {
 				Job.logger.info("Skipped a run of job {}, because its previous run was more recent than holdAtLeast. "
@@ -299,18 +320,9 @@ final class RunClaims {
 			}
 			return new Skipped(JobOutcome.SKIPPED);
 		}
-		if (claim.kind() != Kind.INTERVAL || !this.schedule.hasFixedRate()) {
-			return skip("its previous run on this instance was too recent for its @Scheduled. For additional runs, "
-					+ "call the method directly instead of through a ScheduledMethodRunnable");
-		}
-		// The claim of the late run cannot be extended, so another instance would repeat
-		// this run as soon as that claim ends.
-		if (call.lookUpStandby()) {
-			Job.logger.info("Left a run of job {} to the other instances, because its previous run here was late",
-					this.job.site().label());
-			return new Skipped(JobOutcome.SKIPPED);
-		}
-		return new NotNeeded();
+		return skip(
+				"its previous run on this instance was too recent for its @Scheduled. For additional runs, call the "
+						+ "method directly instead of through a ScheduledMethodRunnable");
 	}
 
 	private ClaimOutcome skipLate() {

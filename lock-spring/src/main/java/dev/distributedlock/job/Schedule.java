@@ -399,6 +399,9 @@ record Schedule(List<Task> tasks, Instant triggered) {
 		/** The time until the next run with a fixed rate or delay. */
 		INTERVAL,
 
+		/** The same, while the claim of a late run at a fixed rate is still taken. */
+		CATCH_UP,
+
 		/** The declared minimum time between two runs. */
 		MINIMUM
 

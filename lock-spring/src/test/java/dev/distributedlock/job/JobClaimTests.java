@@ -71,6 +71,16 @@ class JobClaimTests {
 		assertThat(cluster.count(JobOutcome.SUCCEEDED)).isEqualTo(5);
 	}
 
+	@Test
+	void instanceThatHasJustStartedDoesNotRepeatTheRunAfterALateOne() {
+		JobCluster cluster = new JobCluster("rate PT1M", Duration.ofSeconds(170));
+		cluster.start(Duration.ZERO, JobClaimTests::delaySecondCall);
+		JobCluster.Instance started = cluster.start(Duration.ofSeconds(130), (it) -> {
+		});
+		cluster.time.run();
+		assertThat(started.count(JobOutcome.ELSEWHERE)).isOne();
+	}
+
 	private static void delaySecondCall(JobCluster.Instance instance) {
 		instance.nextCallDelay = Duration.ofSeconds((instance.runs.size() == 1) ? 8 : 0);
 	}

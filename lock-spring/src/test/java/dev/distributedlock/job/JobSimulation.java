@@ -211,19 +211,16 @@ final class JobSimulation {
 
 	/**
 	 * No run begins within the interval of another, whether that one has failed or not.
-	 * Only a scheduler that catches up with its own fixed rate may do that. Such a run
-	 * has no claim of its own, so the interval still counts from the late run before it.
+	 * Only a scheduler that catches up with its own fixed rate may do that. A claim may
+	 * end a tenth of the interval early.
 	 */
 	private void checkIntervalSpacing() {
 		Map<String, Call> latest = new HashMap<>();
-		List<Call> runs = this.calls.stream().filter((call) -> call.due == null && call.ran).toList();
-		for (Call run : runs) {
-			Call previous = latest.get(run.job + run.schedule);
-			long claimed = SimulatedClock.interval(run.schedule).minusSeconds(1).toNanos();
-			if (previous == null || run.started - previous.began >= claimed) {
-				latest.put(run.job + run.schedule, run);
-			}
-			else if (previous.instance != run.instance || !run.schedule.startsWith("rate")) {
+		for (Call run : this.calls.stream().filter((call) -> call.due == null && call.ran).toList()) {
+			Call previous = latest.put(run.job + run.schedule, run);
+			long claimed = SimulatedClock.interval(run.schedule).minusSeconds(1).toNanos() / 10 * 9;
+			if (previous != null && run.started - previous.began < claimed
+					&& (previous.instance != run.instance || !run.schedule.startsWith("rate"))) {
 				this.violations.add("twice: job " + run.job + " with " + run.schedule + " after "
 						+ Duration.ofNanos(previous.began) + " and " + Duration.ofNanos(run.started));
 			}

@@ -18,11 +18,8 @@ package dev.distributedlock.interceptor.expression;
 import java.lang.reflect.InvocationTargetException;
 import java.time.DateTimeException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Queue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -55,7 +52,6 @@ import org.springframework.expression.spel.ast.StringLiteral;
 import org.springframework.expression.spel.standard.SpelExpression;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.expression.spel.support.StandardEvaluationContext;
-import org.springframework.util.ObjectUtils;
 
 /**
  * The key of a locked method: a single expression or the parts of a template, with the
@@ -70,9 +66,6 @@ public final class LockKeyExpression implements LockKeys {
 
 	private final List<Expression> parts;
 
-	/** The value whose order the keys have, if there are several. */
-	private final Expression origin;
-
 	private final LockVariables variables;
 
 	private final LockKeyConversion conversion;
@@ -83,7 +76,6 @@ public final class LockKeyExpression implements LockKeys {
 	private LockKeyExpression(List<Expression> parts, LockVariables variables, LockKeyConversion conversion,
 			BeanFactory beans) {
 		this.parts = parts;
-		this.origin = origin(parts.get(0));
 		this.variables = variables;
 		this.conversion = conversion;
 		this.shared.setBeanResolver(new BeanFactoryResolver(beans));
@@ -110,17 +102,13 @@ public final class LockKeyExpression implements LockKeys {
 				new LockKeyConversion("Lock key \"" + source + "\" of " + declaration.location(), name), beans);
 	}
 
-	// The compiler stays off, even if a system property enables it. Code that SpEL has
-	// compiled for the classes of earlier values can produce different keys than a fresh
-	// instance, which interprets the expression. Spring Framework 7.0 lacks the builder
-	// that replaces this constructor.
-	@SuppressWarnings("deprecation")
-	private static SpelExpressionParser parser() {
-		return new SpelExpressionParser(new SpelParserConfiguration(SpelCompilerMode.OFF, null));
-	}
-
 	private static List<Expression> parts(String source, DeclarationSite declaration) {
-		SpelExpressionParser parser = parser();
+		// The compiler stays off, even if a system property enables it. Code that SpEL
+		// has compiled for the classes of earlier values can produce different keys than
+		// a fresh instance, which interprets the expression. Spring Framework 7.0 lacks
+		// the builder that replaces this constructor.
+		@SuppressWarnings("deprecation")
+		SpelExpressionParser parser = new SpelExpressionParser(new SpelParserConfiguration(SpelCompilerMode.OFF, null));
 		try {
 			Expression whole = (source.contains("#{"))
 					? parser.parseExpression(source, ParserContext.TEMPLATE_EXPRESSION)
@@ -135,27 +123,6 @@ public final class LockKeyExpression implements LockKeys {
 			throw declaration.invalid("key", source, "is not a valid expression: " + reason,
 					"Write an expression such as #order.id, or a constant in quotes: \"'nightly'\".", ex);
 		}
-	}
-
-	/** Removes final projections and selections, whose result is always a list. */
-	private static Expression origin(Expression expression) {
-		if (expression instanceof SpelExpression spel && spel.getAST() instanceof CompoundExpression path) {
-			SpelNode last = path.getChild(path.getChildCount() - 1);
-			String source = spel.getExpressionString();
-			// Otherwise the path is in parentheses, or the selection has a single result.
-			if (source.strip().endsWith("]") && (last instanceof Projection || last.toStringAST().startsWith("?["))) {
-				return origin(parser()
-					.parseExpression(source.substring(0, last.getStartPosition()).replaceFirst("\\??\\.\\s*$", "")));
-			}
-		}
-		return expression;
-	}
-
-	@Override
-	public boolean areOrdered(MethodInvocation invocation) {
-		Object value = ObjectUtils.unwrapOptional(value(this.origin, context(invocation)));
-		return value instanceof List || value instanceof Queue
-				|| !(value instanceof Collection || value instanceof Map);
 	}
 
 	@Override
