@@ -124,22 +124,17 @@ class IdempotentTests {
 			.distinct()).hasSize(1));
 	}
 
-	@Test
-	void orderOfAListOrArrayIsPartOfTheKey() {
-		this.runner.run((context) -> {
+	@ParameterizedTest
+	@ValueSource(strings = { "#ids", "#ids.![#this * 2]", "#ids.toArray()", "(#ids?.?[#this > 0].![#this])",
+			"#ids.isEmpty() ? #ids.iterator().next().missing : #ids.![#this]", "#root.args[0].stream().toList()",
+			"T(java.util.List).copyOf(#ids)" })
+	void orderIsPartOfTheKeyUnlessItComesFromASet(String key) {
+		this.runner.withPropertyValues("key=" + key).run((context) -> {
 			Payments payments = context.getBean(Payments.class);
-			assertThat(
-					Stream.of(List.of(1, 2), List.of(2, 1), new int[] { 3, 4 }, new int[] { 4, 3 }).map(payments::book))
-				.doesNotHaveDuplicates();
-			assertThat(payments.bookPositive(List.of(1, 2))).isNotEqualTo(payments.bookPositive(List.of(2, 1)));
+			assertThat(payments.book(List.of(1, 2))).isNotEqualTo(payments.book(List.of(2, 1)));
+			assertThat(payments.book(new LinkedHashSet<>(List.of(3, 4))))
+				.isEqualTo(payments.book(new LinkedHashSet<>(List.of(4, 3))));
 		});
-	}
-
-	@Test
-	void orderOfAProjectedSetIsNotPartOfTheKey() {
-		this.runner.run((context) -> assertThat(Stream.of(List.of(1, 2), List.of(2, 1))
-			.map((ids) -> context.getBean(Payments.class).bookPositive(new LinkedHashSet<>(ids)))
-			.distinct()).hasSize(1));
 	}
 
 	@Test
@@ -192,14 +187,8 @@ class IdempotentTests {
 		}
 
 		@Transactional
-		@Idempotent(name = "book", key = "#position")
-		public UUID book(Object position) {
-			return UUID.randomUUID();
-		}
-
-		@Transactional
-		@Idempotent(name = "positive", key = " (#ids)?.?[#this > 0] . ![#this * 2] ")
-		public UUID bookPositive(Collection<Integer> ids) {
+		@Idempotent(name = "book", key = "${key:#ids}")
+		public UUID book(Collection<Integer> ids) {
 			return UUID.randomUUID();
 		}
 

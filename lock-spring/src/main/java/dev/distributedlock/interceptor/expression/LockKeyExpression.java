@@ -141,6 +141,12 @@ public final class LockKeyExpression implements LockKeys {
 	}
 
 	@Override
+	public boolean areOrdered(MethodInvocation invocation) {
+		return !(this.parts.get(0) instanceof SpelExpression spel) || spel.getAST() instanceof InlineList
+				|| !UnorderedValues.areReadBy(spel.getAST(), context(invocation));
+	}
+
+	@Override
 	public String pattern() {
 		return this.parts.stream()
 			.map((part) -> (part instanceof SpelExpression spel) ? pattern(spel.getAST()) : part.getExpressionString())

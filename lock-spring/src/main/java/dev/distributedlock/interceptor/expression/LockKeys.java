@@ -38,7 +38,7 @@ public interface LockKeys {
 
 	/**
 	 * Returns whether the order of a call's keys has a meaning. That of a set, or of a
-	 * projection of a set or map, differs between equal calls.
+	 * list that the expression derives from a set, differs between equal calls.
 	 * @param invocation the call
 	 * @return {@code false} if the keys come from a collection without a defined order
 	 */
