@@ -37,6 +37,11 @@ public final class LossCheck {
 		this.written.addAll(leases);
 	}
 
+	/** Returns whether a transaction may have been committed under one of the leases. */
+	boolean hasCommitted(Collection<LockLease> leases) {
+		return leases.stream().anyMatch(this.written::contains);
+	}
+
 	/**
 	 * Checks leases before a commit.
 	 * @param leases the leases
@@ -52,7 +57,7 @@ public final class LossCheck {
 			catch (LockLostException ex) {
 				String message = "Transaction " + TransactionNames.quoted(transaction)
 						+ " is rolled back instead of being committed, so that nothing is written by a stale holder. ";
-				throw around.stream().anyMatch(this.written::contains)
+				throw hasCommitted(around)
 						? new LockLostException(message
 								+ "An earlier transaction under this lock, or under an enclosing lock, may have been "
 								+ "committed. " + ex.getMessage(), ex, lease.name())

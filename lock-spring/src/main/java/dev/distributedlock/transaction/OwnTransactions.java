@@ -72,15 +72,13 @@ final class OwnTransactions {
 		return areDeclared(invocation.getMethod(), (target != null) ? AopUtils.getTargetClass(target) : null);
 	}
 
-	/**
-	 * Returns whether a method always runs in a transaction that a failure rolls back.
-	 */
-	boolean isUndoneBy(MethodInvocation invocation, Throwable failure) {
+	/** Returns the transaction in which a method always runs, if it declares one. */
+	@Nullable TransactionAttribute enclosing(MethodInvocation invocation) {
 		TransactionAttribute declared = this.attributes.getTransactionAttribute(invocation.getMethod(),
 				AopUtils.getTargetClass(Objects.requireNonNull(invocation.getThis())));
-		return declared != null && declared.rollbackOn(failure)
-				&& (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
-						|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		return (declared != null && (declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED
+				|| declared.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW)) ? declared
+						: null;
 	}
 
 	/**

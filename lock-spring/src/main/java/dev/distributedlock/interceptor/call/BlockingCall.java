@@ -62,7 +62,7 @@ final class BlockingCall {
 				// Only the method's own transaction is known to contain all of its work.
 				boolean rolledBack = ex instanceof LockLostException && ex.getCause() != null
 						&& transactions.get() instanceof InterceptedTransactions intercepted
-						&& intercepted.isUndoneBy(invocation, ex);
+						&& intercepted.isUndoneBy(invocation, held.all(), ex);
 				throw rolledBack ? ex : LockLosses.outOfBody(ex);
 			}
 		}

@@ -17,6 +17,7 @@ package dev.distributedlock.interceptor.call;
 
 import java.util.List;
 
+import dev.distributedlock.LockLease;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.internal.hook.LockTransactions;
 import org.aopalliance.intercept.MethodInvocation;
@@ -45,12 +46,13 @@ public interface InterceptedTransactions extends LockTransactions {
 
 	/**
 	 * Returns whether a method declares a transaction around its whole body, which a
-	 * failure rolls back.
-	 * @param invocation the call
+	 * failure has rolled back or will roll back.
+	 * @param invocation the call, which has left the transaction advice
+	 * @param leases its leases
 	 * @param failure the failure
 	 * @return whether all of its writes are undone
 	 */
-	boolean isUndoneBy(MethodInvocation invocation, Throwable failure);
+	boolean isUndoneBy(MethodInvocation invocation, List<LockLease> leases, Throwable failure);
 
 	/**
 	 * Returns whether a call with transaction-scoped locks may have committed a

@@ -17,6 +17,7 @@ package dev.distributedlock.transaction;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -50,6 +51,7 @@ class RetryAfterLossTests {
 	@Test
 	void rollbackOfTheWholeMethodIsRetryable() {
 		assertLoss(true, (payments) -> payments.inTransaction(payments::loseLock));
+		assertLoss(true, (payments) -> payments.alwaysCommitting(payments::loseLock));
 	}
 
 	@Test
@@ -85,6 +87,15 @@ class RetryAfterLossTests {
 			assertLoss(false, (payments) -> method.accept(payments,
 					() -> afterCommit(() -> payments.bookSeparately(payments::loseLock))));
 		}
+	}
+
+	@Test
+	void lossOnAnotherThreadAfterTheCommitIsNotRetryable() {
+		assertLoss(false, (payments) -> payments.inTransaction(() -> afterCommit(() -> {
+			throw (RuntimeException) CompletableFuture.runAsync(() -> payments.bookSeparately(payments::loseLock))
+				.handle((done, failure) -> failure.getCause())
+				.join();
+		})));
 	}
 
 	@Test
