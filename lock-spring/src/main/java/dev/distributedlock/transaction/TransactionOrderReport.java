@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 import dev.distributedlock.definition.LockDefinitions;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
+import dev.distributedlock.interceptor.declaration.DeclaredLock;
+import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +30,7 @@ import org.springframework.aop.support.AbstractPointcutAdvisor;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.Ordered;
+import org.springframework.transaction.interceptor.BeanFactoryTransactionAttributeSourceAdvisor;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
@@ -60,8 +63,7 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 
 	private void compare(int locks) {
 		OptionalInt security = security();
-		// Includes advisors with their own pointcut, such as those for <tx:advice>.
-		all(AbstractPointcutAdvisor.class).filter((advisor) -> advisor.getAdvice() instanceof TransactionInterceptor)
+		all(AbstractPointcutAdvisor.class).filter(this::beginsTransactions)
 			.mapToInt(Ordered::getOrder)
 			.distinct()
 			.filter((order) -> order < locks)
@@ -75,6 +77,16 @@ public final class TransactionOrderReport implements SmartInitializingSingleton 
 							+ "the lock before access is denied, and can keep others from getting it. Next step: {}",
 					locks, security.getAsInt(), orders(security.getAsInt()));
 		}
+	}
+
+	/** An advisor with its own pointcut counts only if that matches a locked method. */
+	private boolean beginsTransactions(AbstractPointcutAdvisor advisor) {
+		return advisor instanceof BeanFactoryTransactionAttributeSourceAdvisor
+				|| (advisor.getAdvice() instanceof TransactionInterceptor
+						&& all(LockedMethodSource.class).flatMap(LockedMethodSource::locks)
+							.map(DeclaredLock::declaration)
+							.anyMatch((site) -> advisor.getPointcut().getClassFilter().matches(site.type())
+									&& advisor.getPointcut().getMethodMatcher().matches(site.method(), site.type())));
 	}
 
 	private static String remedy(int transactions, OptionalInt security) {

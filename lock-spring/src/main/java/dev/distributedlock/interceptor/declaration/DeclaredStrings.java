@@ -44,6 +44,8 @@ public final class DeclaredStrings {
 	/** A template such as {@code #{#id}}, or a variable such as {@code #id}. */
 	private static final Pattern EXPRESSION = Pattern.compile("#\\{|(?<!\\w)#[a-zA-Z_]");
 
+	private static final Pattern ARGUMENT = Pattern.compile("(?<!['\\w])#(?!this\\b|root\\b)[a-zA-Z_]");
+
 	private final PropertyResolver properties;
 
 	private final BeanFactory beans;
@@ -132,6 +134,10 @@ public final class DeclaredStrings {
 		String resolved = resolve(attribute, declared, declaration);
 		if (!resolved.contains("#{") || !(this.beans instanceof ConfigurableBeanFactory factory)) {
 			return resolved;
+		}
+		if (ARGUMENT.matcher(resolved).find()) {
+			throw declaration.invalid(attribute, declared, "refers to an argument, but is evaluated once, at startup",
+					"For a duration that varies between calls, use LockOperations.");
 		}
 		try {
 			return String.valueOf(new EmbeddedValueResolver(factory).resolveStringValue(resolved));

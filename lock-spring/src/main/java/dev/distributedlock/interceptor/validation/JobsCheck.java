@@ -51,7 +51,7 @@ final class JobsCheck implements StartupCheck {
 	private static final Logger logger = LoggerFactory.getLogger(JobsCheck.class);
 
 	private static final Pattern NO_KEY = Pattern.compile(
-			"boolean|java\\.lang\\.Boolean|java\\.util\\.Date|java\\.time\\.(?!ZoneId).*|org\\.(quartz|springframework)\\..*");
+			"boolean|java\\.lang\\.Boolean|java\\.util\\.(Date|function\\..*)|java\\.time\\.(?!ZoneId).*|org\\.(quartz|springframework)\\..*");
 
 	private final LockedMethodSource operations;
 
@@ -112,7 +112,10 @@ final class JobsCheck implements StartupCheck {
 		}
 	}
 
-	/** Events, flags, times and what a framework passes do not identify separate work. */
+	/**
+	 * Events, flags, times, callbacks and what a framework passes do not identify
+	 * separate work.
+	 */
 	private static boolean mayNeedKey(Method job) {
 		return !MergedAnnotations.from(job, SearchStrategy.TYPE_HIERARCHY).isPresent(EventListener.class)
 				&& Arrays.stream(job.getParameterTypes())

@@ -88,6 +88,7 @@ class RejectedDeclarationsTests {
 				Configured.class, "resolved to \"60000\"", "no unit");
 		LockedBeans.startFails(LockedBeans.context().withBean("settings", Configured.class), Object.class, "leaseTime",
 				"does not depend on this one");
+		LockedBeans.startFails(LockedBeans.context(), WaitFromArgument.class, "refers to an argument");
 	}
 
 	@Test
@@ -147,6 +148,14 @@ class RejectedDeclarationsTests {
 
 		@DistributedLock(leaseTime = "#{@settings.lease}")
 		void pay() {
+		}
+
+	}
+
+	static class WaitFromArgument {
+
+		@DistributedLock(waitTime = "#{#time ?: '1s'}")
+		void pay(Duration time) {
 		}
 
 	}

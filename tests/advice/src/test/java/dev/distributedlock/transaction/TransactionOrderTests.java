@@ -22,6 +22,7 @@ import dev.distributedlock.annotation.DistributedLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
@@ -81,12 +82,16 @@ class TransactionOrderTests {
 		assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=99");
 	}
 
-	@Test
-	void transactionAdvisorOfTheApplicationThatIsOrderedBeforeTheLockIsReported(CapturedOutput output) {
+	@ParameterizedTest
+	@CsvSource({ "pay, true", "import*, false" })
+	void transactionAdvisorOfTheApplicationIsReportedIfItIsOutsideALock(String methods, boolean reported,
+			CapturedOutput output) {
 		NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(new TransactionInterceptor());
+		advisor.setMappedName(methods);
 		advisor.setOrder(2);
 		this.runner.withBean(NameMatchMethodPointcutAdvisor.class, () -> advisor)
-			.run((context) -> assertThat(output).containsOnlyOnce("set distributed-lock.aop.order=1"));
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output.getAll().contains("set distributed-lock.aop.order=1")).isEqualTo(reported);
 	}
 
 	@Test
