@@ -17,7 +17,6 @@
 		<maven.install.skip>true</maven.install.skip>
 		<test.notInDefaultBuild>merge</test.notInDefaultBuild>
 		<test.notRun>slower tests, stores other than Redis and JDBC, and style checks (-Pmerge); fault tests and long proofs (-Pproof).</test.notRun>
-		<build.start>${maven.build.timestamp}</build.start>
 	</properties>
 
 	<dependencies>
@@ -121,7 +120,8 @@
 							<mainClass>dev.distributedlock.build.TestSummary</mainClass>
 							<arguments>
 								<argument>${maven.multiModuleProjectDirectory}</argument>
-								<argument>${build.start}</argument>
+								<!-- maven.build.timestamp has the digits and the calendar of the user's locale. The unit makes this a string. -->
+								<argument>${session.request.startTime.time}ms</argument>
 								<argument>${test.notRun}</argument>
 							</arguments>
 						</configuration>

@@ -55,12 +55,13 @@ public final class TestSummary {
 
 	/**
 	 * Prints the summary.
-	 * @param args the root of the project, the start of the build in ISO-8601, and a
-	 * description of the tests that the active profiles exclude
+	 * @param args the root of the project, the start of the build since the epoch, such
+	 * as {@code 1000ms}, and a description of the tests that the active profiles exclude
 	 * @throws IOException if a report cannot be read
 	 */
 	public static void main(String[] args) throws IOException {
-		System.out.print(of(Path.of(args[0]), Instant.parse(args[1]), args[2]));
+		Instant start = Instant.ofEpochMilli(Long.parseLong(args[1].replace("ms", "")));
+		System.out.print(of(Path.of(args[0]), start, args[2]));
 	}
 
 	static String of(Path project, Instant start, String excluded) throws IOException {
