@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
@@ -35,12 +34,9 @@ import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -123,13 +119,12 @@ class IdempotencyDataSourceTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void tenantWhoseTableLacksItsRowsIsNotJustBusy(CapturedOutput output) {
+	void tenantWhoseTableLacksItsRowsIsNotJustBusy() {
 		new JdbcTemplate(this.b).update("delete from distributed_lock_slot");
 		this.runner.withBean(DataSource.class, () -> router(this.a, this.b)).run((context) -> {
 			pay(context, "a", "k");
-			assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> pay(context, "b", "k"));
-			assertThat(output).contains("has 0 rows instead of 1000");
+			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> pay(context, "b", "k"))
+				.withMessageContaining("0 to 999");
 		});
 	}
 

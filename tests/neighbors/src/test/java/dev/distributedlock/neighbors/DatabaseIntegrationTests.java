@@ -15,6 +15,9 @@
  */
 package dev.distributedlock.neighbors;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -27,6 +30,7 @@ import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.RedisServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.xa.PGXADataSource;
@@ -52,7 +56,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for transaction-scoped locks, fencing and idempotent calls with Atomikos, on
- * Galera, and without a database.
+ * Galera and ShardingSphere, and without a database.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class DatabaseIntegrationTests {
@@ -93,6 +97,25 @@ class DatabaseIntegrationTests {
 		assertThat(output).doesNotContain("wsrep_on");
 		startOn(DatabaseServer.galeraNode());
 		assertThat(output).containsOnlyOnce("wsrep_on");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Locked.class, Once.class })
+	void shardingSphereIsRefused(Class<?> service, @TempDir Path folder, CapturedOutput output) throws IOException {
+		DatabaseServer server = DatabaseServer.POSTGRESQL;
+		server.assumePresent();
+		Path rules = Files.writeString(folder.resolve("shards.yaml"),
+				"""
+						dataSources:
+						  first: {dataSourceClassName: com.zaxxer.hikari.HikariDataSource, jdbcUrl: '%s', username: '%s', password: ''}
+						"""
+					.formatted(server.url(), server.user()));
+		assertThatException().isThrownBy(() -> Applications.with(service)
+			.properties(TABLES)
+			.run("--spring.datasource.url=jdbc:shardingsphere:absolutepath:" + rules,
+					"--spring.datasource.driver-class-name=org.apache.shardingsphere.driver.ShardingSphereDriver")
+			.close());
+		assertThat(output).contains("The data source is ShardingSphere-JDBC", "'distributed-lock.jdbc.data-source'");
 	}
 
 	private static void startOn(DatabaseServer server) {
@@ -159,6 +182,24 @@ class DatabaseIntegrationTests {
 		private int sell() {
 			return this.jdbc.update("update item set sold = ?",
 					this.jdbc.queryForObject("select sold from item", Integer.class) + 1);
+		}
+
+	}
+
+	static class Locked {
+
+		@Transactional
+		@DistributedLock(inTransaction = true)
+		public void sell() {
+		}
+
+	}
+
+	static class Once {
+
+		@Transactional
+		@Idempotent(name = "once", key = "#key")
+		public void sell(String key) {
 		}
 
 	}

@@ -199,7 +199,7 @@ final class ArchitectureRules {
 	ArchRule engineAndStoresShowOneType() {
 		return CompositeArchRule.of(publicTypes(this.root + ".engine", "(DefaultLockRegistry|LockRegistryBuilder)"))
 			.and(publicTypes(this.root + ".store.*..",
-					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ChangingSettings|RedissonFrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
+					"(\\w+LockStore(Options)?|TransactionLocks|LocationProbe|ServerChecks|ChangingSettings|RedissonFrozenNameMapper|ManagedStore|Recovery(Options|Outcome)|Redisson(Api|Version))"));
 	}
 
 	/** The parts of the engine receive their collaborators, and do not look them up. */

@@ -20,11 +20,11 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HexFormat;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -33,8 +33,6 @@ import dev.distributedlock.LockStoreException;
 import dev.distributedlock.Ticker;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.internal.Internal;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Exclusive locks that are bound to the caller's transaction. The database releases them
@@ -60,9 +58,8 @@ public final class TransactionLocks {
 	/** The number of rows in the table. */
 	static final int SLOTS = 1000;
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionLocks.class);
-
-	private static final String SILENCE = "idle_in_transaction_session_timeout";
+	/** The error codes of MySQL and MariaDB for {@code nowait}. */
+	private static final Set<Integer> ROW_IS_LOCKED = Set.of(3572, 1205);
 
 	private static final long NO_LOCK = -1;
 
@@ -107,9 +104,6 @@ public final class TransactionLocks {
 		}
 		locks.checkTable(connection);
 		locks.checkStatement(connection);
-		if (locks.dialect == JdbcDialect.POSTGRESQL) {
-			warnOfSilence(connection);
-		}
 		return locks;
 	}
 
@@ -122,28 +116,7 @@ public final class TransactionLocks {
 	 * @throws SQLException if the database has no such locks
 	 */
 	public static TransactionLocks unchecked(Connection connection, String table) throws SQLException {
-		checkProduct(connection);
-		return new TransactionLocks(JdbcDialect.of(connection), table);
-	}
-
-	private static void warnOfSilence(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement();
-				ResultSet setting = statement.executeQuery("select current_setting('" + SILENCE + "', true)")) {
-			if (setting.next() && "0".equals(setting.getString(1))) {
-				logger
-					.warn("If a machine is cut off during a transaction with a lock, PostgreSQL keeps the lock until it "
-							+ "notices, which can take hours. Run this once as the application's database user, with a value "
-							+ "above the longest time that such a transaction is idle: "
-							+ "alter role current_user set {} = '5min'", SILENCE);
-			}
-		}
-	}
-
-	/** TiDB accepts the statement, but returns the row without locking it. */
-	private static void checkProduct(Connection connection) throws SQLException {
-		if (connection.getMetaData().getDatabaseProductVersion().contains("TiDB")) {
-			throw new SQLFeatureNotSupportedException("TiDB does not lock rows with 'for update skip locked'", "0A000");
-		}
+		return new TransactionLocks(JdbcDialect.of(ServerChecks.supportedDialect(connection)), table);
 	}
 
 	/**
@@ -160,41 +133,7 @@ public final class TransactionLocks {
 			throw new SQLException("The table " + this.table + " has " + rows + " rows instead of " + SLOTS
 					+ ", with the ids 0 to " + (SLOTS - 1));
 		}
-		if (!this.dialect.storage().isEmpty()) {
-			checkEngine(connection);
-			warnOfGalera(connection);
-		}
-	}
-
-	/** Only a warning, because a proxy may send all transactions to one node. */
-	private static void warnOfGalera(Connection connection) {
-		try (Statement statement = connection.createStatement();
-				ResultSet setting = statement.executeQuery("show variables like 'wsrep_on'")) {
-			if (setting.next() && "ON".equals(setting.getString(2))) {
-				logger
-					.warn("The database is a Galera node (wsrep_on), whose row locks do not exclude transactions on other nodes. "
-							+ "Unless all instances write to the same node, a lock with inTransaction = true can have two holders, and an "
-							+ "@Idempotent method can run twice. Next step: route all writes to one node, or use locks with a lease");
-			}
-		}
-		catch (SQLException ex) {
-			logger.debug("Could not determine whether the database is a Galera node", ex);
-		}
-	}
-
-	/** Other storage engines silently ignore row locks. */
-	private void checkEngine(Connection connection) throws SQLException {
-		int dot = this.table.indexOf('.');
-		String schema = (dot >= 0) ? "'" + this.table.substring(0, dot) + "'" : "database()";
-		try (Statement statement = connection.createStatement();
-				ResultSet other = statement
-					.executeQuery("select engine from information_schema.tables" + " where table_schema=" + schema
-							+ " and table_name='" + this.table.substring(dot + 1) + "' and engine<>'InnoDB'")) {
-			if (other.next()) {
-				throw new SQLException("The rows of the table " + this.table + " cannot be locked: its engine is "
-						+ other.getString(1) + ". Next step: alter table " + this.table + this.dialect.storage());
-			}
-		}
+		ServerChecks.checkEngine(connection, this.table);
 	}
 
 	/**
@@ -273,7 +212,8 @@ public final class TransactionLocks {
 	 * @param wait the maximum time to wait for all of them, zero to try once
 	 * @return {@code false} if the wait timed out; the transaction keeps the locks that
 	 * it has acquired
-	 * @throws SQLException if the database failed, or is a replica
+	 * @throws SQLException if the database failed, is a replica, or lacks the row of a
+	 * key
 	 * @throws InterruptedException if the thread is interrupted while it waits
 	 */
 	public boolean lock(Connection connection, Collection<LockKey> keys, Duration wait)
@@ -288,6 +228,7 @@ public final class TransactionLocks {
 			for (long number : keys.stream().mapToLong(this::number).sorted().toArray()) {
 				attempt.setLong(1, number);
 				if (!lock(attempt, start, wait)) {
+					requireSlot(connection, number);
 					return false;
 				}
 			}
@@ -308,6 +249,42 @@ public final class TransactionLocks {
 			pause = Math.min(2 * pause, MAX_PAUSE_NANOS);
 		}
 		return true;
+	}
+
+	/** A query that skips locked rows cannot tell them from missing ones. */
+	private void requireSlot(Connection connection, long number) throws SQLException {
+		if (!this.dialect.locksRows() || (this.dialect == JdbcDialect.MARIADB && looksComplete(connection))) {
+			return;
+		}
+		// In MySQL, a plain query would establish the snapshot before the transaction has
+		// its other locks.
+		String query = "select id from " + this.table + " where id=" + number
+				+ (this.dialect.isMySql() ? " for update nowait" : "");
+		try (Statement statement = connection.createStatement(); ResultSet row = statement.executeQuery(query)) {
+			if (row.next()) {
+				return;
+			}
+		}
+		catch (SQLException ex) {
+			if (ROW_IS_LOCKED.contains(ex.getErrorCode())) {
+				return;
+			}
+			throw ex;
+		}
+		throw new SQLException("The table " + this.table + " lacks the row " + number
+				+ ". Next step: insert the ids 0 to " + (SLOTS - 1) + " as " + Guides.URL
+				+ "transactions.md shows, and exclude this table when tests clean the database");
+	}
+
+	/**
+	 * Consults the statistics of MariaDB, which treats a failed {@code nowait} as a
+	 * timeout: its driver logs a warning, and the server may be configured to roll back.
+	 */
+	private boolean looksComplete(Connection connection) throws SQLException {
+		String query = ServerChecks.describe("table_rows, @@innodb_rollback_on_timeout", this.table);
+		try (Statement statement = connection.createStatement(); ResultSet status = statement.executeQuery(query)) {
+			return status.next() && status.getLong(1) >= (status.getBoolean(2) ? 1 : SLOTS);
+		}
 	}
 
 	private static boolean succeeds(PreparedStatement attempt) throws SQLException {

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -78,8 +79,8 @@ class TransactionLocksIntegrationTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void silentTransactionsWithoutALimitAreNamed(CapturedOutput output) throws SQLException {
-		try (HikariDataSource pool = Database.POSTGRESQL.pool(1)) {
-			locks(pool);
+		try (HikariDataSource pool = Database.POSTGRESQL.pool(1); Connection connection = pool.getConnection()) {
+			ServerChecks.warnOfSilence(connection);
 			assertThat(output).contains("alter role current_user set idle_in_transaction_session_timeout");
 		}
 	}
@@ -179,6 +180,46 @@ class TransactionLocksIntegrationTests {
 				.withMessageContaining("0 rows instead of " + TransactionLocks.SLOTS);
 			// An instance may have ended before it had filled the table.
 			TransactionLocks.of(connection, table, /* create= */ true);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MARIADB", "MYSQL", "H2" })
+	void missingRowIsNotABusyLock(Database database) throws Exception {
+		try (HikariDataSource pool = database.pool(2); Connection connection = transaction(pool)) {
+			long slot = Math.floorMod(HexFormat.fromHexDigitsToLong(NameCodec.id(KEY), 0, 16), TransactionLocks.SLOTS);
+			for (String cleanup : List.of("truncate table %s", "delete from %s", "delete from %s where id=" + slot)) {
+				String table = Database.newTable();
+				TransactionLocks locks = TransactionLocks.of(connection, table,
+						/* create= */ true);
+				Database.execute(pool, cleanup.formatted(table));
+				assertThatExceptionOfType(SQLException.class)
+					.isThrownBy(() -> locks.lock(connection, List.of(KEY), Duration.ZERO))
+					.withMessageContainingAll(table, "row " + slot, "0 to 999");
+				connection.rollback();
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "MARIADB", "MYSQL" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void busyLockNeitherEstablishesASnapshotNorCausesAWarning(Database database, CapturedOutput output)
+			throws Exception {
+		try (HikariDataSource pool = database.pool(3);
+				Connection one = transaction(pool);
+				Connection other = transaction(pool);
+				Statement statement = other.createStatement()) {
+			String stock = Database.newTable();
+			Database.execute(pool, "create table " + stock + " (id int primary key)");
+			TransactionLocks locks = locks(pool);
+			locks.lock(one, List.of(KEY), Duration.ZERO);
+			assertThat(locks.lock(other, List.of(KEY), Duration.ZERO)).isFalse();
+			Database.execute(pool, "insert into " + stock + " values (1)");
+			assertThat(statement.executeQuery("select id from " + stock).next()).isTrue();
+			assertThat(output).doesNotContain("Lock wait timeout");
+			one.rollback();
+			other.rollback();
 		}
 	}
 

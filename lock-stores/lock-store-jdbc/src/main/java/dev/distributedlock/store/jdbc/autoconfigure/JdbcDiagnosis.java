@@ -44,7 +44,7 @@ final class JdbcDiagnosis {
 			+ "'distributed-lock.jdbc.initialize-schema' to 'always': the application then creates it at startup. "
 			+ "If it is in another schema, set 'distributed-lock.jdbc.schema'. "
 			+ "If the database rejects the statement, use a later version (MariaDB has such locks from 10.6 on), or "
-			+ "remove inTransaction = true from @DistributedLock. @Idempotent always needs such locks.";
+			+ "remove inTransaction = true from @DistributedLock.";
 
 	private JdbcDiagnosis() {
 	}
@@ -107,6 +107,16 @@ final class JdbcDiagnosis {
 				"'distributed-lock.jdbc.data-source' is '" + name + "', but no DataSource bean has that name. "
 						+ "Available: " + names + ".",
 				"Correct the name, or remove the property if there is only one DataSource bean.", null);
+	}
+
+	static StoreStartupException unsupportedInTransactions(Throwable failure) {
+		return new StoreStartupException(
+				"@Idempotent and locks with inTransaction = true cannot use the application's database: "
+						+ failure.getMessage(),
+				"Remove inTransaction = true to use a lock in the store, and replace @Idempotent with a unique key. If such "
+						+ "methods only write to one supported database, you can also give it a DataSource bean and a transaction manager "
+						+ "of its own, and name them in 'distributed-lock.jdbc.data-source' and in @Transactional.",
+				failure);
 	}
 
 	static StoreStartupException noTransactionLocks(Throwable failure) {

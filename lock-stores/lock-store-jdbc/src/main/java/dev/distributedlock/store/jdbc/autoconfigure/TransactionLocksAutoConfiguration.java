@@ -51,19 +51,31 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @EnableConfigurationProperties(JdbcLockStoreProperties.class)
 public final class TransactionLocksAutoConfiguration {
 
-	@Bean("dev.distributedlock.transactionLocking")
+	@Bean("dev.distributedlock.transactionDatabase")
 	@Lazy
 	@DependsOnDatabaseInitialization
-	@ConditionalOnMissingBean(TransactionLocking.class)
-	JdbcTransactionLocking distributedLockTransactionLocking(ObjectProvider<DataSource> dataSources,
+	TransactionDatabase distributedLockTransactionDatabase(ObjectProvider<DataSource> dataSources,
 			ListableBeanFactory beans, JdbcLockStoreProperties properties, Environment environment) {
 		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
-		StartupDatabase database = StartupDatabase.probe(dataSource, "locks with inTransaction = true", environment);
-		JdbcTransactionLocking locking = new JdbcTransactionLocking(dataSource,
-				properties.qualified(TransactionLocks.DEFAULT_TABLE), database);
 		try {
-			if (database == StartupDatabase.AVAILABLE) {
-				locking.checkDefaultDatabase(properties.createsTables(dataSource));
+			return new TransactionDatabase(dataSource,
+					StartupDatabase.probe(dataSource, "@Idempotent or locks with inTransaction = true", environment));
+		}
+		catch (SQLException ex) {
+			throw JdbcDiagnosis.unsupportedInTransactions(ex);
+		}
+	}
+
+	@Bean("dev.distributedlock.transactionLocking")
+	@Lazy
+	@ConditionalOnMissingBean(TransactionLocking.class)
+	JdbcTransactionLocking distributedLockTransactionLocking(TransactionDatabase database,
+			JdbcLockStoreProperties properties) {
+		JdbcTransactionLocking locking = new JdbcTransactionLocking(database,
+				properties.qualified(TransactionLocks.DEFAULT_TABLE));
+		try {
+			if (database.atStartup() == StartupDatabase.AVAILABLE) {
+				locking.checkDefaultDatabase(properties.createsTables(database.dataSource()));
 			}
 			return locking;
 		}
