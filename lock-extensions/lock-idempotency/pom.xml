@@ -118,6 +118,12 @@
 					<scope>test</scope>
 				</dependency>
 				<dependency>
+					<groupId>com.alibaba</groupId>
+					<artifactId>druid</artifactId>
+					<version>${druid.version}</version>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
 					<groupId>com.h2database</groupId>
 					<artifactId>h2</artifactId>
 					<scope>test</scope>

@@ -30,6 +30,7 @@ import dev.distributedlock.engine.DefaultLockRegistry;
 import dev.distributedlock.engine.LockRegistryBuilder;
 import dev.distributedlock.interceptor.call.DistributedLockAdvisor;
 import dev.distributedlock.interceptor.call.ReactiveLockTransactions;
+import dev.distributedlock.interceptor.call.RowLocks;
 import dev.distributedlock.interceptor.call.TransactionLockAdvisor;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.internal.hook.LockTracer;
@@ -209,9 +210,9 @@ public class AdviceBenchmark {
 						throw new IllegalStateException("There are no scheduled jobs");
 					}, new TransactionLockAdvisor(operations, () -> {
 						throw new IllegalStateException("There are no transactions");
-					}, () -> LockTransactions.NONE, () -> new LockSettings(LockOptions.NONE, Map.of()),
-							() -> RequestThreads.Lookup.NONE, () -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT,
-							System::nanoTime),
+					}, () -> RowLocks.NONE, () -> LockTransactions.NONE,
+							() -> new LockSettings(LockOptions.NONE, Map.of()), () -> RequestThreads.Lookup.NONE,
+							() -> LockTracer.NONE, LockKeyDisplay.FINGERPRINT, System::nanoTime),
 					0));
 			this.proxy = (Service) factory.getProxy();
 		}

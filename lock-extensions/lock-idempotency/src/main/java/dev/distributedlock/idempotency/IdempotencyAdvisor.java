@@ -18,41 +18,27 @@ package dev.distributedlock.idempotency;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
-import dev.distributedlock.LockKey;
-import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.Advisor;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
-import org.springframework.core.Ordered;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
-import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.UnexpectedRollbackException;
-import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.TransactionSystemException;
 
 /**
- * Runs methods with {@link Idempotent} once for each key. When this advice runs, the
- * transaction has begun and the key's lock is held.
+ * The advice around the transaction of a method with {@link Idempotent}. It begins
+ * another transaction if the first one has ended while the call waited for its key.
  */
-// Has the same order as the advice for the transaction and for the lock. Among advisors
-// with equal order, the one defined first runs first, and this one is defined last.
 final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	private static final long serialVersionUID = 1L;
@@ -65,91 +51,63 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	private final transient LockedMethodSource operations;
 
-	private final transient Map<LockedMethod, Optional<IdempotentMethod>> parsed = new ConcurrentHashMap<>();
+	private final transient IdempotentMethods methods;
 
 	private final transient Supplier<IdempotentCalls> calls;
 
-	IdempotencyAdvisor(LockedMethodSource operations, Supplier<IdempotentCalls> calls) {
-		this.operations = operations;
-		this.calls = calls;
-		setOrder(Ordered.LOWEST_PRECEDENCE);
-		setClassFilter(this::check);
-		setAdvice((MethodInterceptor) this::invoke);
-	}
-
 	/**
-	 * Checks all methods before the proxy is generated, where Spring would hide the
-	 * message.
+	 * Creates an advisor.
+	 * @param order the order of the lock advice, inside which this one runs
 	 */
-	private boolean check(Class<?> type) {
-		List<IdempotentMethod> methods = this.operations.of(type)
-			.values()
-			.stream()
-			.map(this::idempotent)
-			.flatMap(Optional::stream)
-			.toList();
-		methods.forEach(IdempotentMethod::checkResultType);
-		return !methods.isEmpty();
+	IdempotencyAdvisor(LockedMethodSource operations, IdempotentMethods methods, Supplier<IdempotentCalls> calls,
+			int order) {
+		this.operations = operations;
+		this.methods = methods;
+		this.calls = calls;
+		setOrder(order);
+		setClassFilter(methods::register);
+		setAdvice((MethodInterceptor) this::invoke);
 	}
 
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
-		return this.operations.find(method, targetClass).flatMap(this::idempotent).isPresent();
-	}
-
-	private Optional<IdempotentMethod> idempotent(LockedMethod operation) {
-		// Not computeIfAbsent: an expression may create a bean, which is then checked
-		// too.
-		Optional<IdempotentMethod> method = this.parsed.get(operation);
-		if (method == null) {
-			method = IdempotentMethod.of(operation, this.operations.strings());
-			this.parsed.put(operation, method);
-		}
-		return method;
+		return this.operations.find(method, targetClass).flatMap(this.methods::of).isPresent();
 	}
 
 	private @Nullable Object invoke(MethodInvocation call) throws Throwable {
-		IdempotentMethod method = idempotent(this.operations.of(call)).orElseThrow();
-		TransactionStatus transaction = TransactionAspectSupport.currentTransactionStatus();
-		if (transaction.isRollbackOnly()) {
-			// Spring would roll back silently, and the caller would get a result.
-			throw new UnexpectedRollbackException("The call to '" + method.name()
-					+ "' did not run, because its transaction can only be "
-					+ "rolled back. If it is a retry, give the retry advice a lower order than the transaction advice");
-		}
-		IdempotentCalls calls = this.calls.get();
-		calls.results().checkIncludedIn(transaction);
-		List<LockKey> keys = new ArrayList<>(method.lock().keys().of(call));
-		if (keys.size() > 1 && !method.lock().keys().areOrdered(call)) {
-			keys.sort(Comparator.comparing(LockKey::value));
-		}
-		return calls.result(keys, method, call, transaction);
-	}
-
-	/**
-	 * Returns the advice around the transaction. At higher isolation levels, databases
-	 * roll back one of two identical calls, at any statement or at commit.
-	 * @param order the order of the lock advice
-	 */
-	Advisor aroundTransaction(int order) {
-		DefaultPointcutAdvisor around = new DefaultPointcutAdvisor(getPointcut(), (MethodInterceptor) (call) -> {
+		while (true) {
 			try {
-				Object result = call.proceed();
+				Object result = runTransaction(((ProxyMethodInvocation) call).invocableClone());
 				this.calls.get().purgeAfterCall();
 				return result;
 			}
-			catch (PessimisticLockingFailureException | UncategorizedSQLException ex) {
-				if (!isOvertaken(ex)) {
-					throw ex;
-				}
-				String name = idempotent(this.operations.of(call)).orElseThrow().name();
-				throw new LockBusyException("A call to '" + name + "' was rolled back because another "
-						+ "transaction finished first. Call again to get the result", name, Duration.ZERO, null)
-					.initCause(ex);
+			catch (IdempotentCall.Restart ex) {
+				// The method has not begun, and its wait time has not elapsed.
 			}
-		});
-		around.setOrder(order);
-		return around;
+		}
+	}
+
+	private @Nullable Object runTransaction(MethodInvocation call) throws Throwable {
+		try {
+			return call.proceed();
+		}
+		// A deadlock discards the savepoint of a nested transaction, and some pools close
+		// a connection after a timeout.
+		catch (TransactionSystemException ex) {
+			Throwable first = ex.getApplicationException();
+			throw (first instanceof LockBusyException || first instanceof IdempotentCall.Restart) ? first : ex;
+		}
+		// At higher isolation levels, a database may roll back at any statement or at
+		// commit.
+		catch (PessimisticLockingFailureException | UncategorizedSQLException ex) {
+			if (!isOvertaken(ex)) {
+				throw ex;
+			}
+			String name = this.methods.of(this.operations.of(call)).orElseThrow().name();
+			throw new LockBusyException("A call to '" + name + "' was rolled back because another "
+					+ "transaction finished first. Call again to get the result", name, Duration.ZERO, null)
+				.initCause(ex);
+		}
 	}
 
 	/** Deadlocks and lock timeouts are the application's own, and reach it unchanged. */

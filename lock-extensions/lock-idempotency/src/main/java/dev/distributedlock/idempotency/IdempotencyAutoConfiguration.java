@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -32,14 +34,13 @@ import dev.distributedlock.internal.Internal;
 import dev.distributedlock.internal.concurrent.TimerThread;
 import dev.distributedlock.store.jdbc.autoconfigure.ApplicationDataSource;
 import dev.distributedlock.store.jdbc.autoconfigure.JdbcLockStoreProperties;
+import dev.distributedlock.store.jdbc.autoconfigure.TransactionDatabase;
 import dev.distributedlock.web.LockProblem;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.http.HttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.aop.Advisor;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -49,16 +50,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.jdbc.DatabaseDriver;
 import org.springframework.boot.jdbc.init.PlatformPlaceholderDatabaseDriverResolver;
-import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.env.Environment;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
@@ -78,17 +76,18 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 @Internal
 public final class IdempotencyAutoConfiguration {
 
+	@Bean("dev.distributedlock.idempotentMethods")
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static IdempotentMethods distributedLockIdempotentMethods(LockedMethodSource operations,
+			ObjectProvider<IdempotentCalls> calls) {
+		return new IdempotentMethods(operations, calls::getObject);
+	}
+
 	@Bean("dev.distributedlock.idempotencyAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static IdempotencyAdvisor distributedLockIdempotencyAdvisor(LockedMethodSource operations,
-			ObjectProvider<IdempotentCalls> calls) {
-		return new IdempotencyAdvisor(operations, calls::getObject);
-	}
-
-	@Bean("dev.distributedlock.idempotencyRollbackAdvisor")
-	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static Advisor distributedLockIdempotencyRollbackAdvisor(IdempotencyAdvisor advisor, DistributedLockAdvisor locks) {
-		return advisor.aroundTransaction(locks.getOrder());
+			IdempotentMethods methods, ObjectProvider<IdempotentCalls> calls, DistributedLockAdvisor locks) {
+		return new IdempotencyAdvisor(operations, methods, calls::getObject, locks.getOrder());
 	}
 
 	@Bean("dev.distributedlock.idempotencyStartup")
@@ -99,24 +98,28 @@ public final class IdempotencyAutoConfiguration {
 
 	@Bean("dev.distributedlock.idempotentCalls")
 	@Lazy
-	@DependsOnDatabaseInitialization
-	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
-			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes,
-			Environment environment) {
-		DataSource dataSource = ApplicationDataSource.ofTransactions(dataSources, beans, properties);
-		StartupDatabase database = StartupDatabase.probe(dataSource, "@Idempotent", environment);
+	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<TransactionDatabase> available,
+			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes) {
+		TransactionDatabase database = available.getIfAvailable(() -> {
+			throw new StoreStartupException("@Idempotent needs a relational database, but the application has none.",
+					"Add a dependency on 'org.springframework.boot:spring-boot-starter-jdbc', and set 'spring.datasource.*' or define a DataSource bean.",
+					null);
+		});
+		DataSource dataSource = database.dataSource();
 		ResultTable results = new ResultTable(properties.qualified(ResultTable.NAME), dataSource);
-		if (database == StartupDatabase.AVAILABLE) {
-			prepare(results, dataSource, properties);
+		if (database.atStartup() == StartupDatabase.AVAILABLE) {
+			prepare(results, database, properties);
 		}
-		Databases databases = (database == StartupDatabase.NONE) ? Databases.NO_DEFAULT
+		Databases databases = (database.atStartup() == StartupDatabase.NONE) ? Databases.NO_DEFAULT
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();
-		return new IdempotentCalls(results, databases, new ResultJson(json.getIfAvailable(JsonMapper::shared)),
+		return new IdempotentCalls(results, new RowClaims(database, results), databases,
+				new ResultJson(json.getIfAvailable(JsonMapper::shared)),
 				(name, outcome, calls) -> all.forEach((each) -> each.add(name, outcome, calls)));
 	}
 
-	private void prepare(ResultTable results, DataSource dataSource, JdbcLockStoreProperties properties) {
+	private void prepare(ResultTable results, TransactionDatabase database, JdbcLockStoreProperties properties) {
+		DataSource dataSource = database.dataSource();
 		if (properties.createsTables(dataSource)) {
 			String script = new PlatformPlaceholderDatabaseDriverResolver()
 				.withDriverPlatform(DatabaseDriver.MARIADB, "mysql")
@@ -130,17 +133,22 @@ public final class IdempotencyAutoConfiguration {
 			table.setContinueOnError(true);
 			table.execute(dataSource);
 		}
-		try {
-			results.find("");
+		try (Connection connection = dataSource.getConnection()) {
+			database.check(connection, results.name(), results::checkEngine);
+			results.checkAccess(connection);
+			if (!connection.getAutoCommit()) {
+				connection.rollback();
+			}
 		}
-		catch (DataAccessException ex) {
+		catch (SQLException ex) {
 			throw new StoreStartupException(
 					"The results of idempotent calls cannot be stored in the application's database: "
 							+ ex.getMessage(),
 					"Create the table '" + results.name() + "' as shown in " + Guides.URL + "idempotency.md, or set "
 							+ "'distributed-lock.jdbc.initialize-schema' to 'always'. If it is in another schema, "
 							+ "set '" + DatabaseSchema.PROPERTY
-							+ "'. If its columns differ from those in the script, drop " + "it first.",
+							+ "'. If its columns differ from those in the script, drop it first. "
+							+ "The user needs select, insert, update and delete on it.",
 					ex);
 		}
 	}

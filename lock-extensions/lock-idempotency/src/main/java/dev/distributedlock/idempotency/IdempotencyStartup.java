@@ -26,21 +26,29 @@ import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
 import dev.distributedlock.interceptor.validation.SelfInvocations;
 import dev.distributedlock.internal.concurrent.TimerThread;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * If an application has idempotent methods, checks for their table at startup, and
- * deletes expired results hourly.
+ * deletes expired results soon afterwards and then hourly.
  */
 final class IdempotencyStartup implements SmartInitializingSingleton, AutoCloseable {
+
+	private static final Logger logger = LoggerFactory.getLogger(IdempotencyStartup.class);
+
+	private static final long FIRST_PURGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final LockedMethodSource operations;
 
 	private final ObjectProvider<IdempotentCalls> calls;
 
 	private final TimerThread timer;
+
+	private volatile boolean closed;
 
 	IdempotencyStartup(LockedMethodSource operations, ObjectProvider<IdempotentCalls> calls, TimerThread timer) {
 		this.operations = operations;
@@ -68,7 +76,22 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 		if (prepared.databases() == Databases.NO_DEFAULT) {
 			return;
 		}
-		this.timer.every(TimeUnit.HOURS.toNanos(1), prepared.results()::purge);
+		Runnable purge = () -> purge(prepared.results());
+		this.timer.after(FIRST_PURGE_NANOS, purge);
+		this.timer.every(TimeUnit.HOURS.toNanos(1), purge);
+	}
+
+	private void purge(ResultTable results) {
+		try {
+			results.purge(() -> !this.closed);
+		}
+		catch (RuntimeException ex) {
+			if (!this.closed) {
+				logger.warn(
+						"Expired results could not be deleted from the table '{}'. The next attempt is within an hour",
+						results.name(), ex);
+			}
+		}
 	}
 
 	private static void add(IdempotentMethod method, Map<String, IdempotentMethod> methods) {
@@ -94,6 +117,7 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 
 	@Override
 	public void close() {
+		this.closed = true;
 		this.timer.close();
 	}
 

@@ -15,25 +15,27 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.util.List;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 
-import dev.distributedlock.LockKey;
-import dev.distributedlock.idempotency.ResultTable.StoredResult;
+import dev.distributedlock.idempotency.Claim.StoredResult;
+import dev.distributedlock.idempotency.RowClaims.Scope;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.PessimisticLockingFailureException;
 import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Returns the stored result of a call, or runs the call and stores its result. The caller
- * has a transaction and holds the key's lock in it.
+ * Returns the stored result of a call, or runs the call and stores its result, in the
+ * current thread's transaction. Thread-safe.
  */
 final class IdempotentCalls {
 
@@ -44,14 +46,19 @@ final class IdempotentCalls {
 
 	private final ResultTable results;
 
+	private final RowClaims claims;
+
 	private final Databases databases;
 
 	private final ResultJson json;
 
 	private final Outcomes outcomes;
 
-	IdempotentCalls(ResultTable results, Databases databases, ResultJson json, Outcomes outcomes) {
+	private final Set<Running> running = ConcurrentHashMap.newKeySet();
+
+	IdempotentCalls(ResultTable results, RowClaims claims, Databases databases, ResultJson json, Outcomes outcomes) {
 		this.results = results;
+		this.claims = claims;
 		this.databases = databases;
 		this.json = json;
 		this.outcomes = outcomes;
@@ -73,39 +80,70 @@ final class IdempotentCalls {
 		return this.outcomes;
 	}
 
-	/**
-	 * Returns the result of a call.
-	 * @param key identifies the call
-	 * @param transaction rolled back if the method ran and its row cannot be inserted
-	 */
-	@Nullable Object result(List<LockKey> key, IdempotentMethod method, MethodInvocation call, TransactionStatus transaction)
-			throws Throwable {
-		String id = LockKey.digest(key.get(0), key.subList(1, key.size()).toArray());
-		// Before the method runs, which may change its arguments.
-		String request = RequestDigests.of(method.lock().declaration().method(), key.toString(), call.getArguments());
-		Optional<StoredResult> known = this.results.find(id);
-		if (known.isPresent() && !known.get().expired()) {
-			return repeat(known.get(), request, method);
+	/** Claims the row of a call, as {@link RowClaims} does. */
+	Claim claim(String id, IdempotentMethod method, TransactionStatus transaction, Scope scope, Supplier<Duration> wait)
+			throws InterruptedException {
+		// A transaction does not wait for its own row.
+		if (!transaction.isNewTransaction() && this.running.contains(new Running(Thread.currentThread(), id))) {
+			throw new IllegalStateException(
+					"A call to '" + method.name() + "' calls itself with its own key, which has "
+							+ "no result yet. Use another key for the nested call");
 		}
+		return this.claims.claim(id, method, transaction, scope, wait);
+	}
+
+	/** Runs a call that has acquired its row, and stores the result there. */
+	@Nullable Object run(String id, String request, IdempotentMethod method, MethodInvocation call) throws Throwable {
+		TransactionStatus transaction = TransactionAspectSupport.currentTransactionStatus();
+		Running current = new Running(Thread.currentThread(), id);
 		boolean done = false;
 		try {
+			this.running.add(current);
 			Object result = call.proceed();
 			done = true;
-			known.ifPresent((expired) -> this.results.removeExpired(id));
-			add(id, method, request, this.json.write(method, result));
+			String stored = this.json.write(method, result);
+			if (transaction.isNewTransaction()) {
+				this.results.complete(id, method, request, stored);
+			}
+			else {
+				StagedResults.store(this.results, id, method, request, stored);
+			}
 			this.outcomes.add(method.name(), "run", 1);
 			return result;
 		}
 		catch (Throwable ex) {
 			// By default, Spring commits after a checked exception.
-			if (done || method.transaction().rollbackOn(ex)) {
+			boolean rollback = done || method.transaction().rollbackOn(ex);
+			if (rollback) {
 				transaction.setRollbackOnly();
+			}
+			// A transaction that is joined after its commit is not rolled back. After a
+			// deadlock,
+			// the row may belong to another call, for which the deletion would wait.
+			if (!rollback || !(transaction.isNewTransaction() || ex instanceof PessimisticLockingFailureException)) {
+				abandon(id, transaction, ex);
 			}
 			throw ex;
 		}
+		finally {
+			this.running.remove(current);
+		}
 	}
 
-	private @Nullable Object repeat(StoredResult known, String request, IdempotentMethod method) {
+	private void abandon(String id, TransactionStatus transaction, Throwable failure) {
+		try {
+			this.results.abandon(id);
+		}
+		catch (RuntimeException ex) {
+			if (!transaction.isRollbackOnly()) {
+				transaction.setRollbackOnly();
+				failure.addSuppressed(ex);
+			}
+		}
+	}
+
+	/** Returns the stored result to a call with the same request. */
+	@Nullable Object repeat(StoredResult known, String request, IdempotentMethod method) {
 		String outcome = "rejected";
 		try {
 			if (!RequestDigests.isSame(known.request(), request)) {
@@ -117,17 +155,6 @@ final class IdempotentCalls {
 		}
 		finally {
 			this.outcomes.add(method.name(), outcome, 1);
-		}
-	}
-
-	private void add(String id, IdempotentMethod method, String request, String text) {
-		try {
-			this.results.add(id, method, request, text);
-		}
-		catch (DuplicateKeyException ex) {
-			// The snapshot is older than the lock, and does not contain the previous
-			// holder's result.
-			throw new PessimisticLockingFailureException("Another transaction has stored the result", ex);
 		}
 	}
 
@@ -148,6 +175,9 @@ final class IdempotentCalls {
 		catch (RuntimeException ex) {
 			logger.warn("Expired results of idempotent calls could not be deleted. A later call will retry", ex);
 		}
+	}
+
+	private record Running(Thread thread, String id) {
 	}
 
 	/** The databases that the data source routes to. */

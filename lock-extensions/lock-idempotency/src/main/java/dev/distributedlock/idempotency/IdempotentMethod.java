@@ -20,8 +20,11 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -30,11 +33,13 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.DeclarationSite;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.DeclaredStrings;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
+import org.aopalliance.intercept.MethodInvocation;
 
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
@@ -89,6 +94,15 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 					"would run again for each repeated call, because its @Idempotent has no "
 							+ "name, or is replaced by this annotation, which is closer to the method",
 					"Declare @Idempotent, with a name, next to this annotation."));
+	}
+
+	/** Returns the key of a call, which has several parts if it is a collection. */
+	List<LockKey> keyOf(MethodInvocation call) {
+		List<LockKey> parts = new ArrayList<>(this.lock.keys().of(call));
+		if (parts.size() > 1 && !this.lock.keys().areOrdered(call)) {
+			parts.sort(Comparator.comparing(LockKey::value));
+		}
+		return parts;
 	}
 
 	/** Rejects results that would lose part of their state when replayed. */

@@ -15,32 +15,67 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.idempotency.Claim.StoredResult;
+import dev.distributedlock.store.jdbc.ServerChecks;
+
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.dao.PessimisticLockingFailureException;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
 import org.springframework.jdbc.support.JdbcTransactionManager;
-import org.springframework.transaction.IllegalTransactionStateException;
-import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.support.DefaultTransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ObjectUtils;
 
 /**
- * The stored results, in the same database as the method's work. All methods except the
- * purge methods participate in the caller's transaction.
+ * The stored results, in the same database as the method's work. A row is inserted before
+ * the method runs, so that the primary key makes duplicates wait. All methods except
+ * those for the check and the purge participate in the caller's transaction, and ignore
+ * its timeout.
  */
 final class ResultTable {
 
 	/** The name in the schema scripts. */
 	static final String NAME = "idempotent_answer";
+
+	/** In place of the request and the result while the method runs. */
+	private static final String PENDING = "!";
+
+	/** Oracle cannot compare large objects for equality. */
+	private static final String IS_PENDING = "answer like '" + PENDING + "'";
+
+	/**
+	 * The addition keeps the planner from preferring the index on this column to the
+	 * primary key.
+	 */
+	private static final String IS_EXPIRED = "expires_at + 0 <= ?";
+
+	/** The cleanup or another call may change an expired row between two statements. */
+	private static final int ATTEMPTS = 3;
+
+	/**
+	 * Longer waits are close enough to the shortest timeout of MySQL, which is a second.
+	 */
+	private static final long MAX_POLLED_MILLIS = 900;
+
+	private static final long POLL_MILLIS = 50;
 
 	private static final int BATCH = 100;
 
@@ -62,74 +97,224 @@ final class ResultTable {
 		return this.name;
 	}
 
+	void checkEngine(Connection connection) throws SQLException {
+		ServerChecks.checkEngine(connection, this.name);
+	}
+
 	/**
-	 * Rejects a transaction on another data source, which would commit without the
-	 * result.
+	 * Checks the columns and the permission to update, which a call needs after its
+	 * method has run.
 	 */
-	void checkIncludedIn(TransactionStatus transaction) {
-		Object bound = TransactionSynchronizationManager.getResource(Objects.requireNonNull(this.jdbc.getDataSource()));
-		if (transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
-				&& status.getTransaction() instanceof JdbcTransactionObjectSupport its
-				&& (!its.hasConnectionHolder() || its.getConnectionHolder() != bound)) {
-			throw new IllegalTransactionStateException("The transaction of an idempotent method uses a different "
-					+ "data source than its stored results: set 'distributed-lock.jdbc.data-source' to that data "
-					+ "source, or name another transaction manager in @Transactional");
+	void checkAccess(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			statement.execute("select name, request, answer, expires_at from " + this.name + " where id = '-'");
+			statement.execute("update " + this.name + " set answer = request where id = '-'");
+		}
+		catch (SQLException ex) {
+			// A routing data source may lead to the primary only in transactions.
+			if (!ServerChecks.isReadOnly(ex) && !connection.isReadOnly()) {
+				throw ex;
+			}
 		}
 	}
 
-	/** Returns the stored result of a call, which may have expired. */
-	Optional<StoredResult> find(String id) {
-		return this.jdbc
-			.query("select request, answer, expires_at from " + this.name + " where id = ?",
-					(row, number) -> new StoredResult(row.getString(1), row.getString(2),
-							row.getLong(3) <= this.clock.millis()),
-					id)
-			.stream()
-			.findFirst();
+	/**
+	 * Writes the row of a call, unless it has a result. If the row is busy, the database
+	 * may have aborted the transaction.
+	 * @param wait returns how long the next statement may wait
+	 * @param first whether the transaction has not run a statement, and allows savepoints
+	 */
+	Claim claim(Connection connection, String id, IdempotentMethod method, Supplier<Duration> wait, boolean first)
+			throws SQLException, InterruptedException {
+		ResultDialect dialect = ResultDialect.of(connection);
+		try {
+			if (first && dialect.isMySql() && wait.get().toMillis() < MAX_POLLED_MILLIS) {
+				awaitUnlocked(connection, dialect, id, wait.get());
+			}
+			for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+				Object[] row = row(id, method, PENDING, PENDING);
+				if (dialect.write(connection, dialect.insert(this.name), wait.get(), row) > 0) {
+					return Claim.Outcome.ACQUIRED;
+				}
+				// One reading of the clock, so that a result is either returned or
+				// replaced.
+				long now = this.clock.millis();
+				Optional<StoredResult> known = find(connection, "", id, now);
+				if (known.isEmpty() && dialect.isMySql()) {
+					// Finds a row that is newer than the snapshot, but may also lock a
+					// gap.
+					known = find(connection, " lock in share mode", id, now);
+				}
+				if (known.isPresent()) {
+					return known.get();
+				}
+				if (dialect.write(connection, replace(dialect), wait.get(),
+						ObjectUtils.addObjectToArray(row, now)) > 0) {
+					return Claim.Outcome.ACQUIRED;
+				}
+			}
+		}
+		catch (SQLException ex) {
+			if (!dialect.isContention(ex)) {
+				throw ex;
+			}
+		}
+		return Claim.Outcome.BUSY;
 	}
 
 	/**
-	 * Removes the result that was found to be expired, but not a new one that the
-	 * transaction cannot see. If there were no such row, MySQL would lock the gap into
-	 * which the results of other calls are inserted.
+	 * Polls a row in MySQL, whose insert has no {@code nowait}. If there is no row, the
+	 * query locks the gap into which other keys are inserted. InnoDB releases that lock
+	 * only with a savepoint that precedes the first statement.
 	 */
-	void removeExpired(String id) {
-		this.jdbc.update("delete from " + this.name + " where id = ? and expires_at <= ?", id, this.clock.millis());
+	private void awaitUnlocked(Connection connection, ResultDialect dialect, String id, Duration wait)
+			throws SQLException, InterruptedException {
+		Savepoint start = connection.setSavepoint();
+		try (PreparedStatement query = connection
+			.prepareStatement("select id from " + this.name + " where id = ? for update nowait")) {
+			query.setString(1, id);
+			for (long left = wait.toMillis();; left -= POLL_MILLIS) {
+				try {
+					query.execute();
+					break;
+				}
+				catch (SQLException ex) {
+					if (left <= 0 || !dialect.isContention(ex)) {
+						throw ex;
+					}
+					TimeUnit.MILLISECONDS.sleep(Math.min(left, POLL_MILLIS));
+				}
+			}
+		}
+		connection.rollback(start);
+	}
+
+	private Optional<StoredResult> find(Connection connection, String locking, String id, long now)
+			throws SQLException {
+		try (PreparedStatement query = connection
+			.prepareStatement("select request, answer, expires_at from " + this.name + " where id = ?" + locking)) {
+			query.setString(1, id);
+			try (ResultSet row = query.executeQuery()) {
+				if (!row.next()) {
+					return Optional.empty();
+				}
+				StoredResult found = new StoredResult(row.getString(1), row.getString(2));
+				if (found.json().equals(PENDING)) {
+					return find(connection, locking, staged(id), now);
+				}
+				return (row.getLong(3) > now) ? Optional.of(found) : Optional.empty();
+			}
+		}
 	}
 
 	/**
-	 * Inserts a result. Fails if one already exists, even if the transaction cannot see
-	 * it.
+	 * Another call's pending row is visible only if its method has committed implicitly,
+	 * as DDL does in MySQL.
 	 */
-	void add(String id, IdempotentMethod method, String request, String json) {
-		this.jdbc.update("insert into " + this.name + " (id, name, request, answer, expires_at) values (?, ?, ?, ?, ?)",
-				id, method.name(), request, json, this.clock.millis() + method.retention().toMillis());
+	private String replace(ResultDialect dialect) {
+		return dialect.update(this.name) + " where id = ? and (" + IS_PENDING + " or " + IS_EXPIRED + ")";
 	}
 
-	/** Deletes all expired results, one batch per transaction. */
-	void purge() {
-		boolean more = true;
-		while (more) {
-			more = purgeBatch();
+	private Object[] row(String id, IdempotentMethod method, String request, String json) {
+		return new Object[] { method.name(), request, json, this.clock.millis() + method.retention().toMillis(), id };
+	}
+
+	/**
+	 * Stores the result in the row of a call. If the method has continued after a
+	 * deadlock, the row has been rolled back, and is inserted again.
+	 * @throws PessimisticLockingFailureException if another call has then stored its
+	 * result
+	 */
+	void complete(String id, IdempotentMethod method, String request, String json) {
+		Object[] row = row(id, method, request, json);
+		Object[] rowAndTime = ObjectUtils.addObjectToArray(row, this.clock.millis());
+		ConnectionCallback<Boolean> store = (connection) -> {
+			ResultDialect dialect = ResultDialect.of(connection);
+			if (dialect == ResultDialect.POSTGRESQL) {
+				return ResultDialect.execute(connection, upsert(), 0, rowAndTime) > 0;
+			}
+			return ResultDialect.execute(connection, replace(dialect), 0, rowAndTime) > 0
+					|| ResultDialect.execute(connection, dialect.insert(this.name), 0, row) > 0;
+		};
+		if (!Boolean.TRUE.equals(this.jdbc.execute(store))) {
+			throw new PessimisticLockingFailureException("Another transaction has stored the result",
+					new DuplicateKeyException(this.name));
+		}
+	}
+
+	/**
+	 * In a serializable transaction, an update would conflict with the other keys on its
+	 * index page.
+	 */
+	private String upsert() {
+		return "insert into " + this.name + " as r" + ResultDialect.COLUMNS
+				+ " values (?, ?, ?, ?, ?) on conflict (id) do update "
+				+ "set request = excluded.request, answer = excluded.answer, expires_at = excluded.expires_at "
+				+ "where r." + IS_PENDING + " or r." + IS_EXPIRED;
+	}
+
+	/** Inserts a result as a second row, if the database needs {@link StagedResults}. */
+	boolean stage(String id, IdempotentMethod method, String request, String json) {
+		ConnectionCallback<Boolean> insert = (connection) -> ResultDialect.of(connection).isMySql() && ResultDialect
+			.execute(connection, ResultDialect.MYSQL.insert(this.name), 0, row(staged(id), method, request, json)) > 0;
+		return Boolean.TRUE.equals(this.jdbc.execute(insert));
+	}
+
+	/** Deletes that row, and returns {@code false} if it has been rolled back. */
+	boolean unstage(String id) {
+		return this.jdbc.update("delete from " + this.name + " where id = ?", staged(id)) > 0;
+	}
+
+	/** No digest has this character. At the end, it keeps both rows on the same page. */
+	private static String staged(String id) {
+		return id.substring(0, id.length() - 1) + "~";
+	}
+
+	/** Removes the row of a call whose method has failed. */
+	void abandon(String id) {
+		this.jdbc.update("delete from " + this.name + " where id = ? and " + IS_PENDING, id);
+	}
+
+	/** Deletes expired results, one batch per transaction, while a condition holds. */
+	void purge(BooleanSupplier running) {
+		// Deleted rows stay in the index while an old snapshot exists, so each batch
+		// starts where the last one ended.
+		OptionalLong next = OptionalLong.of(Long.MIN_VALUE);
+		while (next.isPresent() && running.getAsBoolean()) {
+			next = purgeBatchFrom(next.getAsLong());
 		}
 	}
 
 	/** Deletes a batch of expired results, and returns whether there may be more. */
 	boolean purgeBatch() {
-		return Boolean.TRUE.equals(this.transactions.execute((status) -> deleteSome()));
+		return purgeBatchFrom(Long.MIN_VALUE).isPresent();
 	}
 
 	/**
-	 * Deletes by id, because a range delete would also lock the gap into which results
-	 * are inserted.
+	 * Locks and deletes by id, because a range would include the gap into which calls
+	 * insert.
+	 * @return the expiry time at which to continue, if there may be more
 	 */
-	private boolean deleteSome() {
-		long now = this.clock.millis();
-		List<Object[]> expired = this.jdbc.query(
-				"select id from " + this.name + " where expires_at <= ? order by expires_at, id",
-				(row, number) -> new Object[] { row.getString(1), now }, now);
-		this.jdbc.batchUpdate("delete from " + this.name + " where id = ? and expires_at <= ?", expired);
-		return expired.size() == BATCH;
+	private OptionalLong purgeBatchFrom(long expiry) {
+		return Objects.requireNonNull(this.transactions.execute((status) -> {
+			long now = this.clock.millis();
+			ResultDialect dialect = Objects.requireNonNull(this.jdbc.execute(ResultDialect::of));
+			List<Expired> expired = this.jdbc.query(
+					dialect.limited("select id, expires_at from " + this.name
+							+ " where expires_at between ? and ? order by expires_at", BATCH),
+					(row, number) -> new Expired(row.getString(1), row.getLong(2)), expiry, now);
+			List<Object[]> locked = expired.isEmpty() ? List.of()
+					: this.jdbc.query(dialect.lockAvailable(this.name, expired.size()),
+							(row, number) -> new Object[] { row.getString(1), now },
+							expired.stream().map(Expired::id).toArray());
+			this.jdbc.batchUpdate("delete from " + this.name + " where id = ? and " + IS_EXPIRED, locked);
+			// If all of them are locked, another instance is cleaning up.
+			return (expired.size() == BATCH && !locked.isEmpty()) ? OptionalLong.of(expired.get(BATCH - 1).expiry())
+					: OptionalLong.empty();
+		}));
+	}
+
+	private record Expired(String id, long expiry) {
 	}
 
 	/**
@@ -143,14 +328,9 @@ final class ResultTable {
 		}
 
 		@Override
-		protected void applyStatementSettings(Statement statement) throws SQLException {
-			statement.setMaxRows(BATCH);
+		protected void applyStatementSettings(Statement statement) {
 		}
 
-	}
-
-	/** The stored data of a call. */
-	record StoredResult(String request, String json, boolean expired) {
 	}
 
 }

@@ -18,22 +18,28 @@ package dev.distributedlock.idempotency;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockStoreException;
+import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.fencing.FencingToken;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
 import dev.distributedlock.idempotency.IdempotencyAutoConfigurationTests.Application;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.FixedLease;
+import dev.distributedlock.testsupport.StartupFailure;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -119,28 +125,59 @@ class IdempotencyDataSourceTests {
 	}
 
 	@Test
-	void tenantWhoseTableLacksItsRowsIsNotJustBusy() {
+	void tenantWhoseSlotTableLacksItsRowsIsNotBusy() {
 		new JdbcTemplate(this.b).update("delete from distributed_lock_slot");
-		this.runner.withBean(DataSource.class, () -> router(this.a, this.b)).run((context) -> {
+		this.runner.withBean(Refunds.class).withBean(DataSource.class, () -> router(this.a, this.b)).run((context) -> {
 			pay(context, "a", "k");
 			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> pay(context, "b", "k"))
-				.withMessageContaining("0 to 999");
+				.withMessageContainingAll("distributed_lock_slot", "0 to 999");
 		});
 	}
 
 	@Test
-	void tenantWhoseRowsCannotBeLockedCommitsNothing() {
+	void onlyOneTableIsNeeded() {
+		new JdbcTemplate(this.a).execute("drop table distributed_lock_slot");
+		this.runner.withBean(DataSource.class, () -> this.a)
+			.withPropertyValues("distributed-lock.jdbc.initialize-schema=never")
+			.run((context) -> assertThat(pay(context, "a", "k")).isEqualTo(pay(context, "a", "k")));
+	}
+
+	@Test
+	void ordinaryLockWithTheSameNameExcludesAnIdempotentCall() {
+		this.runner.withBean(Refunds.class)
+			.withBean(DataSource.class, () -> this.a)
+			.run((context) -> context.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+				context.getBean(Refunds.class).refund("k");
+				assertThat(CompletableFuture.runAsync(() -> pay(context, "a", "k"))).failsWithin(Duration.ofMinutes(1))
+					.withThrowableThat()
+					.withCauseInstanceOf(LockBusyException.class);
+			}));
+	}
+
+	/** Each call would fail after its method has run. */
+	@Test
+	void userWhoCannotUpdateResultsFailsAtStartup() {
+		new JdbcTemplate(this.a)
+			.execute("create user clerk password ''; grant select, insert, delete on idempotent_answer to clerk");
+		String url = ((DriverManagerDataSource) this.a).getUrl().replaceFirst(";.*", "");
+		this.runner.withBean(DataSource.class, () -> new DriverManagerDataSource(url, "clerk", ""))
+			.run((context) -> assertThat(StartupFailure.analysis(context).getAction()).contains("update"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "distributed_lock_slot", "idempotent_answer" })
+	void tenantWhoseRowsCannotBeLockedCommitsNothing(String table) {
 		DriverManagerDataSource tenant = source(DatabaseServer.MARIADB);
 		new JdbcTemplate(tenant).execute("create or replace database tenant");
 		tenant.setCatalog("tenant");
 		JdbcTemplate database = new JdbcTemplate(withTables(tenant, "mysql"));
-		database.execute("alter table distributed_lock_slot engine=MyISAM");
-		this.runner.withBean(DataSource.class, () -> router(this.a, tenant)).run((context) -> {
+		database.execute("alter table " + table + " engine=MyISAM");
+		this.runner.withBean(Refunds.class).withBean(DataSource.class, () -> router(this.a, tenant)).run((context) -> {
 			pay(context, "a", "k");
 			assertThatExceptionOfType(LockStoreException.class).isThrownBy(() -> pay(context, "b", "k"))
 				.withMessageContaining("engine=InnoDB");
-			assertThat(database.queryForList("select id from idempotent_answer")).isEmpty();
-			database.execute("alter table distributed_lock_slot engine=InnoDB");
+			assertThat(database.queryForList("select id from idempotent_answer where answer <> '!'")).isEmpty();
+			database.execute("alter table " + table + " engine=InnoDB");
 			assertThat(pay(context, "b", "k")).isEqualTo(pay(context, "b", "k"));
 		});
 	}
@@ -161,13 +198,14 @@ class IdempotencyDataSourceTests {
 		JdbcTemplate database = new JdbcTemplate(source);
 		String schema = "shop_" + UUID.randomUUID().toString().substring(0, 8);
 		database.execute("create schema " + schema);
-		this.runner.withBean(DataSource.class, () -> source)
+		this.runner.withBean(Refunds.class)
+			.withBean(DataSource.class, () -> source)
 			.withPropertyValues("distributed-lock.store=jdbc", "distributed-lock.jdbc.schema=" + schema,
 					"distributed-lock.jdbc.initialize-schema=always")
 			.run((context) -> {
 				context.getBean(LockRegistry.class).acquire(LockRequest.of("orders")).close();
 				assertThat(pay(context, "a", "k")).isEqualTo(pay(context, "a", "k"));
-				context.getBean(IdempotentCalls.class).results().purge();
+				context.getBean(IdempotentCalls.class).results().purge(() -> true);
 				assertThat(database.queryForList(
 						"select lower(table_name) from information_schema.tables where lower(table_schema) = ?",
 						String.class, schema))
@@ -216,6 +254,15 @@ class IdempotencyDataSourceTests {
 		router.setTargetDataSources(Map.of("a", a, "b", b));
 		router.afterPropertiesSet();
 		return router;
+	}
+
+	static class Refunds {
+
+		@Transactional
+		@DistributedLock(name = "payments", key = "#p0", inTransaction = true)
+		public void refund(String key) {
+		}
+
 	}
 
 	static class Payments {

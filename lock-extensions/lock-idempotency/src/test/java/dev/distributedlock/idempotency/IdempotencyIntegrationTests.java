@@ -385,42 +385,43 @@ class IdempotencyIntegrationTests {
 	}
 
 	@Test
-	void transactionThatDoesNotSeeTheResultIsRolledBack() throws Exception {
-		assumeTrue(this.database != Database.H2, "Its snapshot of a table begins when that table is read");
-		Payment payment = payment();
-		for (int run = 1; run <= 2; run++) {
-			payTwiceInASnapshot(payment, run);
-			assertThat(paid(payment)).isEqualTo(run);
-			assertThat(this.payments.payBySnapshot(payment).run()).isEqualTo(run);
-			// The next snapshot contains this result, and not the one that replaces it.
-			expireAll();
-		}
-	}
-
-	/** Its own statements may fail before the one that stores the result. */
-	@Test
 	void callThatTheDatabaseRollsBackCanBeRetried() throws Exception {
-		assumeTrue(this.database != Database.H2, "Its snapshot of a table begins when that table is read");
+		assumeTrue(this.database == Database.POSTGRESQL || this.database == Database.MARIADB,
+				"The others read the latest row");
 		Payment payment = payment();
 		this.payments.pay(payment);
 		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> snapshot((status) -> {
 			assertThat(this.payments.count(payment.order())).isOne();
-			assertThat(call(() -> this.payments.raise(payment)).join()).isOne();
+			this.direct.update("update payment set cents = 6 where order_id = ?", payment.order());
 			this.payments.raise(payment);
-		}));
+		})).withMessageContaining("rolled back");
 		assertThat(this.payments.raise(payment)).isOne();
 		assertThat(
 				this.direct.queryForObject("select cents from payment where order_id = ?", Long.class, payment.order()))
-			.isEqualTo(6);
+			.isEqualTo(7);
 	}
 
-	private void payTwiceInASnapshot(Payment payment, int run) {
-		this.course.runs.set(run - 1);
-		assertThatExceptionOfType(LockBusyException.class).isThrownBy(() -> snapshot((status) -> {
-			assertThat(this.payments.count(payment.order())).isEqualTo(run - 1);
-			assertThat(call(() -> this.payments.payBySnapshot(payment)).join().run()).isEqualTo(run);
-			join(() -> this.payments.payBySnapshot(payment));
-		})).withMessageContaining("rolled back");
+	@Test
+	void transactionThatDoesNotSeeTheResultDoesNotRunTheMethod() throws Exception {
+		Payment payment = payment();
+		for (int run = 1; run <= 2; run++) {
+			try {
+				snapshot((status) -> {
+					this.till.getBean(JdbcTemplate.class).queryForList("select id from idempotent_answer");
+					assertThat(call(() -> this.payments.payBySnapshot(payment)).join())
+						.isEqualTo(join(() -> this.payments.payBySnapshot(payment)));
+				});
+			}
+			catch (LockBusyException ex) {
+				assertThat(ex.isRetryable()).isTrue();
+				assertThat(this.database).isNotEqualTo(Database.MYSQL);
+			}
+			assertThat(this.payments.payBySnapshot(payment).run()).isEqualTo(run);
+			assertThat(this.course.runs).hasValue(run);
+			assertThat(paid(payment)).isEqualTo(run);
+			// The next snapshot contains this result, and not the one that replaces it.
+			expireAll();
+		}
 	}
 
 	private void snapshot(Consumer<TransactionStatus> work) {
@@ -443,7 +444,7 @@ class IdempotencyIntegrationTests {
 		}
 		expireAll();
 		this.payments.pay(payment());
-		this.till.getBean(IdempotentCalls.class).results().purge();
+		this.till.getBean(IdempotentCalls.class).results().purge(() -> true);
 		assertThat(answers()).isOne();
 	}
 

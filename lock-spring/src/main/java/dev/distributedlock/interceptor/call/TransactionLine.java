@@ -65,8 +65,11 @@ final class TransactionLine {
 		this.servers = servers;
 	}
 
-	/** Waits until no other call has one of its keys, or its wait time has elapsed. */
-	void enter(Call call) throws InterruptedException {
+	/**
+	 * Waits until no other call has one of its keys, or its wait time has elapsed.
+	 * @return {@code false} if another call still has one
+	 */
+	boolean enter(Call call) throws InterruptedException {
 		// May create a bean, which must not happen under the lock.
 		RequestThreads.Lookup lookup = this.servers.get();
 		this.access.lockInterruptibly();
@@ -75,7 +78,9 @@ final class TransactionLine {
 			if (busy != null && !call.left().isZero()) {
 				await(call, busy, lookup);
 			}
+			boolean free = busyKey(call) == null;
 			call.keys().forEach((key) -> this.begun.putIfAbsent(key, call));
+			return free;
 		}
 		finally {
 			this.access.unlock();

@@ -17,6 +17,7 @@ package dev.distributedlock.interceptor.call;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -28,10 +29,12 @@ import java.util.stream.Collectors;
 import dev.distributedlock.DistributedLockException;
 import dev.distributedlock.LockBusyException;
 import dev.distributedlock.LockInterruptedException;
+import dev.distributedlock.LockKey;
 import dev.distributedlock.LockKeyDisplay;
 import dev.distributedlock.LockOptions;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.LockSettings;
+import dev.distributedlock.interceptor.call.RowLocks.RowLock;
 import dev.distributedlock.interceptor.call.TransactionLine.Call;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -66,6 +69,8 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 	private final transient Supplier<TransactionLocking> locking;
 
+	private final transient Supplier<RowLocks> rows;
+
 	private final transient Supplier<LockTransactions> transactions;
 
 	private final transient Supplier<LockSettings> settings;
@@ -82,6 +87,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * Creates an advisor.
 	 * @param operations which methods are locked, and how
 	 * @param locking acquires the locks; requested by the first call
+	 * @param rows the locks that are rows; requested by the first call
 	 * @param transactions warns about stale data; requested by the first call
 	 * @param settings the lock options; requested by the first call
 	 * @param servers finds the web server's threads; requested by the first call
@@ -90,11 +96,12 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	 * @param nanos the monotonic clock, in nanoseconds
 	 */
 	public TransactionLockAdvisor(LockedMethodSource operations, Supplier<TransactionLocking> locking,
-			Supplier<LockTransactions> transactions, Supplier<LockSettings> settings,
+			Supplier<RowLocks> rows, Supplier<LockTransactions> transactions, Supplier<LockSettings> settings,
 			Supplier<RequestThreads.Lookup> servers, Supplier<LockTracer> tracer, LockKeyDisplay keys,
 			LongSupplier nanos) {
 		this.operations = operations;
 		this.locking = locking;
+		this.rows = SingletonSupplier.of(rows);
 		this.transactions = SingletonSupplier.of(transactions);
 		this.settings = settings;
 		this.line = new TransactionLine(SingletonSupplier.of(servers));
@@ -113,9 +120,7 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	/** Runs a call, which waits in the line unless it has a transaction already. */
 	@Nullable Object runInLine(LockedMethod operation, MethodInvocation invocation) throws Throwable {
 		try {
-			// The first call in the line may be waiting for that transaction to end.
-			return TransactionSynchronizationManager.isActualTransactionActive() ? invocation.proceed()
-					: waitAndProceed(operation, invocation);
+			return waitAndProceed(operation, invocation);
 		}
 		// A callback after the commit may fail to get another lock.
 		catch (DistributedLockException ex) {
@@ -126,11 +131,10 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 	}
 
 	private @Nullable Object waitAndProceed(LockedMethod operation, MethodInvocation invocation) throws Throwable {
-		Call call = call(operation, invocation);
-		this.transactions.get().beforeAcquire(operation.location(), call.requests(), invocation.getArguments());
-		Wait wait = startWait(call);
+		Wait wait = startWait(operation, invocation);
+		Call call = wait.call;
 		try {
-			this.line.enter(call);
+			wait.contended = wait.inLine && !this.line.enter(call);
 		}
 		catch (InterruptedException ex) {
 			throw wait.failed(interrupted(call, ex));
@@ -146,45 +150,66 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 			return invocation.proceed();
 		}
 		catch (Throwable ex) {
-			// Counts only if the transaction could not begin.
+			// Counts only if the locks were not acquired.
 			throw wait.failed(ex);
 		}
 		finally {
-			this.line.leave(call);
+			if (wait.inLine) {
+				this.line.leave(call);
+			}
 			// Other advice, such as a cache, may have returned a result without the lock.
 			wait.end(null);
 		}
 	}
 
-	private Wait startWait(Call call) {
-		return new Wait(call, this.tracer.get().startInTransaction(call.requests()));
+	private Wait startWait(LockedMethod operation, MethodInvocation invocation) {
+		RowLock row = this.rows.get().forCall(operation, invocation).orElse(null);
+		List<LockRequest> locks = operation.locks()
+			.stream()
+			.filter((lock) -> row == null || !this.rows.get().replaces(lock))
+			.flatMap((lock) -> lock.requestsFor(invocation).stream())
+			.toList();
+		List<LockRequest> all = new ArrayList<>(locks);
+		if (row != null && !all.contains(row.request())) {
+			// The first annotation gives the call its name and its limit of waiters.
+			all.add(this.rows.get().replaces(operation.locks().get(0)) ? 0 : all.size(), row.request());
+		}
+		Call call = call(all);
+		// The first call in the line may be waiting for the caller's transaction to end.
+		boolean inLine = !TransactionSynchronizationManager.isActualTransactionActive();
+		if (inLine) {
+			this.transactions.get().beforeAcquire(operation.location(), all, invocation.getArguments());
+		}
+		return new Wait(call, locks, row, inLine, this.tracer.get().startInTransaction(all));
 	}
 
 	private @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		LockedMethod operation = this.operations.of(invocation);
 		Object waited = ((ProxyMethodInvocation) invocation).getUserAttribute(CALL);
-		Wait wait = (waited instanceof Wait inLine) ? inLine : startWait(call(operation, invocation));
+		Wait wait = (waited instanceof Wait started) ? started : startWait(operation, invocation);
 		try {
-			lock(wait.call());
+			lock(wait, invocation);
 		}
 		catch (LockBusyException ex) {
 			return operation.whenBusy().respond(wait.failed(ex));
 		}
-		catch (RuntimeException ex) {
-			throw wait.failed(ex);
-		}
 		wait.end(null);
-		if (waited instanceof Wait) {
-			this.line.locked(wait.call());
+		if (wait.inLine) {
+			this.line.locked(wait.call);
 		}
 		if (this.transactions.get() instanceof InterceptedTransactions intercepted) {
-			intercepted.lockedInTransaction(invocation, operation.location(), wait.call().requests(), waited == null);
+			// A row does not protect what the method reads.
+			intercepted.lockedInTransaction(invocation, operation.location(), wait.locks, !wait.inLine);
 		}
-		return BlockingCall.proceed(operation, invocation);
+		try {
+			return operation.results().check((wait.row != null) ? wait.row.invoke(invocation) : invocation.proceed());
+		}
+		catch (DistributedLockException ex) {
+			throw LockLosses.outOfBody(ex);
+		}
 	}
 
-	private Call call(LockedMethod operation, MethodInvocation invocation) {
-		List<LockRequest> requests = operation.requestsFor(invocation);
+	private Call call(List<LockRequest> requests) {
 		List<LockOptions> options = requests.stream()
 			.map((request) -> this.settings.get().resolve(request.name(), request.options()))
 			.toList();
@@ -196,9 +221,13 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 		return new Call(requests, wait, options.get(0).maxWaiting(), () -> this.nanos.getAsLong() - start);
 	}
 
-	private void lock(Call call) {
+	private void lock(Wait wait, MethodInvocation invocation) {
+		Call call = wait.call;
+		List<LockKey> keys = wait.locks.stream().map(LockRequest::key).toList();
 		try {
-			if (!this.locking.get().lock(call.keys(), call.left())) {
+			boolean acquired = (keys.isEmpty() || this.locking.get().lock(keys, call.left()))
+					&& (wait.row == null || wait.row.acquire(invocation, call::left, wait.contended));
+			if (!acquired) {
 				throw new LockBusyException(describe(call.requests()) + " not acquired within "
 						+ call.waitTime().toMillis() + " ms: another transaction holds it", call.name(),
 						call.waitTime(), null);
@@ -228,21 +257,26 @@ public final class TransactionLockAdvisor extends StaticMethodMatcherPointcutAdv
 
 		private final Call call;
 
+		/** Its locks other than the row. */
+		private final List<LockRequest> locks;
+
+		private final @Nullable RowLock row;
+
+		private final boolean inLine;
+
+		/** Ends the span of the wait, if it has one. Only the first call counts. */
 		private final @Nullable Consumer<@Nullable Throwable> span;
 
-		/**
-		 * Creates an instance.
-		 * @param call the call
-		 * @param span ends the span of the wait, if it has one; only the first call
-		 * counts
-		 */
-		Wait(Call call, @Nullable Consumer<@Nullable Throwable> span) {
-			this.call = call;
-			this.span = span;
-		}
+		/** Whether the wait in the line has timed out. */
+		private boolean contended;
 
-		Call call() {
-			return this.call;
+		Wait(Call call, List<LockRequest> locks, @Nullable RowLock row, boolean inLine,
+				@Nullable Consumer<@Nullable Throwable> span) {
+			this.call = call;
+			this.locks = locks;
+			this.row = row;
+			this.inLine = inLine;
+			this.span = span;
 		}
 
 		void end(@Nullable Throwable failure) {

@@ -47,7 +47,7 @@ public record DeclaredLock(DeclarationSite declaration, LockDefinition definitio
 	 * @param invocation the call
 	 * @return one request for each key
 	 */
-	List<LockRequest> requestsFor(MethodInvocation invocation) {
+	public List<LockRequest> requestsFor(MethodInvocation invocation) {
 		return this.keys.of(invocation).stream().map(this::request).toList();
 	}
 

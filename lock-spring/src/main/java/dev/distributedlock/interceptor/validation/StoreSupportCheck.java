@@ -20,6 +20,7 @@ import java.util.Arrays;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRegistry;
 import dev.distributedlock.interceptor.InvalidLockDeclarationException;
+import dev.distributedlock.interceptor.call.RowLocks;
 import dev.distributedlock.interceptor.call.TransactionLocking;
 import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.LockedMethodSource;
@@ -92,7 +93,8 @@ final class StoreSupportCheck implements StartupCheck {
 	}
 
 	private void requireTransactions(DeclaredLock lock) {
-		if (this.transactions.getIfAvailable() == null) {
+		RowLocks rows = this.beans.getBeanProvider(RowLocks.class).getIfAvailable(() -> RowLocks.NONE);
+		if (!rows.replaces(lock) && this.transactions.getIfAvailable() == null) {
 			throw lock.declaration()
 				.invalid(lock.kind(), "needs a relational database and the JDBC store module",
 						"Add a dependency on dev.distributedlock:lock-store-jdbc, and define a DataSource.");

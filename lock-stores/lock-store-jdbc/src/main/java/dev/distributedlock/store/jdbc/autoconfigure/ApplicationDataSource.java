@@ -68,7 +68,7 @@ public final class ApplicationDataSource {
 	 * @param properties the properties that contain that name
 	 * @return the data source as transaction managers know it
 	 */
-	public static DataSource ofTransactions(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
+	static DataSource ofTransactions(ObjectProvider<DataSource> dataSources, ListableBeanFactory beans,
 			JdbcLockStoreProperties properties) {
 		DataSource configured = of(dataSources, beans, properties);
 		DataSource primary = (properties.dataSource() != null) ? dataSources.getIfUnique() : null;

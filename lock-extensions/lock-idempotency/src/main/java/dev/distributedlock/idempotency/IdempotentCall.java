@@ -1,0 +1,180 @@
+/*
+ * Copyright 2026-present the original author or authors.
+ *
+ * Licensed under the Apache License, Version 2.0 (the "License");
+ * you may not use this file except in compliance with the License.
+ * You may obtain a copy of the License at
+ *
+ *      https://www.apache.org/licenses/LICENSE-2.0
+ *
+ * Unless required by applicable law or agreed to in writing, software
+ * distributed under the License is distributed on an "AS IS" BASIS,
+ * WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+ * See the License for the specific language governing permissions and
+ * limitations under the License.
+ */
+package dev.distributedlock.idempotency;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import dev.distributedlock.LockBusyException;
+import dev.distributedlock.LockKey;
+import dev.distributedlock.LockRequest;
+import dev.distributedlock.idempotency.Claim.StoredResult;
+import dev.distributedlock.idempotency.RowClaims.Scope;
+import dev.distributedlock.interceptor.call.RowLocks.RowLock;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * One call of an idempotent method: it claims the row of its key, and then runs the
+ * method or replays the stored result.
+ */
+/*-
+ * A wait for a row can end the transaction. PostgreSQL aborts it after a timeout, or if the
+ * row is newer than its snapshot. In MySQL, two duplicates deadlock when the first call
+ * rolls back. A call that has begun the transaction has done nothing in it yet, and begins
+ * another one. A caller's transaction cannot be repeated here, so that call is busy.
+ */
+final class IdempotentCall implements RowLock {
+
+	/** A statement ignores interrupts, and must not run into the socket timeout. */
+	private static final Duration SLICE = Duration.ofSeconds(1);
+
+	/**
+	 * The lock timeout of PostgreSQL also counts the time while another session extends
+	 * the table, which must not make an unused key look busy.
+	 */
+	private static final Duration MIN_WAIT = Duration.ofMillis(100);
+
+	private static final long RESTART_PAUSE_MILLIS = 5;
+
+	private final IdempotentCalls calls;
+
+	private final IdempotentMethod method;
+
+	private final List<LockKey> key;
+
+	private final String id;
+
+	private final boolean onlyLock;
+
+	private final boolean skips;
+
+	private final @Nullable TransactionStatus enclosing = currentTransaction();
+
+	private String request = "";
+
+	private Claim claim = Claim.Outcome.BUSY;
+
+	/**
+	 * Creates a call, outside of the method's transaction advice.
+	 * @param onlyLock whether the method has no lock other than its row
+	 * @param skips whether a busy call returns instead of throwing an exception
+	 */
+	IdempotentCall(IdempotentCalls calls, IdempotentMethod method, List<LockKey> key, boolean onlyLock, boolean skips) {
+		this.calls = calls;
+		this.method = method;
+		this.key = key;
+		this.id = LockKey.digest(key.get(0), key.subList(1, key.size()).toArray());
+		this.onlyLock = onlyLock;
+		this.skips = skips;
+	}
+
+	@Override
+	public LockRequest request() {
+		return this.method.lock()
+			.request((this.key.size() == 1) ? this.key.get(0) : LockKey.of(this.method.name(), this.id));
+	}
+
+	@Override
+	public boolean acquire(MethodInvocation call, Supplier<Duration> left, boolean contended)
+			throws InterruptedException {
+		TransactionStatus transaction = requireTransaction();
+		// Before the method runs, which may change its arguments.
+		this.request = RequestDigests.of(this.method.lock().declaration().method(), this.key.toString(),
+				call.getArguments());
+		// An application may order the transaction advice before the lock advice.
+		boolean own = transaction.isNewTransaction() && !transaction.equals(this.enclosing);
+		Duration min = contended ? Duration.ZERO : MIN_WAIT;
+		Supplier<Duration> wait = () -> {
+			Duration time = Collections.max(List.of(left.get(), min));
+			return own ? Collections.min(List.of(time, SLICE)) : time;
+		};
+		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own), wait);
+		if (this.claim != Claim.Outcome.BUSY) {
+			return true;
+		}
+		if (own && !left.get().isZero()) {
+			TimeUnit.MILLISECONDS.sleep(RESTART_PAUSE_MILLIS);
+			throw new Restart();
+		}
+		return false;
+	}
+
+	private Scope scope(boolean own) {
+		if (own) {
+			return this.onlyLock ? Scope.EMPTY : Scope.ROLLED_BACK_IF_BUSY;
+		}
+		boolean continues = this.skips
+				|| !this.method.transaction().rollbackOn(new LockBusyException(this.method.name()));
+		return continues ? Scope.CONTINUED_IF_BUSY : Scope.ROLLED_BACK_IF_BUSY;
+	}
+
+	private TransactionStatus requireTransaction() {
+		TransactionStatus transaction = currentTransaction();
+		if (transaction == null) {
+			throw new IllegalTransactionStateException("The call to '" + this.method.name() + "' needs a transaction, "
+					+ "and none is active: enable transaction management, and use a propagation that begins a transaction");
+		}
+		if (transaction.isRollbackOnly()) {
+			// Spring would roll back silently, and the caller would get a result.
+			throw new UnexpectedRollbackException("The call to '" + this.method.name()
+					+ "' did not run, because its transaction can only be "
+					+ "rolled back. If it is a retry, give the retry advice a lower order than the transaction advice");
+		}
+		return transaction;
+	}
+
+	private static @Nullable TransactionStatus currentTransaction() {
+		try {
+			return TransactionSynchronizationManager.isActualTransactionActive()
+					? TransactionAspectSupport.currentTransactionStatus() : null;
+		}
+		// Not begun by an annotation.
+		catch (NoTransactionException ex) {
+			return null;
+		}
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation call) throws Throwable {
+		return (this.claim instanceof StoredResult known) ? this.calls.repeat(known, this.request, this.method)
+				: this.calls.run(this.id, this.request, this.method, call);
+	}
+
+	/**
+	 * Rolls back the call's own transaction, so that it continues to wait in another one.
+	 */
+	static final class Restart extends RuntimeException {
+
+		private static final long serialVersionUID = 1L;
+
+		Restart() {
+			super("An idempotent call continues to wait for its key in a new transaction", null, false, false);
+		}
+
+	}
+
+}
