@@ -40,8 +40,9 @@ import org.springframework.transaction.annotation.Transactional;
  * The result is committed atomically with the method's writes to the same database.
  * External side effects are not covered, so pass the same key to a payment provider.
  * <p>
- * A call that arrives while the first one is in progress waits for it. A call with the
- * same key but different arguments, or from a different user, is rejected with an
+ * The row of the result is inserted before the method runs, so a call that arrives while
+ * the first one is in progress waits for it, at any isolation level. A call with the same
+ * key but different arguments, or from a different user, is rejected with an
  * {@link IdempotencyMismatchException}. If the method throws an exception, its
  * transaction is rolled back unless {@link Transactional#noRollbackFor()} names it, and
  * the next call runs the method again.
@@ -49,17 +50,20 @@ import org.springframework.transaction.annotation.Transactional;
  * Arguments are compared by their runtime classes and their fields, at any depth and
  * regardless of Jackson annotations and settings. Collections are compared by their
  * elements, sets and maps in any order. Static fields are not compared, nor are transient
- * fields without a getter and a setter. Lazy associations are not loaded. An argument
- * that is not a value, such as a servlet request, a stream or a lambda, causes an
- * {@link IllegalStateException} before the method runs.
+ * fields without a getter and a setter. Lazy associations are not loaded. A parameter
+ * that is not a value, such as a servlet request or a stream, fails at startup. Such an
+ * object inside an argument causes an {@link IllegalStateException} before the method
+ * runs.
  * <p>
  * The result is stored as JSON, including fields without a getter, and repeated calls get
  * a copy. If that copy has the same JSON but differs by the same comparison, a warning is
  * logged. If there is no such copy, the first call still commits and returns its result,
  * and repeated calls fail with a {@link ResultNotReplayableException}. Return types that
- * are known not to be restorable, such as entities, fail at startup.
+ * are known not to be restorable, such as entities, fail at startup. A
+ * {@code ResponseEntity} is replayed with its status, its body and its headers, except
+ * for cookies.
  */
-@Target(ElementType.METHOD)
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @DistributedLock(inTransaction = true, whenBusy = WhenBusy.THROW)

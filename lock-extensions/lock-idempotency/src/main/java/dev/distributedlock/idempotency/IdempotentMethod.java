@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonView;
 import dev.distributedlock.LockKey;
 import dev.distributedlock.interceptor.CalledMethod;
 import dev.distributedlock.interceptor.DeclarationSite;
@@ -40,6 +41,7 @@ import dev.distributedlock.interceptor.declaration.DeclaredLock;
 import dev.distributedlock.interceptor.declaration.DeclaredStrings;
 import dev.distributedlock.interceptor.declaration.LockedMethod;
 import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.GenericTypeResolver;
 import org.springframework.core.ResolvableType;
@@ -60,12 +62,15 @@ import org.springframework.util.ClassUtils;
  * @param resultType its return type, as resolved for the bean class
  * @param transaction its transaction, rolled back after all exceptions but those that
  * {@link org.springframework.transaction.annotation.Transactional#noRollbackFor()} names
+ * @param view the {@link JsonView} of its responses, if it has one
  */
 record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type resultType,
-		TransactionAttribute transaction) {
+		TransactionAttribute transaction, @Nullable Class<?> view) {
 
 	private static final Set<String> UNKEPT = Set.of("org.springframework.http.HttpEntity", "java.io.InputStream",
 			"org.springframework.web.servlet.ModelAndView");
+
+	private static final String RESPONSE = "org.springframework.http.ResponseEntity";
 
 	private static final String ENTITY = "jakarta.persistence.Entity";
 
@@ -79,7 +84,12 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 			.map((declared) -> new IdempotentMethod(strings.resolve("name", declared.name(), site),
 					lock(declared, operation, site, strings), retention(declared.retention(), site, strings),
 					GenericTypeResolver.resolveType(site.method().getGenericReturnType(), site.type()),
-					transaction(site)));
+					transaction(site), view(site)));
+	}
+
+	private static @Nullable Class<?> view(DeclarationSite site) {
+		JsonView views = AnnotatedElementUtils.findMergedAnnotation(site.method(), JsonView.class);
+		return (views != null && views.value().length > 0) ? views.value()[0] : null;
 	}
 
 	/** The method may have other locks. */
@@ -105,9 +115,32 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 		return parts;
 	}
 
+	/** Returns the type that is stored as JSON: that of the result, or of its body. */
+	Type bodyType() {
+		ResolvableType result = ResolvableType.forType(this.resultType);
+		if (!result.toClass().getName().equals(RESPONSE)) {
+			return this.resultType;
+		}
+		ResolvableType body = result.getGeneric(0);
+		return (body.toClass() != Object.class) ? body.getType() : Object.class;
+	}
+
+	/** Rejects parameters whose arguments can never be compared. */
+	void checkParameters() {
+		DeclarationSite site = this.lock.declaration();
+		for (int i = 0; i < site.method().getParameterCount(); i++) {
+			ResolvableType type = ResolvableType.forMethodParameter(site.method(), i, site.type());
+			Optional<String> remedy = IncomparableTypes.remedy(type);
+			if (remedy.isPresent()) {
+				throw site.invalid("the parameter '" + site.method().getParameters()[i].getName() + "'",
+						"is a " + type + ", which cannot be compared with that of a repeated call", remedy.get());
+			}
+		}
+	}
+
 	/** Rejects results that would lose part of their state when replayed. */
 	void checkResultType() {
-		checkResultType(ResolvableType.forType(this.resultType), new HashSet<>());
+		checkResultType(ResolvableType.forType(bodyType()), new HashSet<>());
 	}
 
 	private void checkResultType(ResolvableType type, Set<String> checked) {
@@ -144,7 +177,7 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 	private void reject(String result) {
 		throw this.lock.declaration()
 			.invalid("returns a " + result + ", which cannot be restored from JSON for a repeated call",
-					"Return what it contains, such as its id or a record.");
+					"Return what it contains, such as its id or a record. A controller may wrap that in a ResponseEntity.");
 	}
 
 	/**

@@ -60,6 +60,7 @@ final class IdempotentMethods implements RowLocks {
 			this.replaced = new ConcurrentHashMap<>();
 		}
 		List<IdempotentMethod> methods = locked.stream().map(this::of).flatMap(Optional::stream).toList();
+		methods.forEach(IdempotentMethod::checkParameters);
 		methods.forEach(IdempotentMethod::checkResultType);
 		return !methods.isEmpty();
 	}

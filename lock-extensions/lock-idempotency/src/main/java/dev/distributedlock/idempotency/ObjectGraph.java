@@ -77,16 +77,13 @@ final class ObjectGraph {
 
 	/** Types whose fields change with use, and the methods that return their data. */
 	private static final Map<String, String> ACCESSORS = Map.of("com.google.protobuf.MessageLite", "toByteArray",
-			"org.springframework.util.MimeType", "toString");
+			"org.springframework.util.MimeType", "toString", "org.springframework.http.HttpHeaders", "headerSet",
+			// It has the time of the authentication, which is repeated for each stateless
+			// request.
+			"org.springframework.security.core.authority.FactorGrantedAuthority", "getAuthority");
 
 	private static final boolean HIBERNATE = ClassUtils.isPresent("org.hibernate.Hibernate",
 			ObjectGraph.class.getClassLoader());
-
-	/** Their data is in a stream, in a server or behind a proxy. */
-	private static final Set<String> NO_VALUES = Set.of("jakarta.servlet.ServletRequest",
-			"jakarta.servlet.ServletResponse", "jakarta.servlet.http.HttpSession", "jakarta.servlet.http.Part",
-			"org.springframework.web.context.request.RequestAttributes",
-			"org.springframework.core.io.InputStreamSource", "org.springframework.aop.SpringProxy");
 
 	private final boolean result;
 
@@ -268,7 +265,7 @@ final class ObjectGraph {
 						ClassUtils.getPubliclyAccessibleMethodIfPossible(type.getMethod(accessor), null).invoke(value));
 				return;
 			}
-			if (NO_VALUES.contains(type.getName()) || type.isHidden() || (DataFields.isJdk(type) && hasState(type))) {
+			if (IncomparableTypes.contains(type) || type.isHidden() || (DataFields.isJdk(type) && hasState(type))) {
 				throw unreadable(path, value, null);
 			}
 		}

@@ -15,10 +15,12 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -32,6 +34,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 
 /**
  * Converts results to JSON and back. Thread-safe.
@@ -56,6 +59,12 @@ final class ResultJson {
 
 	private static final String NOT_STORED = "?";
 
+	/** Precedes a line with a {@link ResponseHead}, which the body follows. */
+	private static final String WITH_HEAD = "@";
+
+	private static final boolean WEB = ClassUtils.isPresent("org.springframework.http.ResponseEntity",
+			ResultJson.class.getClassLoader());
+
 	private final JsonMapper mapper;
 
 	private final JsonMapper responses;
@@ -69,7 +78,7 @@ final class ResultJson {
 
 	/** Rejects a return type, or a type of its elements, that Jackson cannot create. */
 	void checkType(IdempotentMethod method) {
-		JavaType type = type(method);
+		JavaType type = type(method.bodyType());
 		while (DataFields.isJdk(type.getRawClass()) || type.isArrayType()) {
 			type = type.getContentType();
 			if (type == null) {
@@ -93,10 +102,19 @@ final class ResultJson {
 
 	/** Returns what is stored for a result, and warns if its copy would differ. */
 	String write(IdempotentMethod method, @Nullable Object result) {
+		Optional<ResponseHead> head = WEB ? ResponseHead.of(result) : Optional.empty();
+		if (head.isEmpty()) {
+			return write(method, method.bodyType(), result);
+		}
+		return WITH_HEAD + head.get().toJson() + "\n"
+				+ write(method, head.get().bodyType(method.bodyType()), ResponseHead.bodyOf(result));
+	}
+
+	private String write(IdempotentMethod method, Type type, @Nullable Object result) {
 		String problem = null;
 		for (String format : List.of("", AS_RESPONSE)) {
 			try {
-				byte[] json = mapper(format).writerFor(type(method))
+				byte[] json = mapper(format).writerFor(type(type))
 					.writeValueAsString(result)
 					.getBytes(StandardCharsets.UTF_8);
 				if (json.length > LARGEST) {
@@ -105,12 +123,12 @@ final class ResultJson {
 				}
 				// As the database returns it: without unpaired surrogates.
 				String stored = format + new String(json, StandardCharsets.UTF_8);
-				Object copy = read(method, stored);
-				problem = difference(method, result, copy);
+				Object copy = read(method, type, stored);
+				problem = difference(type, result, copy);
 				if (problem == null) {
 					return stored;
 				}
-				if (response(result).equals(response(copy))) {
+				if (response(method, result).equals(response(method, copy))) {
 					report(method, "get a copy that has the same JSON but is not identical", problem);
 					return stored;
 				}
@@ -125,9 +143,8 @@ final class ResultJson {
 		return NOT_STORED;
 	}
 
-	private static @Nullable String difference(IdempotentMethod method, @Nullable Object result,
-			@Nullable Object copy) {
-		ResolvableType declared = ResolvableType.forType(method.resultType());
+	private static @Nullable String difference(Type type, @Nullable Object result, @Nullable Object copy) {
+		ResolvableType declared = ResolvableType.forType(type);
 		try {
 			Map<String, String> restored = ObjectGraph.ofResult(declared, copy);
 			return ObjectGraph.ofResult(declared, result)
@@ -143,8 +160,9 @@ final class ResultJson {
 		}
 	}
 
-	private JsonNode response(@Nullable Object result) {
-		return this.responses.readTree(this.responses.writeValueAsString(result));
+	/** A view hides properties of a bean, but not of the map that may be its copy. */
+	private JsonNode response(IdempotentMethod method, @Nullable Object result) {
+		return this.responses.readTree(this.responses.writerWithView(method.view()).writeValueAsString(result));
 	}
 
 	private void report(IdempotentMethod method, String effect, String problem) {
@@ -163,11 +181,28 @@ final class ResultJson {
 	 * different names for its content
 	 */
 	@Nullable Object read(IdempotentMethod method, String stored) {
+		Object result;
+		if (stored.startsWith(WITH_HEAD)) {
+			int end = stored.indexOf('\n');
+			ResponseHead head = ResponseHead.parse(stored.substring(WITH_HEAD.length(), end));
+			result = head.withBody(read(method, head.bodyType(method.bodyType()), stored.substring(end + 1)));
+		}
+		else {
+			result = read(method, method.bodyType(), stored);
+		}
+		// Only one of two versions may return a ResponseEntity.
+		if (result != null && !ClassUtils.isAssignableValue(type(method.resultType()).getRawClass(), result)) {
+			throw new ResultNotReplayableException(method.name(), null);
+		}
+		return result;
+	}
+
+	private @Nullable Object read(IdempotentMethod method, Type type, String stored) {
 		JsonMapper mapper = mapper(stored);
 		String json = stored.startsWith(AS_RESPONSE) ? stored.substring(AS_RESPONSE.length()) : stored;
 		try {
-			Object result = mapper.readValue(json, type(method));
-			String again = mapper.writerFor(type(method)).writeValueAsString(result);
+			Object result = mapper.readValue(json, type(type));
+			String again = mapper.writerFor(type(type)).writeValueAsString(result);
 			if (RequestDigests.isExtended(names(json), names(again))) {
 				return result;
 			}
@@ -182,8 +217,8 @@ final class ResultJson {
 		return stored.startsWith(AS_RESPONSE) ? this.responses : this.mapper;
 	}
 
-	private JavaType type(IdempotentMethod method) {
-		return this.mapper.constructType(method.resultType());
+	private JavaType type(Type type) {
+		return this.mapper.constructType(type);
 	}
 
 	private Set<String> names(String json) {

@@ -131,7 +131,8 @@ final class StorageMapper {
 		return application.rebuild()
 			.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
 					DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-			.addModule(module);
+			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
+			.addModules(module, new BuiltTypesModule());
 	}
 
 	static JsonMapper from(JsonMapper application) {
@@ -139,7 +140,6 @@ final class StorageMapper {
 		JsonMapper.Builder builder = lenient(application).propertyNamingStrategy(null)
 			.disable(DeserializationFeature.USE_LONG_FOR_INTS, DeserializationFeature.USE_BIG_INTEGER_FOR_INTS,
 					DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
 			.filterProvider(new SimpleFilterProvider().setDefaultFilter(new NoDefaults()))
 			.addModule(new CompleteValues());
 		if (application.serializationConfig().getDefaultTyper(application.constructType(Object.class)) == null) {

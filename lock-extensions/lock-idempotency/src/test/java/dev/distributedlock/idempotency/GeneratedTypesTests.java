@@ -119,7 +119,7 @@ class GeneratedTypesTests {
 			ResultJson json = new ResultJson(mapper);
 			assertForAllTypes((type, seed) -> {
 				IdempotentMethod method = new IdempotentMethod("generated-" + seed, null, Duration.ofDays(1),
-						type(type), new DefaultTransactionAttribute());
+						type(type), new DefaultTransactionAttribute(), null);
 				Object first = create(type, new Choices(seed, -1, seed % 2 == 0));
 				int before = output.length();
 				String stored = json.write(method, first);

@@ -123,7 +123,7 @@ class IdempotencyAutoConfigurationTests {
 	}
 
 	@Test
-	void resultOfAControllerFailsAtStartup() {
+	void responseWithAnEntityFailsAtStartup() {
 		refuses(Endpoint.class, "Endpoint.pay", "Return what it contains");
 	}
 
@@ -262,8 +262,8 @@ class IdempotencyAutoConfigurationTests {
 
 		@Transactional
 		@Idempotent(name = "endpoint", key = "#order")
-		ResponseEntity<String> pay(long order) {
-			return ResponseEntity.ok("paid");
+		ResponseEntity<Purchases.Purchase> pay(long order) {
+			return ResponseEntity.ok(new Purchases.Purchase());
 		}
 
 	}

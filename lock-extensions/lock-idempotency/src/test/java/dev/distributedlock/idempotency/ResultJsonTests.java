@@ -67,6 +67,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.io.InputStreamResource;
 import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.json.ProblemDetailJacksonMixin;
 import org.springframework.transaction.interceptor.DefaultTransactionAttribute;
 
@@ -106,6 +107,15 @@ class ResultJsonTests {
 		}.getType());
 		List<Shape> shapes = List.of(new Circle(3), new Square(4));
 		assertThat(this.json.read(method, this.json.write(method, shapes))).isEqualTo(shapes);
+	}
+
+	@Test
+	void resultIsRejectedIfOnlyOneVersionReturnsAResponseEntity() {
+		IdempotentMethod plain = returning(Receipt.class);
+		IdempotentMethod entity = returning(new ParameterizedTypeReference<ResponseEntity<Receipt>>() {
+		}.getType());
+		assertNotReplayable(() -> this.json.read(entity, this.json.write(plain, new Receipt(42))));
+		assertNotReplayable(() -> this.json.read(plain, this.json.write(entity, ResponseEntity.ok(new Receipt(42)))));
 	}
 
 	/** A client would mistake the incomplete copy for the result. */
@@ -245,7 +255,8 @@ class ResultJsonTests {
 	}
 
 	private static IdempotentMethod returning(Type type) {
-		return new IdempotentMethod("payments", null, Duration.ofDays(1), type, new DefaultTransactionAttribute());
+		return new IdempotentMethod("payments", null, Duration.ofDays(1), type, new DefaultTransactionAttribute(),
+				null);
 	}
 
 	record Masked(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String number) {
