@@ -1,5 +1,6 @@
 -- Tables of the recipes.
 create table registration (email varchar(200) primary key, number bigint auto_increment not null);
+create table tip (id uuid primary key, cents bigint not null);
 create table donation (id bigint auto_increment primary key, cents bigint not null);
 create table payment (order_id bigint primary key, receipt varchar(200) not null, reminded boolean default false not null);
 create table product (id bigint auto_increment primary key, sku varchar(50) not null unique, stock int not null, likes int default 0 not null, indexed boolean default false not null);

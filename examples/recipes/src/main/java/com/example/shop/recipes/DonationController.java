@@ -1,7 +1,5 @@
 package com.example.shop.recipes;
 
-import java.util.UUID;
-
 import com.example.shop.recipes.Donations.Donation;
 import com.example.shop.recipes.Donations.Thanks;
 
@@ -20,7 +18,7 @@ class DonationController {
 	}
 
 	@PostMapping("/donations")
-	Thanks donate(@RequestHeader("Idempotency-Key") UUID key, @RequestBody Donation donation) {
+	Thanks donate(@RequestHeader("Idempotency-Key") String key, @RequestBody Donation donation) {
 		return this.donations.donate(key, donation);
 	}
 

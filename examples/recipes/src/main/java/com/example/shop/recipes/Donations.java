@@ -1,7 +1,5 @@
 package com.example.shop.recipes;
 
-import java.util.UUID;
-
 import dev.distributedlock.idempotency.Idempotent;
 
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,7 +17,7 @@ public class Donations {
 
 	@Transactional
 	@Idempotent(name = "donations", key = "#key")
-	public Thanks donate(UUID key, Donation donation) {
+	public Thanks donate(String key, Donation donation) {
 		this.jdbc.sql("insert into donation (cents) values (?)").param(donation.cents()).update();
 		return new Thanks(this.jdbc.sql("select sum(cents) from donation").query(Long.class).single());
 	}

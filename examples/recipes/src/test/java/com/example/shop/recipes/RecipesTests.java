@@ -25,11 +25,17 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.test.web.servlet.setup.MockMvcBuilders;
+import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -73,10 +79,25 @@ class RecipesTests {
 
 	@Test
 	void requestWithTheSameKeyIsAnsweredOnce(@Autowired Donations donations) {
-		UUID key = UUID.randomUUID();
+		String key = UUID.randomUUID().toString();
 		LockRace.on(donations).run(8, (each) -> each.donate(key, new Donation(500))).assertAllReturned();
 		assertThat(donations.donate(key, new Donation(500))).isEqualTo(new Thanks(500));
 		assertThat(count("donation")).isOne();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "/tips,400,1", "/quick-tips,200,3", "/table-tips,400,1" })
+	void tipIsSavedOnceForEachKey(String path, int statusWithoutKey, int saved, @Autowired WebApplicationContext context) throws Exception {
+		this.jdbc.sql("delete from tip").update();
+		MockMvc mvc = MockMvcBuilders.webAppContextSetup(context).build();
+		var request = MockMvcRequestBuilders.post(path).contentType("application/json").content("{\"cents\":5}");
+		for (int i = 0; i < 2; i++) {
+			assertThat(mvc.perform(request).andReturn().getResponse().getStatus()).isEqualTo(statusWithoutKey);
+		}
+		request.header("Idempotency-Key", "\"" + UUID.randomUUID() + "\"");
+		String first = mvc.perform(request).andReturn().getResponse().getContentAsString();
+		assertThat(mvc.perform(request).andReturn().getResponse().getContentAsString()).isEqualTo(first).contains("\"id\"");
+		assertThat(count("tip")).isEqualTo(saved);
 	}
 
 	@Test
