@@ -3,8 +3,8 @@
 # Artifacts
 s#>spring-boot-(starter-)?webmvc<#>spring-boot-starter-web<#
 s#>spring-boot-(health|micrometer-metrics)<#>spring-boot-starter-actuator<#
-s#>spring-boot-(jdbc|data-redis|validation)<#>spring-boot-starter-\1<#
-s#>spring-boot-r2dbc<#>spring-boot-autoconfigure<#
+s#>spring-boot-(jdbc|data-redis|data-mongodb|validation)<#>spring-boot-starter-\1<#
+s#>spring-boot-(r2dbc|mongodb)<#>spring-boot-autoconfigure<#
 s#>spring-boot-(starter-)?(webmvc-test|webtestclient)<#>spring-boot-test-autoconfigure<#
 s#org([.]eclipse[.]jetty[.])ee11#org\1ee10#
 s#jetty-ee11#jetty-ee10#
@@ -21,7 +21,11 @@ s#jetty-ee11#jetty-ee10#
 # Spring Boot 3 has no properties for a master with replicas.
 s#, "(spring[.]data[.]redis[.])?masterreplica[.]nodes=[^"]*"( [}]|,$)#\2#
 
+# Properties
+s#"spring[.]mongodb[.]([a-z.-]+=)#"spring.data.mongodb.\1#g
+
 # Packages
+s#boot[.](data[.])?mongodb[.]autoconfigure[.]#boot.autoconfigure.\1mongo.#
 s#boot[.](jdbc|transaction|r2dbc|validation|jackson|data[.]redis|http[.]codec)[.]autoconfigure[.]#boot.autoconfigure.\1.#
 s#boot[.]http[.]converter[.]autoconfigure[.]#boot.autoconfigure.http.#
 s#boot[.]webmvc[.]test[.]autoconfigure[.]#boot.test.autoconfigure.web.servlet.#
@@ -32,6 +36,7 @@ s#boot[.]health[.]autoconfigure[.][a-z]+[.]#boot.actuate.autoconfigure.health.#
 s#boot[.]health[.](contributor|registry)[.]#boot.actuate.health.#
 
 # Classes
+s#\bDataMongo(Reactive)?AutoConfiguration#Mongo\1DataAutoConfiguration#g
 s#\bDataRedis(AutoConfiguration|ConnectionDetails)#Redis\1#g
 s#onMethodInvocation[(](method[(][^)]*[)])[)]#onMethod(\1).invoke()#
 s#TomcatServletWebServerAutoConfiguration#ServletWebServerFactoryAutoConfiguration#

@@ -40,6 +40,21 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-mongodb</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-zookeeper</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-store-consul</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-spring-boot-live</artifactId>
 			<scope>test</scope>
 		</dependency>
@@ -71,6 +86,11 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-data-jpa</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-mongodb-reactive</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -44,7 +44,8 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 		.compile("dev\\.distributedlock\\.(?:store\\.(\\w+)|idempotency)\\..*");
 
 	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-redlock",
-			"lock-store-jdbc", "lock-store-kubernetes");
+			"lock-store-jdbc", "lock-store-kubernetes", "lock-store-mongodb", "lock-store-zookeeper",
+			"lock-store-consul");
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {

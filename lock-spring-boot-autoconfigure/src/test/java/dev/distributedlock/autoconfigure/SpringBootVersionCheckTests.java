@@ -82,19 +82,19 @@ class SpringBootVersionCheckTests {
 
 	@Test
 	void modulesThatNeedBoot4AreNamedTogether() {
-		List<String> names = List.of(SHARED, ADAPTER, store("mongodb"), store("redis"), IDEMPOTENCY, store("jdbc"));
+		List<String> names = List.of(SHARED, ADAPTER, store("etcd"), store("redis"), IDEMPOTENCY, store("jdbc"));
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> SpringBootVersionCheck.checkModules("3.5.16", names))
-			.withMessageEndingWith(": lock-idempotency, lock-store-mongodb.")
+			.withMessageEndingWith(": lock-idempotency, lock-store-etcd.")
 			.satisfies((ex) -> assertThat(ex.action()).contains("Spring Boot 4", "lock-store-jdbc"));
 	}
 
 	@Test
 	void matchingAndThirdPartyModulesAreAccepted() {
 		assertThatNoException().isThrownBy(() -> {
-			SpringBootVersionCheck.checkModules("3.5.0",
-					List.of(SHARED, ADAPTER, store("redis"), "com.example.store.s3.S3AutoConfiguration"));
-			SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, store("mongodb"), IDEMPOTENCY));
+			SpringBootVersionCheck.checkModules("3.5.0", List.of(SHARED, ADAPTER, store("redis"), store("mongodb"),
+					store("zookeeper"), store("consul"), "com.example.store.s3.S3AutoConfiguration"));
+			SpringBootVersionCheck.checkModules("4.0.0", List.of(SHARED, store("etcd"), IDEMPOTENCY));
 		});
 	}
 

@@ -60,6 +60,7 @@ class LinkageTests {
 					"org/springframework/boot/webmvc/"),
 			Map.entry("RedisLockStoreAutoConfiguration$DataRedisConfiguration", "org/springframework/boot/data/redis/"),
 			Map.entry("ConnectionDetailsLocation", "org/springframework/boot/data/redis/"),
+			Map.entry("ApplicationDatabase$ConnectionSettings", "org/springframework/boot/mongodb/"),
 			Map.entry("LockDataSource$Hikari", "com/zaxxer/hikari/Hikari(DataSource.get)?CredentialsProvider"),
 			Map.entry("LockMethodRetryPredicate", "org/springframework/resilience/"),
 			Map.entry("LockGrpcAutoConfiguration", "io/grpc/|org/springframework/grpc/"),

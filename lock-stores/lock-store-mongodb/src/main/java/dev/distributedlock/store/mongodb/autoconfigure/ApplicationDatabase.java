@@ -87,21 +87,10 @@ record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 	}
 
 	/** Returns the database of a client that is used without Spring Data. */
-	static ApplicationDatabase ofPlainClient(ApplicationClient client, BeanFactory beans) {
-		MongoProperties properties = beans.getBeanProvider(MongoProperties.class).getIfAvailable(MongoProperties::new);
-		if (properties.getDatabase() != null) {
-			return new ApplicationDatabase(client, properties.getDatabase());
-		}
-		MongoConnectionDetails details = beans.getBeanProvider(MongoConnectionDetails.class).getIfUnique();
-		// Without a URI, Spring Boot generates one that ends with 'test'.
-		if (details == null || (details instanceof PropertiesMongoConnectionDetails && properties.getUri() == null)) {
-			return new ApplicationDatabase(client, null);
-		}
-		// The URI says nothing about a client that was built for other servers.
-		ConnectionString uri = details.getConnectionString();
-		boolean used = servers(ClusterSettings.builder().applyConnectionString(uri).build())
-			.equals(servers(client.cluster()));
-		return new ApplicationDatabase(client, used ? uri.getDatabase() : null);
+	static ApplicationDatabase ofPlainClient(ApplicationClient client, ConfigurableBeanFactory beans) {
+		boolean readable = ClassUtils.isPresent("org.springframework.boot.mongodb.autoconfigure.MongoProperties",
+				beans.getBeanClassLoader());
+		return new ApplicationDatabase(client, readable ? ConnectionSettings.database(client, beans) : null);
 	}
 
 	/** Returns the name of the database, or fails with a request to configure it. */
@@ -123,6 +112,30 @@ record ApplicationDatabase(ApplicationClient client, @Nullable String name) {
 	private static String servers(ClusterSettings cluster) {
 		return (cluster.getSrvHost() != null) ? cluster.getSrvHost()
 				: cluster.getHosts().stream().map(ServerAddress::toString).sorted().collect(Collectors.joining(","));
+	}
+
+	/** Loaded only if the MongoDB module of Spring Boot 4 is present. */
+	private static final class ConnectionSettings {
+
+		static @Nullable String database(ApplicationClient client, BeanFactory beans) {
+			MongoProperties properties = beans.getBeanProvider(MongoProperties.class)
+				.getIfAvailable(MongoProperties::new);
+			if (properties.getDatabase() != null) {
+				return properties.getDatabase();
+			}
+			MongoConnectionDetails details = beans.getBeanProvider(MongoConnectionDetails.class).getIfUnique();
+			// Without a URI, Spring Boot generates one that ends with 'test'.
+			if (details == null
+					|| (details instanceof PropertiesMongoConnectionDetails && properties.getUri() == null)) {
+				return null;
+			}
+			// The URI says nothing about a client that was built for other servers.
+			ConnectionString uri = details.getConnectionString();
+			boolean used = servers(ClusterSettings.builder().applyConnectionString(uri).build())
+				.equals(servers(client.cluster()));
+			return used ? uri.getDatabase() : null;
+		}
+
 	}
 
 }

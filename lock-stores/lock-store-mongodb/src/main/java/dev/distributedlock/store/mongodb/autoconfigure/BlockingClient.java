@@ -31,6 +31,7 @@ import org.bson.Document;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.core.MongoTemplate;
 
@@ -50,7 +51,7 @@ final class BlockingClient implements ApplicationClient {
 	}
 
 	/** Returns the databases that the application's blocking beans use. */
-	static List<ApplicationDatabase> databases(BeanFactory beans, boolean springData) {
+	static List<ApplicationDatabase> databases(ConfigurableBeanFactory beans, boolean springData) {
 		List<ApplicationDatabase> found = springData ? SpringData.databases(beans) : List.of();
 		if (!found.isEmpty()) {
 			return found;

@@ -34,6 +34,8 @@ final class MongoDiagnosis {
 	private static final String SET_DATABASE = "Set '" + DATABASE
 			+ "' to a database that all instances of the application share, and that other environments do not use.";
 
+	private static final String BOOT_3_PREFIX = " On Spring Boot 3.5, the connection properties are 'spring.data.mongodb.*'.";
+
 	private MongoDiagnosis() {
 	}
 
@@ -46,20 +48,22 @@ final class MongoDiagnosis {
 
 	private static String nextStep(Throwable failure) {
 		if (Causes.find(failure, MongoSecurityException.class) != null) {
-			return "Check the user and password in 'spring.mongodb.*', and 'spring.mongodb.authentication-database'.";
+			return "Check the user and password in 'spring.mongodb.*', and 'spring.mongodb.authentication-database'."
+					+ BOOT_3_PREFIX;
 		}
 		MongoCommandException rejection = Causes.find(failure, MongoCommandException.class);
 		if (rejection != null && rejection.getErrorCode() == UNAUTHORIZED) {
 			return "Grant the user the role readWrite on the database with the locks.";
 		}
 		return "Check that MongoDB is running and has a primary (rs.status()), that 'spring.mongodb.uri', or 'host' and "
-				+ "'port', and 'ssl' are correct, and that firewalls allow the traffic.";
+				+ "'port', and 'ssl' are correct, and that firewalls allow the traffic." + BOOT_3_PREFIX;
 	}
 
 	static StoreStartupException unknownDatabase(String servers) {
 		return new StoreStartupException(
 				"Cannot determine the MongoDB database for distributed locks on " + servers + ": the application does "
-						+ "not name a database for its client, or selects one in its own code, for example per tenant.",
+						+ "not name a database for its client, or selects one in its own code, for example per tenant. "
+						+ "On Spring Boot 3.5, the database is detected only through Spring Data.",
 				SET_DATABASE, null);
 	}
 
@@ -93,7 +97,8 @@ final class MongoDiagnosis {
 				"The store for distributed locks is MongoDB ('distributed-lock.store' is 'mongodb'), but the "
 						+ "application has no MongoClient bean.",
 				"Add a dependency on 'org.springframework.boot:spring-boot-starter-mongodb' and set 'spring.mongodb.*', "
-						+ "or define a MongoClient bean, or set 'distributed-lock.store' to another store.",
+						+ "or define a MongoClient bean, or set 'distributed-lock.store' to another store."
+						+ BOOT_3_PREFIX + " That version does not need the starter.",
 				null);
 	}
 

@@ -33,7 +33,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.mongodb.autoconfigure.MongoConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
@@ -44,10 +43,11 @@ import org.springframework.context.annotation.Lazy;
  * <p>
  * The client and the store are created when the registry requests them at startup.
  */
-@AutoConfiguration(afterName = "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
+@AutoConfiguration(
+		afterName = { "org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration",
+				"org.springframework.boot.autoconfigure.mongo.MongoAutoConfiguration" },
 		beforeName = "dev.distributedlock.autoconfigure.DistributedLockAutoConfiguration")
-@ConditionalOnClass({ DistributedLockProperties.class, MongoClient.class, MongoConnectionDetails.class,
-		MongoLockStore.class })
+@ConditionalOnClass({ DistributedLockProperties.class, MongoClient.class, MongoLockStore.class })
 @ConditionalOnLockStore(MongoLockStore.NAME)
 @EnableConfigurationProperties({ DistributedLockProperties.class, MongoLockStoreProperties.class })
 public final class MongoLockStoreAutoConfiguration {

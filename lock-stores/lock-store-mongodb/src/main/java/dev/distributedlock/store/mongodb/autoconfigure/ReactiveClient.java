@@ -34,6 +34,7 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.data.mongodb.ReactiveMongoDatabaseFactory;
 import org.springframework.data.mongodb.core.ReactiveMongoTemplate;
 
@@ -53,7 +54,7 @@ final class ReactiveClient implements ApplicationClient {
 	}
 
 	/** Returns the databases that the application's reactive beans use. */
-	static List<ApplicationDatabase> databases(BeanFactory beans, boolean springData) {
+	static List<ApplicationDatabase> databases(ConfigurableBeanFactory beans, boolean springData) {
 		List<ApplicationDatabase> found = springData ? SpringData.databases(beans) : List.of();
 		if (!found.isEmpty()) {
 			return found;

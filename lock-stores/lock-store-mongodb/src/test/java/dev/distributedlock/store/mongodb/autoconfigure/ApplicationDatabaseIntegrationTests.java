@@ -32,6 +32,7 @@ import dev.distributedlock.testsupport.MongoServer;
 import dev.distributedlock.testsupport.StartupFailure;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,43 +99,51 @@ class ApplicationDatabaseIntegrationTests {
 
 	static Stream<Arguments> known() {
 		String[] both = { uri("other"), "spring.mongodb.database=shop" };
-		return Stream
-			.of(Arguments.argumentSet("property beside a URI", DATA.withPropertyValues(both), "shop"),
-					Arguments.argumentSet("the same without Spring Data",
-							PLAIN.withPropertyValues(both)
-								.withClassLoader(new FilteredClassLoader("org.springframework.data",
-										"com.mongodb.reactivestreams")),
-							"shop"),
-					Arguments.argumentSet("default of Spring Boot", DATA.withPropertyValues(hostAndPort()), "test"),
-					Arguments.argumentSet("service connection",
-							PLAIN.withBean(MongoConnectionDetails.class, () -> () -> new ConnectionString(url("test"))),
-							"test"),
-					Arguments.argumentSet("configuration class", DATA.withUserConfiguration(Blocking.class),
-							"blocking"),
-					Arguments.argumentSet(
-							"factory without a client bean",
-							DATA.withBean(MongoDatabaseFactory.class,
-									() -> new SimpleMongoClientDatabaseFactory(url("factory"))),
-							"factory"),
-					Arguments.argumentSet("template beside the default factory", template(DATA, "template", false),
-							"template"),
-					Arguments.argumentSet("primary template", template(template(DATA, "one", false), "two", true),
-							"two"),
-					Arguments.argumentSet("reactive properties", REACTIVE.withPropertyValues(both), "shop"),
-					Arguments.argumentSet("reactive configuration class",
-							REACTIVE.withUserConfiguration(Reactive.class), "reactive"),
-					Arguments.argumentSet("blocking class beside reactive defaults",
-							REACTIVE.withUserConfiguration(Blocking.class), "blocking"),
-					Arguments.argumentSet("reactive client only",
-							MongoLockStoreAutoConfigurationTests.contexts()
-								.withConfiguration(AutoConfigurations.of(MongoReactiveAutoConfiguration.class))
-								.withPropertyValues(uri("shop")),
-							"shop"));
+		return Stream.of(Arguments.argumentSet("property beside a URI", DATA.withPropertyValues(both), "shop"),
+				Arguments.argumentSet("default of Spring Boot", DATA.withPropertyValues(hostAndPort()), "test"),
+				Arguments.argumentSet("configuration class", DATA.withUserConfiguration(Blocking.class), "blocking"),
+				Arguments.argumentSet("factory without a client bean",
+						DATA.withBean(MongoDatabaseFactory.class,
+								() -> new SimpleMongoClientDatabaseFactory(url("factory"))),
+						"factory"),
+				Arguments.argumentSet("template beside the default factory", template(DATA, "template", false),
+						"template"),
+				Arguments.argumentSet("primary template", template(template(DATA, "one", false), "two", true), "two"),
+				Arguments.argumentSet("reactive properties", REACTIVE.withPropertyValues(both), "shop"),
+				Arguments.argumentSet("reactive configuration class", REACTIVE.withUserConfiguration(Reactive.class),
+						"reactive"),
+				Arguments.argumentSet("blocking class beside reactive defaults",
+						REACTIVE.withUserConfiguration(Blocking.class), "blocking"));
 	}
 
 	@ParameterizedTest
 	@MethodSource("known")
 	void locksAreStoredInTheApplicationDatabase(ApplicationContextRunner contexts, String database) {
+		assertLocksAreIn(contexts, database);
+	}
+
+	static Stream<Arguments> plainClients() {
+		return Stream.of(
+				Arguments
+					.argumentSet("property beside a URI",
+							PLAIN.withPropertyValues(uri("other"), "spring.mongodb.database=shop")
+								.withClassLoader(new FilteredClassLoader("org.springframework.data",
+										"com.mongodb.reactivestreams")),
+							"shop"),
+				Arguments.argumentSet("service connection",
+						PLAIN.withBean(MongoConnectionDetails.class, () -> () -> new ConnectionString(url("test"))),
+						"test"),
+				Arguments.argumentSet("reactive client only",
+						MongoLockStoreAutoConfigurationTests.contexts()
+							.withConfiguration(AutoConfigurations.of(MongoReactiveAutoConfiguration.class))
+							.withPropertyValues(uri("shop")),
+						"shop"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("plainClients")
+	@Tag("boot4")
+	void databaseOfAPlainClientIsInTheConnectionSettings(ApplicationContextRunner contexts, String database) {
 		assertLocksAreIn(contexts, database);
 	}
 
@@ -144,6 +153,11 @@ class ApplicationDatabaseIntegrationTests {
 				Arguments.argumentSet("client for other servers than the URI",
 						PLAIN.withPropertyValues("spring.mongodb.uri=mongodb://127.0.0.1:1/shop")
 							.withBean(MongoClient.class, () -> MongoClients.create(url("")))),
+				Arguments.argumentSet("client without the MongoDB module of Spring Boot 4",
+						MongoLockStoreAutoConfigurationTests.contexts()
+							.withClassLoader(new FilteredClassLoader("org.springframework.boot.mongodb",
+									"org.springframework.data"))
+							.withBean(MongoClient.class, () -> MongoClients.create(url("shop")))),
 				Arguments.argumentSet("several templates",
 						template(template(DATA, "mongoTemplate", false), "two", false)),
 				Arguments.argumentSet("several factories",
@@ -186,6 +200,7 @@ class ApplicationDatabaseIntegrationTests {
 	}
 
 	@Test
+	@Tag("boot4")
 	void applicationThatDoesNotFindTheProbeFailsAtStartup() {
 		withReadsThrough(client.getDatabase("elsewhere")).run((context) -> {
 			FailureAnalysis analysis = StartupFailure.analysis(context);
@@ -198,6 +213,7 @@ class ApplicationDatabaseIntegrationTests {
 	}
 
 	@Test
+	@Tag("boot4")
 	@ExtendWith(OutputCaptureExtension.class)
 	void checkThatCannotRunIsLogged(CapturedOutput output) {
 		MongoDatabase forbidden = mock(MongoDatabase.class, (call) -> {

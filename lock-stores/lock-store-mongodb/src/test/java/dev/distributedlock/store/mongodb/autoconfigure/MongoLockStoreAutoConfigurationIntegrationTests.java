@@ -44,6 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.mongodb.autoconfigure.DataMongoAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -58,7 +59,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class MongoLockStoreAutoConfigurationIntegrationTests {
 
 	private final ApplicationContextRunner contexts = MongoLockStoreAutoConfigurationTests.contexts()
-		.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class));
+		.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class, DataMongoAutoConfiguration.class));
 
 	@BeforeAll
 	static void assumePresent() {
@@ -114,8 +115,10 @@ class MongoLockStoreAutoConfigurationIntegrationTests {
 	@Test
 	void busyApplicationPoolDoesNotDelayLocks() {
 		assumeTrue(MongoServer.SHARED.url().contains("replicaSet="), "A change stream needs a replica set");
+		// Driver 5.5 ignores the timeout of a command while it waits for a connection.
 		this.contexts
-			.withPropertyValues("spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1",
+			.withPropertyValues(
+					"spring.mongodb.uri=" + MongoServer.SHARED.url() + "&maxPoolSize=1&waitQueueTimeoutMS=2000",
 					"spring.mongodb.database=pool")
 			.run((context) -> {
 				MongoClient client = context.getBean(MongoClient.class);

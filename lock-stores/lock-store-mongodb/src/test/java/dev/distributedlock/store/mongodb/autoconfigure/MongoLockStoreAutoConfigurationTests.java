@@ -24,6 +24,7 @@ import dev.distributedlock.testsupport.StartupFailure;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.mongodb.autoconfigure.DataMongoAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.mongodb.autoconfigure.MongoAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -40,7 +41,7 @@ class MongoLockStoreAutoConfigurationTests {
 	private final ApplicationContextRunner contexts = contexts();
 
 	private final ApplicationContextRunner absent = this.contexts
-		.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class))
+		.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class, DataMongoAutoConfiguration.class))
 		.withPropertyValues("spring.mongodb.uri=mongodb://shop:secret@127.0.0.1:1/shop",
 				"distributed-lock.command-timeout=500ms");
 
