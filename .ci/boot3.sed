@@ -14,6 +14,9 @@ s#jetty-ee11#jetty-ee10#
 <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>5.13.4</version><type>pom</type><scope>import</scope></dependency>\
 <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>4.3.0</version></dependency>#
 
+# Spring Boot 3.5 does not manage Jackson 3. A release names this version, which is that of Spring Boot 4.0.0.
+/<groupId>tools[.]jackson[.]core</s#$#<version>3.0.2</version>#
+
 # Features that Spring Framework 6 lacks. The tests that use them are tagged boot4.
 /\b(Proxyable|ProxyType)\b/d
 /[cC]ontext([(][)])?[.](pause|restart)[(][)];/d
@@ -39,6 +42,7 @@ s#boot[.]health[.](contributor|registry)[.]#boot.actuate.health.#
 s#\bDataMongo(Reactive)?AutoConfiguration#Mongo\1DataAutoConfiguration#g
 s#\bDataRedis(AutoConfiguration|ConnectionDetails)#Redis\1#g
 s#onMethodInvocation[(](method[(][^)]*[)])[)]#onMethod(\1).invoke()#
+s#([hH]eaders([(][)])?[.])containsHeader[(]#\1containsKey(#
 s#TomcatServletWebServerAutoConfiguration#ServletWebServerFactoryAutoConfiguration#
 s#NettyReactiveWebServerAutoConfiguration#ReactiveWebServerFactoryAutoConfiguration#
 s#HealthContributorRegistryAutoConfiguration#HealthEndpointAutoConfiguration#

@@ -1,5 +1,8 @@
 package com.example;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 
 import dev.distributedlock.LockOperations;
@@ -7,6 +10,7 @@ import dev.distributedlock.LockRequest;
 import dev.distributedlock.annotation.DistributedLock;
 import dev.distributedlock.annotation.ScheduledLock;
 import dev.distributedlock.fencing.jdbc.JdbcFencingGuard;
+import dev.distributedlock.idempotency.Idempotent;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -31,6 +35,9 @@ public class Shop {
 	}
 
 	record Product(String shop, long id) {
+	}
+
+	record Order(UUID id, Instant time, List<Product> products) {
 	}
 
 	@Service
@@ -64,6 +71,12 @@ public class Shop {
 
 		@DistributedLock(name = "inventory", key = "#product.id", waitTime = "0s")
 		public void inspect(Product product) {
+		}
+
+		@Transactional
+		@Idempotent(name = "orders", key = "#key")
+		public Order order(String key, Product product) {
+			return new Order(UUID.randomUUID(), Instant.now(), List.of(product));
 		}
 
 		@Scheduled(cron = "*/2 * * * * *")
@@ -102,6 +115,11 @@ public class Shop {
 		@PostMapping("/sell-and-fail")
 		void sellAndFail() {
 			this.stock.sellAndFail(PRODUCT);
+		}
+
+		@PostMapping("/order")
+		Order order(String key) {
+			return this.stock.order(key, PRODUCT);
 		}
 
 		@PostMapping("/inspect")

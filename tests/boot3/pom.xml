@@ -55,6 +55,18 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.distributedlock</groupId>
+			<artifactId>lock-idempotency</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.fasterxml.jackson.core</groupId>
+			<artifactId>jackson-annotations</artifactId>
+			<!-- As docs/compatibility.md advises: that of Spring Boot 3.5.0 is too old for Jackson 3. -->
+			<version>2.21</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.distributedlock</groupId>
 			<artifactId>lock-spring-boot-live</artifactId>
 			<scope>test</scope>
 		</dependency>
@@ -126,6 +138,16 @@
 		<dependency>
 			<groupId>redis.clients</groupId>
 			<artifactId>jedis</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-core</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.h2database</groupId>
+			<artifactId>h2</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -40,8 +40,7 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 	private static final String BOOT_3 = "dev.distributedlock.boot3.";
 
 	/** The modules that may need Spring Boot 4, by package name. */
-	private static final Pattern MODULE = Pattern
-		.compile("dev\\.distributedlock\\.(?:store\\.(\\w+)|idempotency)\\..*");
+	private static final Pattern MODULE = Pattern.compile("dev\\.distributedlock\\.store\\.(\\w+)\\..*");
 
 	private static final List<String> STORES_ON_BOOT_3 = List.of("lock-store-redis", "lock-store-redlock",
 			"lock-store-jdbc", "lock-store-kubernetes", "lock-store-mongodb", "lock-store-zookeeper",
@@ -98,7 +97,7 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 		return autoConfigurations.stream()
 			.map(MODULE::matcher)
 			.filter(Matcher::matches)
-			.map((module) -> (module.group(1) != null) ? "lock-store-" + module.group(1) : "lock-idempotency")
+			.map((module) -> "lock-store-" + module.group(1))
 			.filter((module) -> !STORES_ON_BOOT_3.contains(module))
 			.distinct()
 			.sorted()

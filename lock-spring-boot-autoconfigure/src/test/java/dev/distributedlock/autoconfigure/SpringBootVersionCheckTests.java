@@ -82,10 +82,10 @@ class SpringBootVersionCheckTests {
 
 	@Test
 	void modulesThatNeedBoot4AreNamedTogether() {
-		List<String> names = List.of(SHARED, ADAPTER, store("etcd"), store("redis"), IDEMPOTENCY, store("jdbc"));
+		List<String> names = List.of(SHARED, ADAPTER, store("etcd"), store("redis"), IDEMPOTENCY, store("kafka"));
 		assertThatExceptionOfType(StoreStartupException.class)
 			.isThrownBy(() -> SpringBootVersionCheck.checkModules("3.5.16", names))
-			.withMessageEndingWith(": lock-idempotency, lock-store-etcd.")
+			.withMessageEndingWith(": lock-store-etcd, lock-store-kafka.")
 			.satisfies((ex) -> assertThat(ex.action()).contains("Spring Boot 4", "lock-store-jdbc"));
 	}
 
@@ -101,7 +101,7 @@ class SpringBootVersionCheckTests {
 	@Test
 	void modulesOnTheClassPathAreChecked(@TempDir Path directory) throws IOException {
 		Files.writeString(Files.createDirectories(directory.resolve("META-INF/spring"))
-			.resolve(AutoConfiguration.class.getName() + ".imports"), ADAPTER + "\n" + IDEMPOTENCY);
+			.resolve(AutoConfiguration.class.getName() + ".imports"), ADAPTER + "\n" + store("etcd"));
 		try (URLClassLoader classes = new URLClassLoader(new URL[] { directory.toUri().toURL() });
 				GenericApplicationContext context = new GenericApplicationContext()) {
 			context.setClassLoader(classes);

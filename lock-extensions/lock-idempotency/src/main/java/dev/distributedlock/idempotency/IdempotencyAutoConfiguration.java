@@ -196,16 +196,16 @@ public final class IdempotencyAutoConfiguration {
 		@Bean("dev.distributedlock.idempotentResultNotReplayable")
 		@Order(0)
 		LockProblem distributedLockIdempotentResultNotReplayable() {
-			return new LockProblem(ResultNotReplayableException.class, HttpStatus.UNPROCESSABLE_CONTENT,
-					"already-succeeded", "Request already succeeded",
+			return new LockProblem(ResultNotReplayableException.class, HttpStatus.valueOf(422), "already-succeeded",
+					"Request already succeeded",
 					"The first request with this idempotency key succeeded, but its response cannot be replayed. "
 							+ "Look up its result, and do not send it again with another key.");
 		}
 
 		@Bean("dev.distributedlock.idempotencyKeyUsed")
 		LockProblem distributedLockIdempotencyKeyUsed() {
-			return new LockProblem(IdempotencyMismatchException.class, HttpStatus.UNPROCESSABLE_CONTENT,
-					"idempotency-key-used", "Idempotency key already used",
+			return new LockProblem(IdempotencyMismatchException.class, HttpStatus.valueOf(422), "idempotency-key-used",
+					"Idempotency key already used",
 					"This request was not processed because its idempotency key was used before, for a different "
 							+ "request. That request may have succeeded: look up its result before you send another key.");
 		}
