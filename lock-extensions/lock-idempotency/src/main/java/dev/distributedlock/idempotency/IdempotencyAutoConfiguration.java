@@ -41,6 +41,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import jakarta.servlet.http.HttpServletResponse;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -56,6 +57,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
@@ -99,7 +101,8 @@ public final class IdempotencyAutoConfiguration {
 	@Bean("dev.distributedlock.idempotentCalls")
 	@Lazy
 	IdempotentCalls distributedLockIdempotentCalls(ObjectProvider<TransactionDatabase> available,
-			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes) {
+			JdbcLockStoreProperties properties, ObjectProvider<JsonMapper> json, ObjectProvider<Outcomes> outcomes,
+			BeanFactory beans, Environment environment) {
 		TransactionDatabase database = available.getIfAvailable(() -> {
 			throw new StoreStartupException("@Idempotent needs a relational database, but the application has none.",
 					"Add a dependency on 'org.springframework.boot:spring-boot-starter-jdbc', and set 'spring.datasource.*' or define a DataSource bean.",
@@ -114,7 +117,7 @@ public final class IdempotencyAutoConfiguration {
 				: ApplicationDataSource.isRouting(dataSource) ? Databases.DEFAULT_AND_OTHERS : Databases.ONE;
 		List<Outcomes> all = outcomes.stream().toList();
 		return new IdempotentCalls(results, new RowClaims(database, results), databases,
-				new ResultJson(json.getIfAvailable(JsonMapper::shared)),
+				new ResultJson(json.getIfAvailable(JsonMapper::shared), Jackson2Responses.find(beans, environment)),
 				(name, outcome, calls) -> all.forEach((each) -> each.add(name, outcome, calls)));
 	}
 

@@ -18,7 +18,9 @@ package dev.distributedlock.idempotency;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -83,8 +85,20 @@ record IdempotentMethod(String name, DeclaredLock lock, Duration retention, Type
 			.findFirst()
 			.map((declared) -> new IdempotentMethod(strings.resolve("name", declared.name(), site),
 					lock(declared, operation, site, strings), retention(declared.retention(), site, strings),
-					GenericTypeResolver.resolveType(site.method().getGenericReturnType(), site.type()),
-					transaction(site), view(site)));
+					resolve(site.method().getGenericReturnType(), site.type()), transaction(site), view(site)));
+	}
+
+	/**
+	 * Spring Framework 6 resolves a type variable to a class without its type arguments.
+	 */
+	private static Type resolve(Type type, Class<?> bean) {
+		if (type instanceof TypeVariable<?> variable && variable.getGenericDeclaration() instanceof Class<?> owner
+				&& ResolvableType.forClass(bean).as(owner).getType() instanceof ParameterizedType inherited) {
+			return resolve(
+					inherited.getActualTypeArguments()[List.<Type>of(owner.getTypeParameters()).indexOf(variable)],
+					bean);
+		}
+		return GenericTypeResolver.resolveType(type, bean);
 	}
 
 	private static @Nullable Class<?> view(DeclarationSite site) {

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import dev.distributedlock.idempotency.ObjectGraph.UnreadableException;
 import org.jspecify.annotations.Nullable;
@@ -69,11 +70,22 @@ final class ResultJson {
 
 	private final JsonMapper responses;
 
+	private final List<ResponseWriter> writers;
+
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
 	ResultJson(JsonMapper application) {
+		this(application, List.of());
+	}
+
+	/**
+	 * Creates an instance.
+	 * @param writers what may write the application's responses, empty if its mapper does
+	 */
+	ResultJson(JsonMapper application, List<ResponseWriter> writers) {
 		this.mapper = StorageMapper.from(application);
 		this.responses = StorageMapper.asResponses(application);
+		this.writers = writers;
 	}
 
 	/** Rejects a return type, or a type of its elements, that Jackson cannot create. */
@@ -112,23 +124,21 @@ final class ResultJson {
 
 	private String write(IdempotentMethod method, Type type, @Nullable Object result) {
 		String problem = null;
-		for (String format : List.of("", AS_RESPONSE)) {
+		for (Supplier<String> form : forms(method, type, result)) {
 			try {
-				byte[] json = mapper(format).writerFor(type(type))
-					.writeValueAsString(result)
-					.getBytes(StandardCharsets.UTF_8);
+				byte[] json = form.get().getBytes(StandardCharsets.UTF_8);
 				if (json.length > LARGEST) {
 					problem = "it has " + json.length + " bytes as JSON, but at most " + LARGEST + " are stored";
 					continue;
 				}
 				// As the database returns it: without unpaired surrogates.
-				String stored = format + new String(json, StandardCharsets.UTF_8);
+				String stored = new String(json, StandardCharsets.UTF_8);
 				Object copy = read(method, type, stored);
 				problem = difference(type, result, copy);
 				if (problem == null) {
 					return stored;
 				}
-				if (response(method, result).equals(response(method, copy))) {
+				if (responses(method, result).equals(responses(method, copy))) {
 					report(method, "get a copy that has the same JSON but is not identical", problem);
 					return stored;
 				}
@@ -141,6 +151,16 @@ final class ResultJson {
 		}
 		report(method, "fail with a ResultNotReplayableException", String.valueOf(problem));
 		return NOT_STORED;
+	}
+
+	/**
+	 * Returns the forms in which a result can be stored, with the most complete one
+	 * first.
+	 */
+	private List<Supplier<String>> forms(IdempotentMethod method, Type type, @Nullable Object result) {
+		Supplier<String> complete = () -> this.mapper.writerFor(type(type)).writeValueAsString(result);
+		Supplier<String> mapped = () -> AS_RESPONSE + this.responses.writerFor(type(type)).writeValueAsString(result);
+		return List.of(complete, mapped, () -> AS_RESPONSE + written(method, result).get(0));
 	}
 
 	private static @Nullable String difference(Type type, @Nullable Object result, @Nullable Object copy) {
@@ -161,8 +181,15 @@ final class ResultJson {
 	}
 
 	/** A view hides properties of a bean, but not of the map that may be its copy. */
-	private JsonNode response(IdempotentMethod method, @Nullable Object result) {
-		return this.responses.readTree(this.responses.writerWithView(method.view()).writeValueAsString(result));
+	private List<JsonNode> responses(IdempotentMethod method, @Nullable Object result) {
+		return written(method, result).stream().map(this.responses::readTree).toList();
+	}
+
+	private List<String> written(IdempotentMethod method, @Nullable Object result) {
+		// Unlike Jackson 2, this mapper rejects a stream instead of consuming it.
+		String own = this.responses.writerWithView(method.view()).writeValueAsString(result);
+		return this.writers.isEmpty() ? List.of(own)
+				: this.writers.stream().map((writer) -> writer.write(result, method.view())).toList();
 	}
 
 	private void report(IdempotentMethod method, String effect, String problem) {
@@ -233,6 +260,13 @@ final class ResultJson {
 		if (value.isArray()) {
 			value.forEach((element) -> addNames(path, element, names));
 		}
+	}
+
+	/** Writes the JSON that a client gets. */
+	interface ResponseWriter {
+
+		String write(@Nullable Object value, @Nullable Class<?> view);
+
 	}
 
 }

@@ -101,7 +101,7 @@ class IdempotentControllerTests {
 	@Test
 	void replayRevealsNothingThatAViewHides() {
 		assertThat(post("view", 5).body()).isEqualTo("{\"number\":1}");
-		assertThat(post("view", 5).body()).contains("already-succeeded");
+		assertThat(post("view", 5).body()).isEqualTo("{\"number\":1}");
 	}
 
 	@ParameterizedTest
