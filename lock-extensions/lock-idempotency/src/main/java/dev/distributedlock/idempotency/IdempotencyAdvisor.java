@@ -75,6 +75,7 @@ final class IdempotencyAdvisor extends StaticMethodMatcherPointcutAdvisor {
 	}
 
 	private @Nullable Object invoke(MethodInvocation call) throws Throwable {
+		IdempotentCall.restartHere((ProxyMethodInvocation) call);
 		while (true) {
 			try {
 				Object result = runTransaction(((ProxyMethodInvocation) call).invocableClone());

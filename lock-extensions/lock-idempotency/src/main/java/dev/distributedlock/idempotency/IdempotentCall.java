@@ -18,6 +18,7 @@ package dev.distributedlock.idempotency;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -30,6 +31,7 @@ import dev.distributedlock.interceptor.call.RowLocks.RowLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionStatus;
@@ -60,6 +62,8 @@ final class IdempotentCall implements RowLock {
 
 	private static final long RESTART_PAUSE_MILLIS = 5;
 
+	private static final String ENCLOSING = IdempotentCall.class.getName();
+
 	private final IdempotentCalls calls;
 
 	private final IdempotentMethod method;
@@ -72,14 +76,12 @@ final class IdempotentCall implements RowLock {
 
 	private final boolean skips;
 
-	private final @Nullable TransactionStatus enclosing = currentTransaction();
-
 	private String request = "";
 
 	private Claim claim = Claim.Outcome.BUSY;
 
 	/**
-	 * Creates a call, outside of the method's transaction advice.
+	 * Creates a call.
 	 * @param onlyLock whether the method has no lock other than its row
 	 * @param skips whether a busy call returns instead of throwing an exception
 	 */
@@ -105,8 +107,7 @@ final class IdempotentCall implements RowLock {
 		// Before the method runs, which may change its arguments.
 		this.request = RequestDigests.of(this.method.lock().declaration().method(), this.key.toString(),
 				call.getArguments());
-		// An application may order the transaction advice before the lock advice.
-		boolean own = transaction.isNewTransaction() && !transaction.equals(this.enclosing);
+		boolean own = canRestart(call, transaction);
 		Duration min = contended ? Duration.ZERO : MIN_WAIT;
 		Supplier<Duration> wait = () -> {
 			Duration time = Collections.max(List.of(left.get(), min));
@@ -121,6 +122,17 @@ final class IdempotentCall implements RowLock {
 			throw new Restart();
 		}
 		return false;
+	}
+
+	/** Marks the point at which a {@link Restart} is handled. */
+	static void restartHere(ProxyMethodInvocation call) {
+		call.setUserAttribute(ENCLOSING, Optional.ofNullable(currentTransaction()));
+	}
+
+	/** An application may order the transaction advice before that point. */
+	private static boolean canRestart(MethodInvocation call, TransactionStatus transaction) {
+		Object enclosing = ((ProxyMethodInvocation) call).getUserAttribute(ENCLOSING);
+		return transaction.isNewTransaction() && enclosing != null && !enclosing.equals(Optional.of(transaction));
 	}
 
 	private Scope scope(boolean own) {

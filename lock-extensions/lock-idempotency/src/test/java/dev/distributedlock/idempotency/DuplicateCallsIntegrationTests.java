@@ -56,6 +56,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.core.Ordered;
 import org.springframework.dao.DataAccessException;
 import org.springframework.transaction.UnexpectedRollbackException;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -274,6 +275,20 @@ class DuplicateCallsIntegrationTests {
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isBetween(Duration.ofMillis(1500),
 				Duration.ofSeconds(20));
 		first.commit();
+	}
+
+	/**
+	 * The transaction advice then encloses the advice that would begin another
+	 * transaction.
+	 */
+	@Test
+	void duplicateWaitsIfAllAdviceHasTheSameOrder() throws Exception {
+		try (Instance instance = new Instance(this.database,
+				"distributed-lock.aop.order=" + Ordered.LOWEST_PRECEDENCE)) {
+			Running first = running(Charges::separate, this.key);
+			assertBusy(() -> charge(instance, Charges::separate, this.key));
+			assertThat(first.commit()).isEqualTo(charge(instance, Charges::separate, this.key));
+		}
 	}
 
 	/** The shortest timeout of MySQL is a second. */

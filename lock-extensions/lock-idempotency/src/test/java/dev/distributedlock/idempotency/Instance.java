@@ -138,7 +138,7 @@ final class Instance implements AutoCloseable {
 		}
 
 		@Transactional(noRollbackFor = Exception.class)
-		@Idempotent(name = "tolerant", key = "#key", waitTime = "2s")
+		@Idempotent(name = "tolerant", key = "#key", waitTime = "4s")
 		public String tolerant(String key) throws Exception {
 			return run();
 		}
