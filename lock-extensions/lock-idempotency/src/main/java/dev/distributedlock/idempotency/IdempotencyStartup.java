@@ -15,6 +15,8 @@
  */
 package dev.distributedlock.idempotency;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.Parameter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.ResolvableType;
 
 /**
  * If an application has idempotent methods, checks for their table at startup, and
@@ -69,6 +72,7 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 		}
 		IdempotentCalls prepared = this.calls.getObject();
 		methods.values().forEach(prepared.json()::checkType);
+		methods.values().forEach(IdempotencyStartup::reportFields);
 		// Registers all series up front.
 		methods.keySet()
 			.forEach((name) -> List.of("run", "repeated", "rejected")
@@ -103,6 +107,19 @@ final class IdempotencyStartup implements SmartInitializingSingleton, AutoClosea
 					"is also used by " + other.lock().declaration().qualifiedLocation()
 							+ ", and calls with equal keys would get each other's results",
 					"Give each method a unique name.");
+		}
+	}
+
+	/** Only a warning, because this method may never get a value in such a field. */
+	private static void reportFields(IdempotentMethod method) {
+		DeclarationSite site = method.lock().declaration();
+		for (Parameter parameter : site.method().getParameters()) {
+			for (Field field : DataFields.of(parameter.getType()).fields()) {
+				IncomparableTypes.remedy(ResolvableType.forField(field))
+					.ifPresent((remedy) -> logger.warn(
+							"Calls to {} will fail if '{}.{}' is set, because it cannot be compared with that of a repeated call. {}",
+							site.location(), parameter.getName(), field.getName(), remedy));
+			}
 		}
 	}
 

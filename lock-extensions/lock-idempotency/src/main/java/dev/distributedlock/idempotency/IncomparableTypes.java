@@ -35,7 +35,8 @@ final class IncomparableTypes {
 
 	private static final String RESPONSE = "Return a ResponseEntity, whose status and headers are replayed.";
 
-	private static final String CONTENT = "Pass the content as a byte[], for example with @RequestBody or @RequestPart.";
+	private static final String CONTENT = "Pass the content as a byte[], for example with @RequestBody or @RequestPart. "
+			+ "For several files or a form, read the content in the controller, and move @Idempotent to a service method.";
 
 	private static final Map<String, String> REMEDIES = Map.ofEntries(
 			Map.entry("jakarta.servlet.ServletRequest", REQUEST),

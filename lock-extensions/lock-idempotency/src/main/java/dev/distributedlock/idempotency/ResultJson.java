@@ -114,7 +114,7 @@ final class ResultJson {
 
 	/** Returns what is stored for a result, and warns if its copy would differ. */
 	String write(IdempotentMethod method, @Nullable Object result) {
-		Optional<ResponseHead> head = WEB ? ResponseHead.of(result) : Optional.empty();
+		Optional<ResponseHead> head = WEB ? ResponseHead.of(result, method.bodyType()) : Optional.empty();
 		if (head.isEmpty()) {
 			return write(method, method.bodyType(), result);
 		}
@@ -138,7 +138,7 @@ final class ResultJson {
 				if (problem == null) {
 					return stored;
 				}
-				if (responses(method, result).equals(responses(method, copy))) {
+				if (!isOfSpringMvc(result) && responses(method, result).equals(responses(method, copy))) {
 					report(method, "get a copy that has the same JSON but is not identical", problem);
 					return stored;
 				}
@@ -161,6 +161,11 @@ final class ResultJson {
 		Supplier<String> complete = () -> this.mapper.writerFor(type(type)).writeValueAsString(result);
 		Supplier<String> mapped = () -> AS_RESPONSE + this.responses.writerFor(type(type)).writeValueAsString(result);
 		return List.of(complete, mapped, () -> AS_RESPONSE + written(method, result).get(0));
+	}
+
+	/** A view or a redirect is not written as JSON. */
+	private static boolean isOfSpringMvc(@Nullable Object result) {
+		return result != null && result.getClass().getName().startsWith("org.springframework.web.");
 	}
 
 	private static @Nullable String difference(Type type, @Nullable Object result, @Nullable Object copy) {

@@ -19,6 +19,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +29,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +38,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -76,8 +80,8 @@ class IdempotentControllerTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "created,201", "empty,204", "wildcard,200", "bytes,299", "problem,402", "built,200", "wrapped,200",
-			"request,200" })
+	@CsvSource({ "created,201", "empty,204", "constant,200", "wildcard,200", "bytes,299", "problem,402", "built,200",
+			"wrapped,200", "request,200" })
 	void responseIsReplayed(String path, int status) {
 		HttpResponse<String> first = post(path, 5);
 		HttpResponse<String> repeated = post(path, 5);
@@ -96,6 +100,20 @@ class IdempotentControllerTests {
 		assertThat(post("created", 5).headers().map()).doesNotContainKey("Set-Cookie")
 			.containsEntry("Link", List.of("</a>", "</b>"));
 		assertThat(jdbc.queryForList("select answer from idempotent_answer").toString()).doesNotContain("secret");
+	}
+
+	@Test
+	void problemIsNeverReplayedAsASuccess() {
+		assertThat(post("untyped", 5).statusCode()).isEqualTo(402);
+		assertThat(post("untyped", 5).statusCode()).isEqualTo(402);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void formWithAnUploadCausesAWarning(CapturedOutput output) {
+		new ApplicationContextRunner().withUserConfiguration(Instance.Infrastructure.class, WithForm.class)
+			.withPropertyValues("distributed-lock.store=none")
+			.run((context) -> assertThat(output).containsOnlyOnce("'form.file'").contains("byte[]"));
 	}
 
 	@Test
@@ -190,6 +208,18 @@ class IdempotentControllerTests {
 			return ResponseEntity.ok(run());
 		}
 
+		@PostMapping("/constant")
+		@Idempotent(name = "constant", key = "#key")
+		public ResponseEntity<?> constant(@RequestHeader("Idempotency-Key") String key, @RequestBody int cents) {
+			return ResponseEntity.ok(DayOfWeek.of(run().number()));
+		}
+
+		@PostMapping("/untyped")
+		@Idempotent(name = "untyped", key = "#key")
+		public Object untyped(@RequestHeader("Idempotency-Key") String key) {
+			return ProblemDetail.forStatus(402);
+		}
+
 		private static Receipt run() {
 			return new Receipt(runs.incrementAndGet(), "internal");
 		}
@@ -244,6 +274,18 @@ class IdempotentControllerTests {
 		@Transactional
 		@Idempotent(name = "pay", key = "#key")
 		public void pay(String key, HttpServletResponse other) {
+		}
+
+	}
+
+	static class WithForm {
+
+		@Transactional
+		@Idempotent(name = "pay", key = "#key")
+		public void pay(String key, Form form) {
+		}
+
+		record Form(MultipartFile file) {
 		}
 
 	}
