@@ -20,14 +20,25 @@ package dev.distributedlock.idempotency;
  */
 sealed interface Claim {
 
+	/** Returns whether the call can run its method, or replay a result. */
+	default boolean isSettled() {
+		return this != Outcome.BUSY && this != Outcome.CONFLICT;
+	}
+
 	/** The outcomes without a result. */
 	enum Outcome implements Claim {
 
 		/** The transaction has written the row, and the method may run. */
 		ACQUIRED,
 
-		/** Another transaction has the row, or has committed it after the snapshot. */
-		BUSY
+		/** Another transaction has the row. */
+		BUSY,
+
+		/**
+		 * This transaction cannot get the row, because of a deadlock or an older
+		 * snapshot.
+		 */
+		CONFLICT
 
 	}
 

@@ -16,7 +16,6 @@
 package dev.distributedlock.idempotency;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +26,7 @@ import dev.distributedlock.LockKey;
 import dev.distributedlock.LockRequest;
 import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.idempotency.RowClaims.Scope;
+import dev.distributedlock.idempotency.RowClaims.Wait;
 import dev.distributedlock.interceptor.call.RowLocks.RowLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -44,15 +44,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * method or replays the stored result.
  */
 /*-
- * A wait for a row can end the transaction. PostgreSQL aborts it after a timeout, or if the
+ * A wait for a row can end the transaction. PostgreSQL aborts it if the
  * row is newer than its snapshot. In MySQL, two duplicates deadlock when the first call
  * rolls back. A call that has begun the transaction has done nothing in it yet, and begins
  * another one. A caller's transaction cannot be repeated here, so that call is busy.
  */
 final class IdempotentCall implements RowLock {
-
-	/** A statement ignores interrupts, and must not run into the socket timeout. */
-	private static final Duration SLICE = Duration.ofSeconds(1);
 
 	/**
 	 * The lock timeout of PostgreSQL also counts the time while another session extends
@@ -108,16 +105,13 @@ final class IdempotentCall implements RowLock {
 		this.request = RequestDigests.of(this.method.lock().declaration().method(), this.key.toString(),
 				call.getArguments());
 		boolean own = canRestart(call, transaction);
-		Duration min = contended ? Duration.ZERO : MIN_WAIT;
-		Supplier<Duration> wait = () -> {
-			Duration time = Collections.max(List.of(left.get(), min));
-			return own ? Collections.min(List.of(time, SLICE)) : time;
-		};
-		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own), wait);
-		if (this.claim != Claim.Outcome.BUSY) {
+		this.claim = this.calls.claim(this.id, this.method, transaction, scope(own),
+				new Wait(left, contended ? Duration.ZERO : MIN_WAIT));
+		if (this.claim.isSettled()) {
 			return true;
 		}
-		if (own && !left.get().isZero()) {
+		// The rollback would detach entities, whose changes would then be lost.
+		if (own && !left.get().isZero() && !LoadedEntities.mayExist()) {
 			TimeUnit.MILLISECONDS.sleep(RESTART_PAUSE_MILLIS);
 			throw new Restart();
 		}
@@ -137,11 +131,11 @@ final class IdempotentCall implements RowLock {
 
 	private Scope scope(boolean own) {
 		if (own) {
-			return this.onlyLock ? Scope.EMPTY : Scope.ROLLED_BACK_IF_BUSY;
+			return this.onlyLock ? Scope.EMPTY : Scope.PRESERVED;
 		}
 		boolean continues = this.skips
 				|| !this.method.transaction().rollbackOn(new LockBusyException(this.method.name()));
-		return continues ? Scope.CONTINUED_IF_BUSY : Scope.ROLLED_BACK_IF_BUSY;
+		return continues ? Scope.PRESERVED : Scope.JOINED;
 	}
 
 	private TransactionStatus requireTransaction() {

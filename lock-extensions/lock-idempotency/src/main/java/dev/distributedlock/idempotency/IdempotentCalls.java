@@ -15,14 +15,13 @@
  */
 package dev.distributedlock.idempotency;
 
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.Supplier;
 
 import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.idempotency.RowClaims.Scope;
+import dev.distributedlock.idempotency.RowClaims.Wait;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,7 +80,7 @@ final class IdempotentCalls {
 	}
 
 	/** Claims the row of a call, as {@link RowClaims} does. */
-	Claim claim(String id, IdempotentMethod method, TransactionStatus transaction, Scope scope, Supplier<Duration> wait)
+	Claim claim(String id, IdempotentMethod method, TransactionStatus transaction, Scope scope, Wait wait)
 			throws InterruptedException {
 		// A transaction does not wait for its own row.
 		if (!transaction.isNewTransaction() && this.running.contains(new Running(Thread.currentThread(), id))) {

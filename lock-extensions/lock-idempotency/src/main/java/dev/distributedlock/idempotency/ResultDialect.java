@@ -23,6 +23,7 @@ import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -68,9 +69,12 @@ enum ResultDialect {
 	},
 
 	/**
-	 * MySQL and MariaDB. Changing their lock timeout would take three more statements.
+	 * MySQL. Changing its lock timeout would take three more statements.
 	 */
 	MYSQL,
+
+	/** MariaDB. */
+	MARIADB,
 
 	/** H2, whose query timeout is a session setting, and does not end a wait. */
 	H2 {
@@ -99,32 +103,29 @@ enum ResultDialect {
 	/** The columns, in the order of the parameters of all writes. */
 	static final String COLUMNS = " (name, request, answer, expires_at, id)";
 
-	/** A lock timeout, a canceled statement, and a concurrent update in H2. */
-	private static final Set<String> CONTENTION_STATES = Set.of("55P03", "57014", "70100", "HYT00", "90131");
+	/** Lock timeouts and canceled statements. */
+	private static final Set<String> TIMEOUT_STATES = Set.of("55P03", "57014", "70100", "HYT00");
+
+	/** A lock timeout and a failed {@code nowait}. */
+	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572);
 
 	/**
-	 * Lock timeouts, a failed {@code nowait}, a savepoint that a timeout has discarded,
-	 * and rows that are newer than the snapshot.
+	 * An old snapshot in MariaDB, H2, SQL Server and Oracle, and a deadlock in Oracle.
 	 */
-	private static final Set<Integer> MYSQL_CONTENTION = Set.of(1205, 3572, 1305, 1020);
-
-	/**
-	 * A timeout and an old snapshot in SQL Server; a deadlock and an old snapshot in
-	 * Oracle.
-	 */
-	private static final Set<Integer> STANDARD_CONTENTION = Set.of(1222, 3960, 60, 8177);
+	private static final Set<Integer> CONFLICTS = Set.of(1020, 90131, 3960, 8177, 60);
 
 	static ResultDialect of(Connection connection) throws SQLException {
 		return switch (ServerChecks.supportedDialect(connection)) {
 			case "postgresql" -> POSTGRESQL;
-			case "mysql", "mariadb" -> MYSQL;
+			case "mysql" -> MYSQL;
+			case "mariadb" -> MARIADB;
 			case "h2" -> H2;
 			default -> STANDARD;
 		};
 	}
 
 	boolean isMySql() {
-		return this == MYSQL;
+		return this == MYSQL || this == MARIADB;
 	}
 
 	/** Returns the insert for {@link #write}. */
@@ -187,11 +188,18 @@ enum ResultDialect {
 		return (int) Math.max(1, Math.min(TimeUnit.MILLISECONDS.convert(wait), TimeUnit.DAYS.toMillis(20)));
 	}
 
-	/** Returns whether a statement has failed because of another transaction. */
-	boolean isContention(SQLException failure) {
+	/**
+	 * Returns the outcome of a statement that has failed because of another transaction.
+	 */
+	Optional<Claim> outcomeOf(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
-		return failure instanceof SQLTimeoutException || state.startsWith("40") || CONTENTION_STATES.contains(state)
-				|| (isMySql() ? MYSQL_CONTENTION : STANDARD_CONTENTION).contains(failure.getErrorCode());
+		// First, because Connector/J gives a lock timeout the state of a deadlock.
+		if (failure instanceof SQLTimeoutException || TIMEOUT_STATES.contains(state)
+				|| (isMySql() && MYSQL_TIMEOUTS.contains(failure.getErrorCode()))) {
+			return Optional.of(Claim.Outcome.BUSY);
+		}
+		return (state.startsWith("40") || CONFLICTS.contains(failure.getErrorCode()))
+				? Optional.of(Claim.Outcome.CONFLICT) : Optional.empty();
 	}
 
 }

@@ -27,14 +27,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
 import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.store.jdbc.ServerChecks;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.dao.PessimisticLockingFailureException;
@@ -69,13 +68,6 @@ final class ResultTable {
 
 	/** The cleanup or another call may change an expired row between two statements. */
 	private static final int ATTEMPTS = 3;
-
-	/**
-	 * Longer waits are close enough to the shortest timeout of MySQL, which is a second.
-	 */
-	private static final long MAX_POLLED_MILLIS = 900;
-
-	private static final long POLL_MILLIS = 50;
 
 	private static final int BATCH = 100;
 
@@ -119,74 +111,64 @@ final class ResultTable {
 	}
 
 	/**
-	 * Writes the row of a call, unless it has a result. If the row is busy, the database
-	 * may have aborted the transaction.
-	 * @param wait returns how long the next statement may wait
-	 * @param first whether the transaction has not run a statement, and allows savepoints
+	 * Writes the row of a call, unless it has a result. If that fails, the database may
+	 * have aborted the transaction.
+	 * @param wait how long a statement may wait for another transaction
+	 * @param start a savepoint that precedes all statements of the transaction, if there
+	 * is one
 	 */
-	Claim claim(Connection connection, String id, IdempotentMethod method, Supplier<Duration> wait, boolean first)
-			throws SQLException, InterruptedException {
+	Claim claim(Connection connection, String id, IdempotentMethod method, Duration wait, @Nullable Savepoint start)
+			throws SQLException {
 		ResultDialect dialect = ResultDialect.of(connection);
 		try {
-			if (first && dialect.isMySql() && wait.get().toMillis() < MAX_POLLED_MILLIS) {
-				awaitUnlocked(connection, dialect, id, wait.get());
-			}
-			for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-				Object[] row = row(id, method, PENDING, PENDING);
-				if (dialect.write(connection, dialect.insert(this.name), wait.get(), row) > 0) {
-					return Claim.Outcome.ACQUIRED;
-				}
-				// One reading of the clock, so that a result is either returned or
-				// replaced.
-				long now = this.clock.millis();
-				Optional<StoredResult> known = find(connection, "", id, now);
-				if (known.isEmpty() && dialect.isMySql()) {
-					// Finds a row that is newer than the snapshot, but may also lock a
-					// gap.
-					known = find(connection, " lock in share mode", id, now);
-				}
-				if (known.isPresent()) {
-					return known.get();
-				}
-				if (dialect.write(connection, replace(dialect), wait.get(),
-						ObjectUtils.addObjectToArray(row, now)) > 0) {
-					return Claim.Outcome.ACQUIRED;
-				}
-			}
+			Optional<StoredResult> known = (start != null && dialect.isMySql())
+					? probe(connection, dialect, id, wait, start) : Optional.empty();
+			return known.isPresent() ? known.get() : write(connection, dialect, id, method, wait);
 		}
 		catch (SQLException ex) {
-			if (!dialect.isContention(ex)) {
-				throw ex;
-			}
+			return dialect.outcomeOf(ex).orElseThrow(() -> ex);
 		}
-		return Claim.Outcome.BUSY;
 	}
 
 	/**
-	 * Polls a row in MySQL, whose insert has no {@code nowait}. If there is no row, the
-	 * query locks the gap into which other keys are inserted. InnoDB releases that lock
-	 * only with a savepoint that precedes the first statement.
+	 * Fails if the row is locked. An insert into InnoDB would wait for at least a second,
+	 * and inherit a gap lock if the row is rolled back. This query locks the gap, too,
+	 * but a rollback to before the first statement releases it.
 	 */
-	private void awaitUnlocked(Connection connection, ResultDialect dialect, String id, Duration wait)
-			throws SQLException, InterruptedException {
-		Savepoint start = connection.setSavepoint();
-		try (PreparedStatement query = connection
-			.prepareStatement("select id from " + this.name + " where id = ? for update nowait")) {
-			query.setString(1, id);
-			for (long left = wait.toMillis();; left -= POLL_MILLIS) {
-				try {
-					query.execute();
-					break;
-				}
-				catch (SQLException ex) {
-					if (left <= 0 || !dialect.isContention(ex)) {
-						throw ex;
-					}
-					TimeUnit.MILLISECONDS.sleep(Math.min(left, POLL_MILLIS));
-				}
+	private Optional<StoredResult> probe(Connection connection, ResultDialect dialect, String id, Duration wait,
+			Savepoint start) throws SQLException {
+		// The driver of MariaDB would log a warning for each poll.
+		boolean waits = dialect == ResultDialect.MARIADB && wait.toSeconds() > 0;
+		Optional<StoredResult> known = find(connection, waits ? " for update wait 1" : " for update nowait", id,
+				this.clock.millis());
+		if (known.isEmpty()) {
+			connection.rollback(start);
+		}
+		return known;
+	}
+
+	private Claim write(Connection connection, ResultDialect dialect, String id, IdempotentMethod method, Duration wait)
+			throws SQLException {
+		for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+			Object[] row = row(id, method, PENDING, PENDING);
+			if (dialect.write(connection, dialect.insert(this.name), wait, row) > 0) {
+				return Claim.Outcome.ACQUIRED;
+			}
+			// One reading of the clock, so that a result is either returned or replaced.
+			long now = this.clock.millis();
+			Optional<StoredResult> known = find(connection, "", id, now);
+			if (known.isEmpty() && dialect.isMySql()) {
+				// Finds a row that is newer than the snapshot, but may also lock a gap.
+				known = find(connection, " lock in share mode", id, now);
+			}
+			if (known.isPresent()) {
+				return known.get();
+			}
+			if (dialect.write(connection, replace(dialect), wait, ObjectUtils.addObjectToArray(row, now)) > 0) {
+				return Claim.Outcome.ACQUIRED;
 			}
 		}
-		connection.rollback(start);
+		return Claim.Outcome.CONFLICT;
 	}
 
 	private Optional<StoredResult> find(Connection connection, String locking, String id, long now)

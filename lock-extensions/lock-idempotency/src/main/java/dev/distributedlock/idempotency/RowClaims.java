@@ -17,8 +17,12 @@ package dev.distributedlock.idempotency;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Savepoint;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockStoreException;
@@ -41,6 +45,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class RowClaims {
 
+	/** A statement ignores interrupts, and must not run into the socket timeout. */
+	private static final Duration SLICE = Duration.ofSeconds(1);
+
+	private static final long MAX_PAUSE_MILLIS = 32;
+
 	private final TransactionDatabase database;
 
 	private final ResultTable results;
@@ -50,11 +59,8 @@ final class RowClaims {
 		this.results = results;
 	}
 
-	/**
-	 * Claims the row of a call.
-	 * @param wait returns how long the next statement may wait
-	 */
-	Claim claim(String id, IdempotentMethod method, TransactionStatus transaction, Scope scope, Supplier<Duration> wait)
+	/** Claims the row of a call. */
+	Claim claim(String id, IdempotentMethod method, TransactionStatus transaction, Scope scope, Wait wait)
 			throws InterruptedException {
 		ConnectionHolder holder = holderOf(transaction);
 		Connection connection = DataSourceUtils.getConnection(this.database.dataSource());
@@ -62,13 +68,12 @@ final class RowClaims {
 		try {
 			this.database.requireTransaction(connection, "An @Idempotent method");
 			// JTA does not allow savepoints.
-			Savepoint start = (holder != null && scope == Scope.CONTINUED_IF_BUSY) ? connection.setSavepoint() : null;
-			Claim claim = this.results.claim(connection, id, method, wait, holder != null && scope == Scope.EMPTY);
-			intact = claim != Claim.Outcome.BUSY || (start != null && rollBack(connection, start));
-			if (intact && start != null && ResultDialect.of(connection) != ResultDialect.STANDARD) {
-				connection.releaseSavepoint(start);
-			}
-			if (claim != Claim.Outcome.BUSY) {
+			boolean repeats = holder != null
+					&& (scope != Scope.JOINED || exceedsSocketTimeout(connection, wait.next()));
+			Claim claim = repeats ? claimInSlices(connection, id, method, scope, wait)
+					: this.results.claim(connection, id, method, wait.next(), null);
+			intact = claim.isSettled() || (repeats && claim == Claim.Outcome.BUSY);
+			if (claim.isSettled()) {
 				// Not before the claim, which must be the first statement, nor after the
 				// method, whose result could not be rolled back.
 				this.database.check(connection, this.results.name(), this.results::checkEngine);
@@ -77,13 +82,7 @@ final class RowClaims {
 		}
 		catch (SQLException ex) {
 			intact = false;
-			String nextStep = ServerChecks.isReadOnly(ex)
-					? "run it in a read-write transaction on the primary (remove readOnly = true from its @Transactional, or from that of its caller)"
-					: "check that this database is available, and has the table that " + Guides.URL
-							+ "idempotency.md shows";
-			throw LockStoreException.nonRetryable("The call to '" + method.name()
-					+ "' did not run, because its key could not be " + "written to the table '" + this.results.name()
-					+ "': " + ex.getMessage() + ". Next step: " + nextStep, ex);
+			throw failure(method, ex);
 		}
 		finally {
 			if (!intact) {
@@ -96,6 +95,49 @@ final class RowClaims {
 			}
 			DataSourceUtils.releaseConnection(connection, this.database.dataSource());
 		}
+	}
+
+	/** Makes short attempts, and returns to a savepoint after each one that fails. */
+	private Claim claimInSlices(Connection connection, String id, IdempotentMethod method, Scope scope, Wait wait)
+			throws SQLException, InterruptedException {
+		Savepoint start = connection.setSavepoint();
+		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+			Claim claim = this.results.claim(connection, id, method, Collections.min(List.of(wait.next(), SLICE)),
+					(scope == Scope.EMPTY) ? start : null);
+			if (claim == Claim.Outcome.CONFLICT || (claim == Claim.Outcome.BUSY && !rollBack(connection, start))) {
+				return Claim.Outcome.CONFLICT;
+			}
+			if (claim.isSettled() || wait.left().get().isZero()) {
+				// Otherwise, each call of a batch would be nested in the previous one.
+				if (scope != Scope.EMPTY && ResultDialect.of(connection) != ResultDialect.STANDARD) {
+					connection.releaseSavepoint(start);
+				}
+				return claim;
+			}
+			TimeUnit.MILLISECONDS.sleep(pause);
+		}
+	}
+
+	private static boolean exceedsSocketTimeout(Connection connection, Duration wait) throws SQLException {
+		try {
+			int timeout = connection.getNetworkTimeout();
+			return timeout > 0 && wait.compareTo(Duration.ofMillis(timeout / 2)) > 0;
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			return false;
+		}
+	}
+
+	private LockStoreException failure(IdempotentMethod method, SQLException cause) {
+		String nextStep = ServerChecks.isReadOnly(cause)
+				? "run it in a read-write transaction on the primary (remove readOnly = true from its @Transactional, "
+						+ "or from that of its caller)"
+				: "check that this database is available, and has the table that " + Guides.URL
+						+ "idempotency.md shows";
+		return LockStoreException.nonRetryable(
+				"The call to '" + method.name() + "' did not run, because its key could not be written to the table '"
+						+ this.results.name() + "': " + cause.getMessage() + ". Next step: " + nextStep,
+				cause);
 	}
 
 	/**
@@ -127,20 +169,37 @@ final class RowClaims {
 		}
 	}
 
+	/**
+	 * How long a claim waits.
+	 *
+	 * @param left returns the remaining wait time of the call
+	 * @param min how long a statement may wait in any case
+	 */
+	record Wait(Supplier<Duration> left, Duration min) {
+
+		Duration next() {
+			return Collections.max(List.of(this.left.get(), this.min));
+		}
+
+	}
+
 	/** What is known about the transaction of a claim. */
 	enum Scope {
 
-		/** It has not run a statement, and is rolled back if the key is busy. */
+		/** The call has begun it, and it has not run a statement. */
 		EMPTY,
 
-		/** It is rolled back if the key is busy. */
-		ROLLED_BACK_IF_BUSY,
+		/**
+		 * It must survive a timeout, because it has the call's other locks, or commits
+		 * although the key is busy.
+		 */
+		PRESERVED,
 
 		/**
-		 * It may commit although the key is busy. Only this needs a savepoint, many of
-		 * which slow down PostgreSQL.
+		 * It belongs to a caller that may claim many rows, and a savepoint for each would
+		 * slow down PostgreSQL.
 		 */
-		CONTINUED_IF_BUSY
+		JOINED
 
 	}
 

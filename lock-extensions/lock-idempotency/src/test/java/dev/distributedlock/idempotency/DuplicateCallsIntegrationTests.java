@@ -291,6 +291,34 @@ class DuplicateCallsIntegrationTests {
 		}
 	}
 
+	@Test
+	void duplicateInATransactionWaitsLongerThanTheSocketTimeout() throws Exception {
+		assumeTrue(this.database.server != null, "A database in memory has no socket");
+		try (Instance instance = new Instance(this.database,
+				"spring.datasource.hikari.data-source-properties.socketTimeout="
+						+ ((this.database == Database.POSTGRESQL) ? 3 : 3000))) {
+			Running first = running(Charges::patient, this.key);
+			Future<String> duplicate = async(
+					() -> instance.inTransaction(() -> charge(instance, Charges::patient, this.key)));
+			Awaitility.await().during(Duration.ofMillis(3500)).until(() -> !duplicate.isDone());
+			assertThat(first.commit()).isEqualTo(duplicate.get());
+		}
+	}
+
+	/**
+	 * An insert that waits in InnoDB inherits a gap lock from the row that is rolled
+	 * back.
+	 */
+	@Test
+	void duplicateThatRunsAfterAFailureBlocksNoOtherKey() throws Exception {
+		Running first = running(Charges::patient, this.key);
+		Future<String> duplicate = async(
+				() -> this.b.call(Charges::patient, this.key, () -> charge(this.b, Charges::separate, "other")));
+		awaitWaiters(1);
+		first.fail();
+		assertThat(duplicate.get()).isNotNull();
+	}
+
 	/** The shortest timeout of MySQL is a second. */
 	@Test
 	void duplicatesWithoutAWaitTimeDoNotWait() throws Exception {
@@ -494,17 +522,17 @@ class DuplicateCallsIntegrationTests {
 		this.a.jdbc().update("update idempotent_answer set expires_at = 1");
 	}
 
+	/** A duplicate that polls is not visible in the database. */
 	private void awaitWaiters(int expected) {
-		String waiters = switch (this.database) {
-			case POSTGRESQL -> "select pid from pg_locks where not granted";
-			case H2 ->
-				"select session_id from information_schema.sessions where executing_statement like 'insert%' or blocker_id is not null";
-			default ->
-				"select id from information_schema.processlist where info like '%insert%idempotent%' and id <> connection_id()";
-		};
 		Awaitility.await("the duplicates")
 			.pollInterval(Duration.ofMillis(20))
-			.until(() -> this.a.jdbc().queryForList(waiters).size() == expected);
+			.during(Duration.ofMillis(100))
+			.until(() -> Thread.getAllStackTraces()
+				.values()
+				.stream()
+				.filter((stack) -> Stream.of(stack)
+					.anyMatch((frame) -> frame.getClassName().equals(RowClaims.class.getName())))
+				.count() == expected);
 	}
 
 	private <T> Future<T> async(Callable<T> call) {

@@ -71,7 +71,7 @@ class IdempotencyAutoConfigurationTests {
 		for (String entry : System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
 			.split(File.pathSeparator)) {
 			if (!entry.matches(
-					".*/(micrometer-core|hibernate|jakarta.persistence|spring-security|spring-web|spring-boot-[^/]*(web|micrometer)).*")) {
+					".*/(micrometer-core|hibernate|spring-orm|jakarta.persistence|spring-security|spring-web|spring-boot-[^/]*(web|micrometer)).*")) {
 				urls.add(new File(entry).toURI().toURL());
 			}
 		}
