@@ -37,13 +37,19 @@ import org.springframework.util.ReflectionUtils;
 final class LockRuntimeHints implements RuntimeHintsRegistrar {
 
 	/** Types whose presence is tested. */
-	private static final List<String> DETECTED = List.of("com.mongodb.reactivestreams.client.MongoClient",
-			"com.rabbitmq.stream.Resource", "io.lettuce.core.RedisClient", "javax.cache.Caching",
-			"javax.cache.CacheManager", "kotlinx.coroutines.reactor.MonoKt", "org.apache.catalina.WebResourceRoot",
+	private static final List<String> DETECTED = List.of("com.fasterxml.jackson.databind.ObjectMapper",
+			"com.mongodb.reactivestreams.client.MongoClient", "com.rabbitmq.stream.Resource",
+			"io.lettuce.core.RedisClient", "jakarta.persistence.EntityManager", "javax.cache.CacheManager",
+			"javax.cache.Caching", "kotlinx.coroutines.reactor.MonoKt", "org.apache.catalina.WebResourceRoot",
+			"org.apache.shardingsphere.driver.jdbc.core.connection.ShardingSphereConnection",
 			"org.eclipse.jetty.util.thread.ThreadPool", "org.hibernate.Hibernate", "org.hibernate.Session",
 			"org.postgresql.PGConnection", "org.redisson.Redisson", "org.redisson.jcache.JCachingProvider",
 			"org.springframework.amqp.rabbit.connection.ConnectionFactory",
-			"org.springframework.data.mongodb.core.MongoTemplate", "org.springframework.orm.jpa.EntityManagerHolder",
+			"org.springframework.boot.autoconfigure.jackson.JacksonAutoConfiguration",
+			"org.springframework.boot.jdbc.DatabaseDriver",
+			"org.springframework.boot.mongodb.autoconfigure.MongoProperties",
+			"org.springframework.data.mongodb.core.MongoTemplate", "org.springframework.http.ResponseEntity",
+			"org.springframework.jdbc.core.JdbcTemplate", "org.springframework.orm.jpa.EntityManagerHolder",
 			"org.springframework.security.core.context.SecurityContextHolder", "reactor.core.publisher.Flux",
 			"reactor.core.scheduler.Schedulers", "redis.clients.jedis.Jedis");
 
@@ -63,8 +69,10 @@ final class LockRuntimeHints implements RuntimeHintsRegistrar {
 			"org.springframework.context.event.SimpleApplicationEventMulticaster#getApplicationListeners",
 			"org.springframework.data.redis.cache.DefaultRedisCacheWriter#writeAsynchronously",
 			"org.springframework.data.redis.cache.RedisCacheManager#getCacheWriter",
+			"org.springframework.http.HttpHeaders#headerSet",
 			"org.springframework.jdbc.datasource.DataSourceTransactionManager#getDataSource",
 			"org.springframework.orm.jpa.JpaTransactionManager#getDataSource",
+			"org.springframework.security.core.authority.FactorGrantedAuthority#getAuthority",
 			"org.springframework.util.MimeType#toString");
 
 	@Override

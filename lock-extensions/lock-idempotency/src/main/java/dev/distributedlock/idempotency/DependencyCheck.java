@@ -20,7 +20,6 @@ import dev.distributedlock.autoconfigure.store.StoreStartupException;
 import dev.distributedlock.internal.Guides;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.aot.AotDetector;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
@@ -35,10 +34,6 @@ final class DependencyCheck implements ApplicationContextInitializer<Configurabl
 
 	@Override
 	public void initialize(ConfigurableApplicationContext context) {
-		// Checked at build time. A native image cannot find these classes by name.
-		if (AotDetector.useGeneratedArtifacts()) {
-			return;
-		}
 		if (!ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", context.getClassLoader())
 				|| !ClassUtils.isPresent("org.springframework.boot.jdbc.DatabaseDriver", context.getClassLoader())) {
 			throw new StoreStartupException(
