@@ -18,7 +18,6 @@ package dev.distributedlock.idempotency;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockBusyException;
@@ -28,6 +27,7 @@ import dev.distributedlock.idempotency.Claim.StoredResult;
 import dev.distributedlock.idempotency.RowClaims.Scope;
 import dev.distributedlock.idempotency.RowClaims.Wait;
 import dev.distributedlock.interceptor.call.RowLocks.RowLock;
+import dev.distributedlock.store.jdbc.TransactionLocks;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +57,6 @@ final class IdempotentCall implements RowLock {
 	 */
 	private static final Duration MIN_WAIT = Duration.ofMillis(100);
 
-	private static final long RESTART_PAUSE_MILLIS = 5;
-
 	private static final String ENCLOSING = IdempotentCall.class.getName();
 
 	private final IdempotentCalls calls;
@@ -72,6 +70,8 @@ final class IdempotentCall implements RowLock {
 	private final boolean onlyLock;
 
 	private final boolean skips;
+
+	private long restarts;
 
 	private String request = "";
 
@@ -112,7 +112,7 @@ final class IdempotentCall implements RowLock {
 		}
 		// The rollback would detach entities, whose changes would then be lost.
 		if (own && !left.get().isZero() && !LoadedEntities.mayExist()) {
-			TimeUnit.MILLISECONDS.sleep(RESTART_PAUSE_MILLIS);
+			TransactionLocks.backOff(this.restarts++, left.get());
 			throw new Restart();
 		}
 		return false;

@@ -22,12 +22,12 @@ import java.sql.Savepoint;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import dev.distributedlock.LockStoreException;
 import dev.distributedlock.internal.Guides;
 import dev.distributedlock.store.jdbc.ServerChecks;
+import dev.distributedlock.store.jdbc.TransactionLocks;
 import dev.distributedlock.store.jdbc.autoconfigure.TransactionDatabase;
 import org.jspecify.annotations.Nullable;
 
@@ -47,8 +47,6 @@ final class RowClaims {
 
 	/** A statement ignores interrupts, and must not run into the socket timeout. */
 	private static final Duration SLICE = Duration.ofSeconds(1);
-
-	private static final long MAX_PAUSE_MILLIS = 32;
 
 	private final TransactionDatabase database;
 
@@ -101,7 +99,7 @@ final class RowClaims {
 	private Claim claimInSlices(Connection connection, String id, IdempotentMethod method, Scope scope, Wait wait)
 			throws SQLException, InterruptedException {
 		Savepoint start = connection.setSavepoint();
-		for (long pause = 1;; pause = Math.min(2 * pause, MAX_PAUSE_MILLIS)) {
+		for (long retries = 0;; retries++) {
 			Claim claim = this.results.claim(connection, id, method, Collections.min(List.of(wait.next(), SLICE)),
 					(scope == Scope.EMPTY) ? start : null);
 			if (claim == Claim.Outcome.CONFLICT || (claim == Claim.Outcome.BUSY && !rollBack(connection, start))) {
@@ -114,7 +112,7 @@ final class RowClaims {
 				}
 				return claim;
 			}
-			TimeUnit.MILLISECONDS.sleep(pause);
+			TransactionLocks.backOff(retries, wait.left().get());
 		}
 	}
 

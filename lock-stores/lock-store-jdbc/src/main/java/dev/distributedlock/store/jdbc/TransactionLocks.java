@@ -65,7 +65,7 @@ public final class TransactionLocks {
 
 	private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-	private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(32);
+	private static final int MAX_DOUBLINGS = 5;
 
 	private final Ticker ticker = Ticker.system();
 
@@ -238,17 +238,28 @@ public final class TransactionLocks {
 
 	private boolean lock(PreparedStatement attempt, long start, Duration wait)
 			throws SQLException, InterruptedException {
-		long pause = MIN_PAUSE_NANOS;
-		while (!succeeds(attempt)) {
+		for (long retries = 0; !succeeds(attempt); retries++) {
 			// Unlike toNanos(), this accepts an unlimited wait.
 			long left = TimeUnit.NANOSECONDS.convert(wait) - (this.ticker.nanos() - start);
 			if (left <= 0) {
 				return false;
 			}
-			TimeUnit.NANOSECONDS.sleep(Math.min(left, ThreadLocalRandom.current().nextLong(pause / 2, pause)));
-			pause = Math.min(2 * pause, MAX_PAUSE_NANOS);
+			backOff(retries, Duration.ofNanos(left));
 		}
 		return true;
+	}
+
+	/**
+	 * Pauses between two attempts to lock something in a transaction, for a random time
+	 * that grows to 32 ms.
+	 * @param retries the number of earlier pauses
+	 * @param left the remaining wait time
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static void backOff(long retries, Duration left) throws InterruptedException {
+		long pause = MIN_PAUSE_NANOS << Math.min(retries, MAX_DOUBLINGS);
+		TimeUnit.NANOSECONDS.sleep(
+				Math.min(TimeUnit.NANOSECONDS.convert(left), ThreadLocalRandom.current().nextLong(pause / 2, pause)));
 	}
 
 	/** A query that skips locked rows cannot tell them from missing ones. */
