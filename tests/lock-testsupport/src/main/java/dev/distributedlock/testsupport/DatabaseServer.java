@@ -97,8 +97,8 @@ public abstract class DatabaseServer extends TestServer {
 	}
 
 	/**
-	 * Starts a further server whose commits wait for a slow disk. Needs Linux and a C
-	 * compiler, unless the delay is zero.
+	 * Starts a further server whose commits wait for a {@link SlowDisk}, unless the delay
+	 * is zero.
 	 * @param commitDelay the time to add to each commit
 	 * @return the new server
 	 */
@@ -147,12 +147,12 @@ public abstract class DatabaseServer extends TestServer {
 		return createDatabase(port);
 	}
 
-	private List<String> withSlowDisk(Path folder) throws IOException {
+	private List<String> withSlowDisk(Path folder) {
 		if (this instanceof PostgreSql) {
-			return concat(SlowDisk.prefix(folder, this.commitDelay), this.command, List.of("-c", "fsync=on"));
+			return concat(SlowDisk.wrap(this.command, folder, this.commitDelay), List.of("-c", "fsync=on"));
 		}
 		// A commit flushes both the redo log and the binary log.
-		return concat(SlowDisk.prefix(folder, this.commitDelay.dividedBy(2)), this.command,
+		return concat(SlowDisk.wrap(this.command, folder, this.commitDelay.dividedBy(2)),
 				List.of("--log-bin=binlog", "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1",
 						"--innodb-buffer-pool-size=128M", "--loose-innodb-log-writer-threads=OFF"));
 	}

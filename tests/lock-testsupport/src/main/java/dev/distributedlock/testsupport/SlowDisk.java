@@ -16,41 +16,63 @@
 package dev.distributedlock.testsupport;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Replaces the disk flushes of a server with a fixed delay, so that its commits take the
- * same time on every machine.
+ * same time on every machine. It intercepts the system calls with seccomp, because
+ * servers written in Go bypass the C library, and therefore {@code LD_PRELOAD}.
  */
-final class SlowDisk {
+public final class SlowDisk {
 
-	private static final String SOURCE = """
-			#include <time.h>
-			int fsync(int file) {
-			  struct timespec left = { NANOS / 1000000000, NANOS % 1000000000 };
-			  while (nanosleep(&left, &left) != 0) {}
-			  return 0;
-			}
-			int fdatasync(int file) { return fsync(file); }
-			""";
+	private static final String SOURCE = "slow-disk.c";
 
 	private SlowDisk() {
 	}
 
-	/** Compiles a library, and returns the start of a command that preloads it. */
-	static List<String> prefix(Path folder, Duration delay) throws IOException {
-		Platform.assumeLinux("LD_PRELOAD");
-		if (TestServer.installed("cc").isEmpty()) {
-			TestServer.missing("cc", "slow commits need a C compiler. apt-get install gcc libc6-dev");
+	/**
+	 * Returns whether this machine has a C compiler and supports seccomp notifications.
+	 * @param folder a temporary folder, for a trial run
+	 * @return whether servers can be started with a commit delay
+	 */
+	public static boolean isSupported(Path folder) {
+		try {
+			compile(folder);
+			return true;
 		}
-		Path source = Files.writeString(folder.resolve("slow-disk.c"), SOURCE);
-		Path library = folder.resolve("slow-disk.so");
-		DatabaseServer.run(List.of("cc", "-shared", "-fPIC", "-DNANOS=" + delay.toNanos(), "-o", library.toString(),
-				source.toString()));
-		return List.of("env", "LD_PRELOAD=" + library);
+		catch (IllegalStateException ex) {
+			return false;
+		}
+	}
+
+	/** Returns a command whose flushes take the given time, unless that is zero. */
+	static List<String> wrap(List<String> command, Path folder, Duration delay) {
+		if (delay.isZero()) {
+			return command;
+		}
+		return Stream.concat(Stream.of(compile(folder), Long.toString(delay.toNanos())), command.stream()).toList();
+	}
+
+	private static String compile(Path folder) {
+		String program = folder.resolve("slow-disk").toString();
+		try (InputStream resource = Objects.requireNonNull(SlowDisk.class.getResourceAsStream(SOURCE))) {
+			Path source = Files.write(folder.resolve(SOURCE), resource.readAllBytes());
+			DatabaseServer.run(List.of("cc", "-o", program, source.toString()));
+			// Otherwise, an unsupported kernel would only show as a startup timeout.
+			DatabaseServer.run(List.of(program, "0", "true"));
+			return program;
+		}
+		catch (IOException | IllegalStateException ex) {
+			throw new IllegalStateException(
+					"A commit delay needs Linux 5.0 or later with seccomp, and a C compiler. apt-get install gcc libc6-dev",
+					ex);
+		}
 	}
 
 }
