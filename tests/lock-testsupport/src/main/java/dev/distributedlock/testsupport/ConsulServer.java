@@ -106,6 +106,10 @@ public final class ConsulServer extends TestServer {
 		 * @param settings further settings of the servers, in HCL
 		 */
 		public Cluster(int size, String... settings) {
+			this(size, Duration.ZERO, settings);
+		}
+
+		private Cluster(int size, Duration flushDelay, String... settings) {
 			SHARED.assumeInstalled();
 			int gossip = RedisServer.freePort();
 			for (int i = 0; i < size; i++) {
@@ -126,7 +130,7 @@ public final class ConsulServer extends TestServer {
 				for (String setting : settings) {
 					command.add("-hcl=" + setting);
 				}
-				this.commands.add(command);
+				this.commands.add(SlowDisk.wrap(command, member.folder(), flushDelay));
 				start(i);
 			}
 			this.urls.forEach(SHARED::awaitResponse);
@@ -144,6 +148,17 @@ public final class ConsulServer extends TestServer {
 					"key_file = \"" + key + '"');
 			cluster.urls.set(0, "https://127.0.0.1:" + port);
 			return cluster;
+		}
+
+		/**
+		 * Starts a server whose commits wait for a {@link SlowDisk}.
+		 * @param commitDelay the time to add to each commit
+		 * @param settings further settings of the server, in HCL
+		 * @return a cluster of one member
+		 */
+		public static Cluster withSlowDisk(Duration commitDelay, String... settings) {
+			// A commit to BoltDB flushes first the data and then the metadata.
+			return new Cluster(1, commitDelay.dividedBy(2), settings);
 		}
 
 		/**

@@ -90,10 +90,10 @@ public final class EtcdServer extends TestServer {
 		 * @param options further options of the servers
 		 */
 		public Cluster(int size, String... options) {
-			this(size, List.of(), options);
+			this(size, List.of(), Duration.ZERO, options);
 		}
 
-		private Cluster(int size, List<String> furtherUrls, String... options) {
+		private Cluster(int size, List<String> furtherUrls, Duration flushDelay, String... options) {
 			SHARED.assumeInstalled();
 			List<String> peers = new ArrayList<>();
 			for (int i = 0; i < size; i++) {
@@ -114,10 +114,11 @@ public final class EtcdServer extends TestServer {
 						"--name", "n" + i, "--data-dir", member.folder().resolve("data").toString(),
 						"--listen-client-urls", String.join(",", listening), "--advertise-client-urls",
 						this.urls.get(i), "--listen-peer-urls", peers.get(i), "--initial-advertise-peer-urls",
-						peers.get(i), "--initial-cluster", String.join(",", cluster), "--unsafe-no-fsync",
-						"--heartbeat-interval", "100", "--election-timeout", "1000", "--log-level", "error"));
+						peers.get(i), "--initial-cluster", String.join(",", cluster),
+						"--unsafe-no-fsync=" + flushDelay.isZero(), "--heartbeat-interval", "100", "--election-timeout",
+						"1000", "--log-level", "error"));
 				command.addAll(List.of(options));
-				this.commands.add(command);
+				this.commands.add(SlowDisk.wrap(command, member.folder(), flushDelay));
 				start(i);
 			}
 			this.urls.forEach(EtcdServer::awaitHealthy);
@@ -131,10 +132,19 @@ public final class EtcdServer extends TestServer {
 		 */
 		public static Cluster encrypted(Path certificate, Path key) {
 			String url = "https://127.0.0.1:" + RedisServer.freePort();
-			Cluster cluster = new Cluster(1, List.of(url), "--cert-file", certificate.toString(), "--key-file",
-					key.toString());
+			Cluster cluster = new Cluster(1, List.of(url), Duration.ZERO, "--cert-file", certificate.toString(),
+					"--key-file", key.toString());
 			cluster.urls.set(0, url);
 			return cluster;
+		}
+
+		/**
+		 * Starts a server whose commits wait for a {@link SlowDisk}.
+		 * @param commitDelay the time to add to each commit
+		 * @return a cluster of one member
+		 */
+		public static Cluster withSlowDisk(Duration commitDelay) {
+			return new Cluster(1, List.of(), commitDelay);
 		}
 
 		/**

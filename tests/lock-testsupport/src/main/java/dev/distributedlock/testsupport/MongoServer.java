@@ -140,12 +140,19 @@ public final class MongoServer extends TestServer {
 		/** A client for each member, which talks to no other. */
 		private final List<MongoClient> clients = new ArrayList<>();
 
+		private final Duration flushDelay;
+
 		/**
 		 * Starts a replica set and waits until it has a primary and all members have its
 		 * data.
 		 * @param size the number of its members
 		 */
 		public Cluster(int size) {
+			this(size, Duration.ZERO);
+		}
+
+		private Cluster(int size, Duration flushDelay) {
+			this.flushDelay = flushDelay;
 			SHARED.assumeInstalled();
 			List<Document> config = new ArrayList<>();
 			for (int i = 0; i < size; i++) {
@@ -161,6 +168,15 @@ public final class MongoServer extends TestServer {
 						new Document("electionTimeoutMillis", 2_000).append("heartbeatIntervalMillis", 500)));
 			IntStream.range(0, size).forEach(this::awaitReady);
 			primary();
+		}
+
+		/**
+		 * Starts a server whose commits wait for a {@link SlowDisk}.
+		 * @param commitDelay the time to add to each commit
+		 * @return a cluster of one member
+		 */
+		public static Cluster withSlowDisk(Duration commitDelay) {
+			return new Cluster(1, commitDelay);
 		}
 
 		/** Waits first, because the driver would log each failure. */
@@ -244,7 +260,8 @@ public final class MongoServer extends TestServer {
 		 */
 		public void start(int member) {
 			GuardedProcess process = this.members.get(member);
-			process.start(command(process, this.ports.get(member), "--replSet", NAME, "--oplogSize", "100"));
+			List<String> command = command(process, this.ports.get(member), "--replSet", NAME, "--oplogSize", "100");
+			process.start(SlowDisk.wrap(command, process.folder(), this.flushDelay));
 		}
 
 		/**
