@@ -30,7 +30,7 @@ final class ScaleCharts {
 
 	private static final Map<String, String> TITLES = Map.ofEntries(Map.entry("redis", "Redis"),
 			Map.entry("postgresql", "PostgreSQL"), Map.entry(ScalePage.MYSQL, "MySQL"),
-			Map.entry("zookeeper", "ZooKeeper"), Map.entry("mongodb", "MongoDB"),
+			Map.entry("zookeeper", "ZooKeeper"), Map.entry("mongodb", "MongoDB"), Map.entry("consul", "Consul"),
 			Map.entry("ours", "this library, Redisson"), Map.entry("ours-lettuce", "this library, Lettuce"),
 			Map.entry("ours-async", "this library, release.asynchronous"), Map.entry("RLock", "Redisson RLock"),
 			Map.entry("RFairLock", "Redisson fair lock"), Map.entry("InterProcessMutex", "Curator InterProcessMutex"),

@@ -42,9 +42,10 @@ final class ScalePage {
 	/** The store that is also measured with distinct keys, and has its own table. */
 	static final String MYSQL = "mysql";
 
-	static final List<String> STORES = List.of("redis", "postgresql", MYSQL, "zookeeper", "etcd", "mongodb");
+	/** The store that only has a load table, because it always flushes its log. */
+	static final String CONSUL = "consul";
 
-	static final List<String> STORES_UNDER_LOAD = STORES.subList(0, 3);
+	static final List<String> STORES = List.of("redis", "postgresql", MYSQL, "zookeeper", "etcd", "mongodb", CONSUL);
 
 	static final String PINGS = "PINGs-Lettuce";
 

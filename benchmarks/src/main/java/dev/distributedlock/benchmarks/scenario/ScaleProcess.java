@@ -69,7 +69,7 @@ public final class ScaleProcess {
 
 	/** Starts the process and waits for its result. */
 	static List<Row> measure(String store, Duration roundTrip) {
-		// Like the other servers, ZooKeeper does not wait for the disk.
+		// Like the other servers, the embedded ZooKeeper does not wait for the disk.
 		List<String> options = List.of("-Xms1g", "-Xmx2g", ChildProcess.QUICK_COMPILER, "-Dzookeeper.forceSync=no");
 		try (ChildProcess child = new ChildProcess(options, Benchmarks.STORE, store, roundTrip.toString())) {
 			List<Row> rows = new ArrayList<>();
@@ -88,13 +88,15 @@ public final class ScaleProcess {
 	}
 
 	private void run() throws Exception {
-		try (StoreUnderTest store = StoreUnderTest.start(this.name, Duration.ZERO)) {
-			if (store instanceof RedissonUnderTest && !this.roundTrip.isZero()) {
-				uncontended(store.url());
+		if (!this.name.equals(ScalePage.CONSUL)) {
+			try (StoreUnderTest store = StoreUnderTest.start(this.name, Duration.ZERO)) {
+				if (store instanceof RedissonUnderTest && !this.roundTrip.isZero()) {
+					uncontended(store.url());
+				}
+				hotKey(store);
 			}
-			hotKey(store);
 		}
-		if (ScalePage.STORES_UNDER_LOAD.contains(this.name) && !this.roundTrip.isZero()) {
+		if (!this.roundTrip.isZero()) {
 			try (StoreUnderTest store = StoreUnderTest.start(this.name, this.commitDelay)) {
 				underLoad(store);
 			}
@@ -103,6 +105,10 @@ public final class ScaleProcess {
 
 	private void underLoad(StoreUnderTest store) throws Exception {
 		double commit = store.measureCommitMicros();
+		if (commit * 1000 < this.commitDelay.toNanos()) {
+			throw new IllegalStateException("A commit on " + this.name + " took " + Math.round(commit)
+					+ " us, which is less than -Dcommit. Check how often this server version flushes for each commit");
+		}
 		HotKey callers = new HotKey(store, this.roundTrip);
 		for (String scenario : Row.UNDER_LOAD) {
 			callers.growTo(scenario.equals(Row.CONTENDED) ? 8 : 1);

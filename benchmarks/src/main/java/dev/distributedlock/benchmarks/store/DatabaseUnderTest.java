@@ -26,7 +26,6 @@ import java.util.concurrent.Callable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
-import dev.distributedlock.benchmarks.harness.Statistics;
 import dev.distributedlock.benchmarks.rival.LettuceLocks;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.jdbc.JdbcLockStore;
@@ -111,18 +110,12 @@ final class DatabaseUnderTest extends StoreUnderTest {
 	}
 
 	@Override
-	public double measureCommitMicros() throws SQLException {
+	public double measureCommitMicros() throws Exception {
 		try (HikariDataSource source = pool(url());
 				Connection connection = source.getConnection();
 				Statement statement = connection.createStatement()) {
 			statement.execute("create table commits (id int primary key)");
-			double[] micros = new double[31];
-			for (int i = 0; i < micros.length; i++) {
-				long start = System.nanoTime();
-				statement.execute("insert into commits values (" + i + ")");
-				micros[i] = (System.nanoTime() - start) / 1000.0;
-			}
-			return Statistics.median(micros);
+			return CommitTimer.medianMicros((id) -> statement.execute("insert into commits values (" + id + ")"));
 		}
 	}
 

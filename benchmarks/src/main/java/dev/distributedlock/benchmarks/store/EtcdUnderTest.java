@@ -28,6 +28,7 @@ import dev.distributedlock.store.etcd.EtcdLockStore;
 import dev.distributedlock.testsupport.EtcdServer;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.etcd.jetcd.KV;
 
 /**
  * etcd. Each instance has a client.
@@ -37,8 +38,16 @@ final class EtcdUnderTest extends StoreUnderTest {
 	/** Longer than any run, so that it never needs to be renewed. */
 	private static final Duration LEASE = Duration.ofHours(1);
 
-	EtcdUnderTest() {
-		EtcdServer.SHARED.assumePresent();
+	private final String url;
+
+	EtcdUnderTest(Duration commitDelay) {
+		if (commitDelay.isZero()) {
+			EtcdServer.SHARED.assumePresent();
+			this.url = EtcdServer.SHARED.url();
+		}
+		else {
+			this.url = closing(EtcdServer.Cluster.withSlowDisk(commitDelay)).urls().get(0);
+		}
 	}
 
 	private Client connect(String url) {
@@ -47,12 +56,18 @@ final class EtcdUnderTest extends StoreUnderTest {
 
 	@Override
 	public String url() {
-		return EtcdServer.SHARED.url();
+		return this.url;
 	}
 
 	@Override
 	public List<String> peers() {
 		return List.of("jetcd Lock");
+	}
+
+	@Override
+	public double measureCommitMicros() throws Exception {
+		KV client = connect(url()).getKVClient();
+		return CommitTimer.medianMicros((id) -> answer(client.put(bytes("commits/" + id), ByteSequence.EMPTY)));
 	}
 
 	/**
@@ -66,13 +81,16 @@ final class EtcdUnderTest extends StoreUnderTest {
 		return (key) -> {
 			long lease = Objects.requireNonNullElseGet(unused.poll(),
 					() -> answer(client.getLeaseClient().grant(LEASE.toSeconds())).getID());
-			ByteSequence name = ByteSequence.from(key, StandardCharsets.UTF_8);
-			ByteSequence held = answer(client.getLockClient().lock(name, lease)).getKey();
+			ByteSequence held = answer(client.getLockClient().lock(bytes(key), lease)).getKey();
 			return () -> {
 				answer(client.getLockClient().unlock(held));
 				unused.add(lease);
 			};
 		};
+	}
+
+	private static ByteSequence bytes(String key) {
+		return ByteSequence.from(key, StandardCharsets.UTF_8);
 	}
 
 	@Override

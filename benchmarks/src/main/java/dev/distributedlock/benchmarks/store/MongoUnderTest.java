@@ -18,7 +18,9 @@ package dev.distributedlock.benchmarks.store;
 import java.time.Duration;
 import java.util.List;
 
+import com.mongodb.WriteConcern;
 import com.mongodb.client.MongoClients;
+import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
 import dev.distributedlock.benchmarks.rival.LettuceLocks;
@@ -27,6 +29,7 @@ import dev.distributedlock.store.mongodb.MongoLockStore;
 import dev.distributedlock.testsupport.MongoServer;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.mongo.MongoLockProvider;
+import org.bson.Document;
 
 /**
  * MongoDB, a replica set of one server. Each instance has a client.
@@ -36,25 +39,42 @@ final class MongoUnderTest extends StoreUnderTest {
 	/** With 32 instances, an attempt each millisecond would overload the server. */
 	private static final String POLLED = "ShedLock every 10 ms";
 
-	MongoUnderTest() {
-		MongoServer.SHARED.assumePresent();
+	private final String url;
+
+	MongoUnderTest(Duration commitDelay) {
+		if (commitDelay.isZero()) {
+			MongoServer.SHARED.assumePresent();
+			this.url = MongoServer.SHARED.url();
+		}
+		else {
+			this.url = closing(MongoServer.Cluster.withSlowDisk(commitDelay)).url();
+			// Logging slow operations would penalize the lock that sends more of them.
+			connect(this.url).runCommand(new Document("profile", 0).append("slowms", 10_000));
+		}
 	}
 
 	private MongoDatabase connect(String url) {
 		// Otherwise the driver bypasses a proxy, with the address that the server
 		// reports.
 		String direct = url + (url.contains("?") ? "&" : "?") + "directConnection=true";
-		return closing(MongoClients.create(url.equals(url()) ? url : direct)).getDatabase("benchmark");
+		return closing(MongoClients.create(url.equals(url()) ? url : direct)).getDatabase("benchmark")
+			.withWriteConcern(WriteConcern.MAJORITY);
 	}
 
 	@Override
 	public String url() {
-		return MongoServer.SHARED.url();
+		return this.url;
 	}
 
 	@Override
 	public List<String> peers() {
 		return List.of(POLLED);
+	}
+
+	@Override
+	public double measureCommitMicros() throws Exception {
+		MongoCollection<Document> commits = connect(url()).getCollection("commits");
+		return CommitTimer.medianMicros((id) -> commits.insertOne(new Document("_id", id)));
 	}
 
 	@Override

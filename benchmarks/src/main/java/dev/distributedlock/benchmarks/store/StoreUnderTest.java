@@ -42,7 +42,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 	public static final String OURS = "ours";
 
 	/** All names, for messages. */
-	private static final String NAMES = "redis,postgresql,mysql,mariadb,mongodb,etcd,zookeeper";
+	private static final String NAMES = "redis,postgresql,mysql,mariadb,mongodb,etcd,zookeeper,consul";
 
 	/**
 	 * The response timeout, which is long so that a slow machine does not abort a run.
@@ -54,7 +54,7 @@ public abstract class StoreUnderTest implements AutoCloseable {
 
 	/**
 	 * Starts a server without connecting any client.
-	 * @param commitDelay the time to add to each commit of a relational database
+	 * @param commitDelay the time to add to each commit; Redis has no commits
 	 */
 	public static StoreUnderTest start(String name, Duration commitDelay) throws Exception {
 		return switch (name) {
@@ -62,9 +62,10 @@ public abstract class StoreUnderTest implements AutoCloseable {
 			case "postgresql" -> new DatabaseUnderTest(DatabaseServer.POSTGRESQL, "timestamp(6)", commitDelay);
 			case "mysql" -> new DatabaseUnderTest(DatabaseServer.MYSQL, "datetime(6)", commitDelay);
 			case "mariadb" -> new DatabaseUnderTest(DatabaseServer.MARIADB, "datetime(6)", commitDelay);
-			case "mongodb" -> new MongoUnderTest();
-			case "etcd" -> new EtcdUnderTest();
-			case "zookeeper" -> new ZooKeeperUnderTest();
+			case "mongodb" -> new MongoUnderTest(commitDelay);
+			case "etcd" -> new EtcdUnderTest(commitDelay);
+			case "zookeeper" -> new ZooKeeperUnderTest(commitDelay);
+			case "consul" -> new ConsulUnderTest(commitDelay);
 			default -> throw new IllegalArgumentException("No store is named '" + name + "'. Available: " + NAMES);
 		};
 	}

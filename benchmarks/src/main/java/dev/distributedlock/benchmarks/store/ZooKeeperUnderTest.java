@@ -15,11 +15,13 @@
  */
 package dev.distributedlock.benchmarks.store;
 
+import java.time.Duration;
 import java.util.List;
 
 import dev.distributedlock.benchmarks.harness.Rival.Lock;
 import dev.distributedlock.store.LockStore;
 import dev.distributedlock.store.zookeeper.ZooKeeperLockStore;
+import dev.distributedlock.testsupport.ZooKeeperProcess;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -28,17 +30,21 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingServer;
 
 /**
- * ZooKeeper, in this JVM. Each instance has a client.
+ * ZooKeeper, in this JVM unless its commits are delayed. Each instance has a client.
  */
 final class ZooKeeperUnderTest extends StoreUnderTest {
 
-	private final TestingServer server;
+	private final String url;
 
-	ZooKeeperUnderTest() throws Exception {
+	ZooKeeperUnderTest(Duration commitDelay) throws Exception {
+		this.url = commitDelay.isZero() ? startEmbedded() : closing(new ZooKeeperProcess(commitDelay)).url();
+	}
+
+	private String startEmbedded() throws Exception {
 		// By default, the server accepts only 60 connections from one address.
 		InstanceSpec spec = new InstanceSpec(null, -1, -1, -1, true, -1, -1,
 				/* maxClientCnxns= */ 0);
-		this.server = closing(new TestingServer(spec, true));
+		return closing(new TestingServer(spec, true)).getConnectString();
 	}
 
 	private CuratorFramework connect(String url) throws InterruptedException {
@@ -51,12 +57,18 @@ final class ZooKeeperUnderTest extends StoreUnderTest {
 
 	@Override
 	public String url() {
-		return this.server.getConnectString();
+		return this.url;
 	}
 
 	@Override
 	public List<String> peers() {
 		return List.of("InterProcessMutex");
+	}
+
+	@Override
+	public double measureCommitMicros() throws Exception {
+		CuratorFramework client = connect(url());
+		return CommitTimer.medianMicros((id) -> client.create().forPath("/commit-" + id));
 	}
 
 	@Override

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.benchmarks.Benchmarks;
+import dev.distributedlock.testsupport.ConsulServer;
 import dev.distributedlock.testsupport.DatabaseServer;
 import dev.distributedlock.testsupport.EtcdServer;
 import dev.distributedlock.testsupport.MongoServer;
+import dev.distributedlock.testsupport.SlowDisk;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +51,7 @@ class ScaleBenchmarkIntegrationTests {
 				"zookeeper,1000,2,InterProcessMutex,", "zookeeper,1000,3,ours,");
 		assertThat(this.root.resolve(ScalePage.PAGE)).content().contains("ZooKeeper, 3 instances, 1 ms");
 		assertThat(this.root.resolve("docs/images/hot-key.svg")).content().contains("InterProcessMutex", "loopback");
+		assertLoadTable("ZooKeeper", "Curator InterProcessMutex");
 	}
 
 	@Test
@@ -63,8 +66,7 @@ class ScaleBenchmarkIntegrationTests {
 		DatabaseServer.POSTGRESQL.assumeInstalled();
 		assertThat(run("postgresql", "1ms")).contains(",3,advisory lock,",
 				Row.MANY_CALLERS + ",postgresql,1000,1,ShedLock,");
-		List<String> lines = Files.readAllLines(this.root.resolve(ScalePage.DATA));
-		assertThat(Row.parse(lines.get(lines.size() - 1)).number(Row.Column.COMMIT_US)).isGreaterThan(3_000);
+		assertLoadTable("PostgreSQL", "advisory lock");
 	}
 
 	@Test
@@ -74,6 +76,7 @@ class ScaleBenchmarkIntegrationTests {
 		assertThat(run("mysql", "1ms")).contains("hot key,mysql,1000,3,GET_LOCK,",
 				"distinct keys,mysql,1000,3,JdbcLockRegistry,");
 		assertThat(this.root.resolve(ScalePage.PAGE)).content().contains("| distinct keys, 1 ms | 3 |");
+		assertLoadTable("MySQL", "GET_LOCK");
 	}
 
 	@Test
@@ -81,6 +84,7 @@ class ScaleBenchmarkIntegrationTests {
 	void etcdIsMeasured() throws Exception {
 		EtcdServer.SHARED.assumeInstalled();
 		assertThat(run("etcd", "1ms")).contains(",3,jetcd Lock,");
+		assertLoadTable("etcd", "jetcd Lock");
 	}
 
 	@Test
@@ -88,15 +92,32 @@ class ScaleBenchmarkIntegrationTests {
 	void mongoDbIsMeasured() throws Exception {
 		MongoServer.SHARED.assumeInstalled();
 		assertThat(run("mongodb", "1ms")).contains(",3,ShedLock");
+		assertLoadTable("MongoDB", "ShedLock");
+	}
+
+	@Test
+	@Tag("proof")
+	void consulIsOnlyMeasuredUnderLoad() throws Exception {
+		ConsulServer.SHARED.assumeInstalled();
+		assertThat(run("consul", "0,1ms")).contains(Row.CONTENDED + ",consul,1000,8,session lock,")
+			.doesNotContain(Row.HOT_KEY);
+		assertLoadTable("Consul", "session lock");
+	}
+
+	/** The benchmark itself fails if the commit is shorter than the delay. */
+	private void assertLoadTable(String store, String peer) {
+		assertThat(this.root.resolve(ScalePage.PAGE)).content()
+			.containsPattern(store + ", round trip 1 ms, commit [\\d.]+ ms \\| this library \\| " + peer);
 	}
 
 	private String run(String store, String roundTrips) throws IOException, InterruptedException {
 		Files.createDirectories(this.root.resolve("docs"));
 		Files.copy(Path.of("..").resolve(ScalePage.PAGE), this.root.resolve(ScalePage.PAGE));
 		Path output = this.root.resolve("output");
+		String commit = SlowDisk.isSupported(this.root) ? "3ms" : "0";
 		List<String> command = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-Dstores=" + store, "-Drtt=" + roundTrips, "-Dinstances=2,3", "-Drounds=1", "-Dwarmup=1",
-				"-Dslice=100ms", "-Dlong-slice=100ms", "-cp", System.getProperty("java.class.path"),
+				"-Dstores=" + store, "-Drtt=" + roundTrips, "-Dcommit=" + commit, "-Dinstances=2,3", "-Drounds=1",
+				"-Dwarmup=1", "-Dslice=100ms", "-Dlong-slice=100ms", "-cp", System.getProperty("java.class.path"),
 				Benchmarks.class.getName(), "scale");
 		Process process = new ProcessBuilder(command).directory(this.root.toFile())
 			.redirectErrorStream(true)
