@@ -16,10 +16,10 @@
 package dev.distributedlock.store.redis;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import dev.distributedlock.store.AcquireCommand;
@@ -149,15 +149,23 @@ final class Claims {
 		return claim != null && claim.lost;
 	}
 
-	/** Returns the grants to reclaim. */
-	List<Held> held(long now) {
-		List<Held> held = new ArrayList<>();
-		for (Claim claim : this.owners.values()) {
-			if (claim.tokens != null && claim.until - now > 0) {
-				held.add(new Held(claim.command, claim.tokens, claim.until, claim.renewedAt, claim.lost));
-			}
+	/** Returns the owners that have a grant, in the order in which their leases end. */
+	List<String> holders() {
+		return this.owners.values()
+			.stream()
+			.filter((claim) -> claim.tokens != null)
+			.sorted((one, other) -> Long.signum(one.until - other.until))
+			.map((claim) -> claim.command.owner())
+			.toList();
+	}
+
+	/** Returns the grant to reclaim for an owner, unless it has ended. */
+	Optional<Held> held(String owner, long now) {
+		Claim claim = this.owners.get(owner);
+		if (claim == null || claim.tokens == null || claim.until - now <= 0) {
+			return Optional.empty();
 		}
-		return held;
+		return Optional.of(new Held(claim.command, claim.tokens, claim.until, claim.renewedAt, claim.lost));
 	}
 
 	void removeAbandoned(long now) {

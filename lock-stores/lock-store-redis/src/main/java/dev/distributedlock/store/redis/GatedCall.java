@@ -69,6 +69,8 @@ final class GatedCall<T> implements Response {
 
 	private long waitingSince;
 
+	private @Nullable String renewedOwner;
+
 	/**
 	 * Creates a call.
 	 * @param grants whether it may grant a lock, and so must wait for the whole recovery
@@ -85,8 +87,14 @@ final class GatedCall<T> implements Response {
 		this.recorder = recorder;
 	}
 
+	/** Sends a renewal, which waits only until its own grant is reclaimed. */
+	CompletionStage<T> sendRenewal(String owner) {
+		this.renewedOwner = owner;
+		return send();
+	}
+
 	CompletionStage<T> send() {
-		this.sentIn = this.membership.admit(this.grants);
+		this.sentIn = this.membership.admit(this.grants, this.renewedOwner);
 		if (this.sentIn != Membership.NOT_READY) {
 			this.sender.accept(this);
 		}
@@ -151,7 +159,7 @@ final class GatedCall<T> implements Response {
 	 */
 	void resume(@Nullable Throwable failure, long now) {
 		try {
-			boolean admitted = this.membership.admit(this.grants) != Membership.NOT_READY;
+			boolean admitted = this.membership.admit(this.grants, this.renewedOwner) != Membership.NOT_READY;
 			boolean overdue = now - this.waitingSince > MAX_WAIT_NANOS;
 			if (failure != null) {
 				this.result.completeExceptionally(failure);

@@ -37,7 +37,11 @@ final class Membership {
 	/*-
 	 * One exchange with the server is in progress at a time: a heartbeat and, in a new
 	 * epoch, the reclaim and a second heartbeat that reports it. Only that exchange changes
-	 * the epoch.
+	 * the epoch. A long reclaim sends heartbeats between its batches, so that the gate does not
+	 * expire. If an exchange fails, the next one continues the reclaim.
+	 *
+	 * A grant can be renewed as soon as it is reclaimed. A release waits for the whole reclaim:
+	 * it could grant the lock to a waiter while another shared grant of this instance is missing.
 	 */
 
 	/** The generation of a call that must wait. */
@@ -74,6 +78,8 @@ final class Membership {
 	private int generation;
 
 	private long changedAt;
+
+	private Reclaim reclaim = new Reclaim(this.claims, Heartbeat.NONE);
 
 	private boolean reclaimed;
 
@@ -123,8 +129,9 @@ final class Membership {
 	}
 
 	/** Returns the generation in which a call may be sent now, or {@link #NOT_READY}. */
-	synchronized int admit(boolean grants) {
-		boolean ready = this.reclaimed && !(grants && this.last.recovering);
+	synchronized int admit(boolean grants, @Nullable String renewedOwner) {
+		boolean ready = this.reclaimed ? !(grants && this.last.recovering)
+				: renewedOwner != null && this.reclaim.isCompleteFor(renewedOwner);
 		return (ready || !isGated()) ? this.generation : NOT_READY;
 	}
 
@@ -227,7 +234,7 @@ final class Membership {
 		Heartbeat before;
 		Heartbeat next;
 		boolean flaps = false;
-		List<Held> held;
+		boolean reclaims;
 		synchronized (this) {
 			before = this.last;
 			next = before.followedBy(reply, now);
@@ -239,17 +246,18 @@ final class Membership {
 				this.changedAt = before.isKnown() ? now | 1 : 0;
 				adopt('\u0001' + next.epoch(), before.isKnown());
 			}
-			held = this.reclaimed ? null : this.claims.held(now);
+			reclaims = !this.reclaimed;
 		}
 		this.recovery.observed(before, next);
 		if (flaps) {
 			investigate();
 		}
-		return (held != null) ? reclaim(held, next, before.isKnown()) : CompletableFuture.completedStage(true);
+		return reclaims ? reclaimBatch(before.isKnown()) : CompletableFuture.completedStage(true);
 	}
 
 	private void adopt(String epoch, boolean leavesMaster) {
 		this.argument = epoch;
+		this.reclaim = new Reclaim(this.claims, this.last);
 		this.reclaimed = false;
 		this.generation = (this.generation + 1) & Integer.MAX_VALUE;
 		if (leavesMaster) {
@@ -257,39 +265,36 @@ final class Membership {
 		}
 	}
 
-	/**
-	 * Reclaims grants. Those that are lost are sent once more, because the server often
-	 * cannot tell which lock it has granted: they keep others out until their holders are
-	 * notified.
-	 */
-	private CompletionStage<Boolean> reclaim(List<Held> held, Heartbeat from, boolean rejoins) {
-		return restore(held, from).thenCompose((done) -> restore(lost(), from)).thenCompose((done) -> {
-			synchronized (this) {
-				this.reclaimed = true;
-			}
-			resumeWaiting(null);
-			CompletionStage<?> released = rejoins ? this.recovery.resendReleases()
-					: CompletableFuture.completedStage(true);
-			return from.recovering ? released.thenCompose((resent) -> send(false))
-					: CompletableFuture.completedStage(true);
-		});
+	private CompletionStage<Boolean> reclaimBatch(boolean rejoins) {
+		List<Held> batch;
+		Heartbeat origin;
+		synchronized (this) {
+			batch = this.reclaim.selectBatch(now());
+			origin = this.reclaim.origin();
+		}
+		return batch.isEmpty() ? onBatch(batch, rejoins)
+				: this.recovery.reclaim(batch, origin, this::lose).thenCompose((done) -> onBatch(batch, rejoins));
 	}
 
-	private CompletionStage<?> restore(List<Held> held, Heartbeat from) {
-		CompletionStage<?> restored = CompletableFuture.completedStage(true);
-		for (int i = 0; i < held.size(); i += Renewals.LARGEST) {
-			List<Held> some = held.subList(i, Math.min(held.size(), i + Renewals.LARGEST));
-			restored = restored.thenCompose((done) -> this.recovery.reclaim(some, from, this::lose));
+	private CompletionStage<Boolean> onBatch(List<Held> batch, boolean rejoins) {
+		boolean complete;
+		boolean heartbeatDue;
+		synchronized (this) {
+			this.reclaim.answered(batch);
+			complete = this.reclaim.isComplete();
+			this.reclaimed = complete;
+			heartbeatDue = now() - this.answered.nanos() >= this.recovery.periodNanos();
 		}
-		return restored;
+		resumeWaiting(null);
+		if (!complete) {
+			return heartbeatDue ? send(false) : reclaimBatch(rejoins);
+		}
+		CompletionStage<?> released = rejoins ? this.recovery.resendReleases() : CompletableFuture.completedStage(true);
+		return isRecovering() ? released.thenCompose((resent) -> send(false)) : CompletableFuture.completedStage(true);
 	}
 
 	private synchronized boolean lose(Held held) {
 		return this.claims.lose(held);
-	}
-
-	private synchronized List<Held> lost() {
-		return this.claims.held(now()).stream().filter(Held::lost).toList();
 	}
 
 	private void finish(CompletableFuture<Boolean> ended, @Nullable Throwable thrown) {
@@ -298,6 +303,9 @@ final class Membership {
 		synchronized (this) {
 			retries = !this.retrying && isGated() && thrown != null && RedisErrors.isRetryable(thrown);
 			this.retrying |= retries;
+			if (thrown != null && !this.reclaimed) {
+				this.reclaim.failed();
+			}
 		}
 		if (failure != null && RedisErrors.isShutDown(failure)) {
 			// The end of this exchange lets the instance leave. That would resend these
@@ -407,6 +415,10 @@ final class Membership {
 
 		boolean isKnown() {
 			return !this.gate.isEmpty();
+		}
+
+		boolean identifiesServer() {
+			return !this.server.equals("-");
 		}
 
 		String epoch() {

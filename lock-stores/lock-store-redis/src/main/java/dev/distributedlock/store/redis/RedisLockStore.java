@@ -345,7 +345,7 @@ public abstract sealed class RedisLockStore implements LockStore permits Redisso
 				(response) -> this.renewals.send(new ScriptCall(LockScript.RENEW, lock, arguments, response)),
 				(reply) -> isTrue(reply) && keepUnlessLost(command),
 				(claims, held, now) -> claims.renewed(command, held, now))
-			.send();
+			.sendRenewal(command.owner());
 	}
 
 	/** Releases a lost grant that was restored only until its holder is notified. */

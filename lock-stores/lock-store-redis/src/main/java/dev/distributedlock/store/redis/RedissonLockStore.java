@@ -81,7 +81,7 @@ public final class RedissonLockStore extends RedisLockStore {
 		this(transport(client, keys, replicas), keys, recovery);
 	}
 
-	private RedissonLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
+	RedissonLockStore(RedisTransport transport, RedisKeys keys, RecoveryOptions recovery) {
 		super(transport, keys, recovery);
 	}
 

@@ -176,7 +176,9 @@ if needsMembers then
 end
 register()
 local member, last = slowest()
-if since ~= '' and (last > 0 or now - since >= grace * 1000) then
+-- An instance does not cut its own reclaim short: only another one has a reason to end the grace period.
+local reclaiming = epoch == mine and reclaimed ~= '1'
+if since ~= '' and (last > 0 or now - since >= grace * 1000 and not reclaiming) then
 	endRecovery()
 	member, last = slowest()
 end
