@@ -26,8 +26,8 @@
 (*       renewed elsewhere expires there.                                  *)
 (*                                                                         *)
 (* The code is in heartbeat.lua, gate.lua and reclaim.lua, and in the      *)
-(* classes Recovery and Membership.  README.md next to this file explains  *)
-(* how to run the model and what it leaves out.                            *)
+(* classes Recovery, Membership and Reclaim.  README.md next to this file  *)
+(* explains how to run the model and what it leaves out.                   *)
 (***************************************************************************)
 EXTENDS Integers, FiniteSets, TLC
 
@@ -41,7 +41,7 @@ CONSTANTS
     MaxExpiries,  \* how often a gate expires on a running master at most
     Late,         \* whether heartbeats and reclaims may arrive after later commands of the same epoch
     Info,         \* whether servers tell their identity
-    Events,       \* what else happens: a subset of {"join", "leave", "freeze", "pause", "snapshot"}
+    Events,       \* what else happens: a subset of {"join", "leave", "freeze", "pause", "snapshot", "batches"}
     Bugs          \* planted bugs and removed assumptions, a set of strings
 
 VARIABLES
@@ -97,6 +97,7 @@ Starting == [epoch   |-> 0,
              paused  |-> FALSE,  \* whether it was frozen since its last heartbeat
              claim   |-> {},     \* the grant that it has received, if any
              todo    |-> {},     \* that grant, until it is reclaimed in this epoch
+             more    |-> FALSE,  \* whether a batch with other locks has yet to be reclaimed in this epoch
              resent  |-> {},     \* that grant, while a duplicate reclaim may be in flight
              lost    |-> {},     \* that grant, if its next renewal or release reports it as lost
              sentIn  |-> 0,      \* the epoch of its acquire command in flight, or 0
@@ -240,8 +241,8 @@ Register(i, done, old) ==
 EndRecovery(old) ==
     [old EXCEPT !.gate.open = TRUE, !.backup.open = TRUE, !.roster = @ \ old.pending, !.pending = {}, !.reclaimed = {}]
 
-(* Whether a heartbeat reports that the instance has reclaimed its grant.  A late one may not. *)
-Reports(i) == {inst[i].todo = {} \/ Bug("done-before-reclaim")} \cup IF Late THEN {FALSE} ELSE {}
+(* Whether a heartbeat reports that the instance has reclaimed all grants.  A late one may not. *)
+Reports(i) == {(inst[i].todo = {} /\ ~inst[i].more) \/ Bug("done-before-reclaim")} \cup IF Late THEN {FALSE} ELSE {}
 
 (* Whether an instance has evidence that a server may lack data, which ends the window. *)
 CanTell(i, s) ==
@@ -279,7 +280,16 @@ GraceEnds(s) ==
 Adopt(i) == \E b \in inst[i].beat :
     /\ inst' = [inst EXCEPT ![i] = [@ EXCEPT !.epoch = b.gate.epoch, !.server = b.server, !.seen = Seen(b.gate.open),
                                              !.members = b.members, !.paused = FALSE, !.beat = {},
-                                             !.todo = inst[i].claim, !.resent = IF Late THEN inst[i].claim ELSE {}]]
+                                             !.todo = IF Bug("progress-outlasts-epoch") /\ inst[i].more THEN @ ELSE inst[i].claim,
+                                             !.more = "batches" \in Events /\ inst[i].claim # {},
+                                             !.resent = IF Late THEN inst[i].claim ELSE {}]]
+    /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
+
+(* The other batch comes before or after the one with this lock.  Anything may happen between them, *)
+(* including heartbeats and an expired gate.  Only Adopt discards the progress.                     *)
+ReclaimOthers(i, s) ==
+    /\ inst[i].more /\ srv[s].gate.epoch = inst[i].epoch
+    /\ inst' = [inst EXCEPT ![i].more = FALSE]
     /\ UNCHANGED <<srv, copy, live, tokens, epochs, dead, expiries>>
 
 (* reclaim.lua.  A grant is lost if the server lacks it and has made a later one, or any in a window.  *)
@@ -375,7 +385,7 @@ Next ==
     \/ Promote \/ Freeze \/ End
     \/ \E s \in DOMAIN srv : Replicate(s) \/ Snapshot(s) \/ GateExpires(s) \/ GraceEnds(s) \/ ServerForgets(s)
     \/ \E i \in Alive : Adopt(i) \/ Ask(i) \/ Receive(i) \/ OwnerForgets(i) \/ Die(i) \/ Leave(i) \/ Pause(i)
-    \/ \E i \in Alive, s \in DOMAIN srv : Heartbeat(i, s) \/ Reclaim(i, s) \/ TakeAgain(i, s)
+    \/ \E i \in Alive, s \in DOMAIN srv : Heartbeat(i, s) \/ Reclaim(i, s) \/ ReclaimOthers(i, s) \/ TakeAgain(i, s)
     \/ \E i \in Instances, s \in DOMAIN srv : Take(i, s) \/ HandOver(i, s)
 
 Spec == Init /\ [][Next]_vars
@@ -389,8 +399,8 @@ Symmetry == IF Bug("no-A1") THEN {} ELSE Permutations(Instances \ Readers)
 (* Live instances never hold conflicting valid grants, unless one was made in a window. *)
 MutualExclusion == \A g, h \in Valid : Conflict(g, h) => g.inWindow \/ h.inWindow
 
-(* Whether a server is where a holder renews and releases its grant. *)
-Serves(s, g) == srv[s].gate.epoch = inst[g.owner].epoch /\ inst[g.owner].todo = {}
+(* Whether a server is where a holder renews and releases its grant.  A renewal does not wait for other batches. *)
+Serves(s, g) == srv[s].gate.epoch = inst[g.owner].epoch /\ (inst[g.owner].todo = {} \/ Bug("renewal-before-reclaim"))
 
 Confirms(s, g) == g \in srv[s].lock \ inst[g.owner].lost
 

@@ -57,6 +57,8 @@ class RecoveryProtocolBugsTests {
 			unclaimed-grant-wins    | RecoveryFailback
 			restore-replaced-epoch  | RecoveryFailback
 			restore-seen-state      | RecoveryLate
+			progress-outlasts-epoch | RecoveryBatchesChain
+			renewal-before-reclaim  | RecoveryBatchesChain
 			""")
 	void missingConditionIsFoundInALargerWorld(String bug, String configuration) throws Exception {
 		find(bug, configuration);
