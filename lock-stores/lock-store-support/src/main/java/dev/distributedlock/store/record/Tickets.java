@@ -345,7 +345,13 @@ final class Tickets {
 		Set<String> named = seen.owners();
 		// A ticket that was written after its admission is a duplicate.
 		this.own.admitted(seen);
-		this.own.written(visit.written().keySet(), now);
+		if (isOpen(seen)) {
+			this.own.written(visit.written().keySet(), now);
+		}
+		else {
+			// A closed room takes no tickets, so they are still due if it opens again.
+			this.own.rejected(visit.written().keySet());
+		}
 		this.own.removed(visit.removed());
 		if (visit.limit() == 0) {
 			this.completeView = visit.written().isEmpty() ? this.completeView : null;

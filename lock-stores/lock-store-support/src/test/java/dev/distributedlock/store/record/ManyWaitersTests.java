@@ -108,6 +108,17 @@ class ManyWaitersTests {
 		assertThat(sections[1]).isGreaterThan(sections[0] * 8 / 10);
 	}
 
+	/** A waiter that is in neither the record nor the room waits for its next retry. */
+	@Test
+	void waiterThatFindsTheRoomClosedGetsATicketWhenItOpensAgain() {
+		List<Instance> instances = start(1, true, 8);
+		for (int burst = 1; burst <= 10; burst++) {
+			instances.forEach((instance) -> instance.call(1, WORK));
+			this.world.advance(Duration.ofMillis(400));
+			assertThat(this.callers.served).hasSize(burst * instances.size());
+		}
+	}
+
 	@Test
 	void waitersAreServedInTheOrderOfTheirArrival() {
 		assertThat(LongStream.range(0, 30)).allMatch((seed) -> isServedInOrder(seed, false));
